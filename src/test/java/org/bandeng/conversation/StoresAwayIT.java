@@ -89,6 +89,9 @@ class StoresAwayIT {
 
     @Test
     void withoutPostgreSqlNothingIsPromised() throws Exception {
+        // That instance has the time limit of an office.
+        auntLi = auntLi.via(House.secondInstance());
+        auntLi.says("你好");
         postgreSql.hangs();
 
         Instant begin = Instant.now();

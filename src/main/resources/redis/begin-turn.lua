@@ -19,27 +19,31 @@ if holder and string.sub(holder, string.find(holder, '|', 1, true) + 1) == ARGV[
   return {'wait'} -- another delivery of this message is in work
 end
 
-redis.call('ZADD', KEYS[3], 'NX', micros, ARGV[1])
-redis.call('HSET', KEYS[4], ARGV[1], millis)
-redis.call('PEXPIRE', KEYS[3], 600000)
-redis.call('PEXPIRE', KEYS[4], 600000)
-if holder then
-  return {'wait'}
-end
-
-local first = redis.call('ZRANGE', KEYS[3], 0, 0)[1]
-while first ~= ARGV[1] do
-  local beat = tonumber(redis.call('HGET', KEYS[4], first) or '0')
-  if millis - beat <= tonumber(ARGV[4]) then
+-- Most messages find nobody before them and need no queue.
+if holder or redis.call('EXISTS', KEYS[3]) == 1 then
+  redis.call('ZADD', KEYS[3], 'NX', micros, ARGV[1])
+  redis.call('HSET', KEYS[4], ARGV[1], millis)
+  redis.call('PEXPIRE', KEYS[3], 600000)
+  redis.call('PEXPIRE', KEYS[4], 600000)
+  if holder then
     return {'wait'}
   end
-  redis.call('ZREM', KEYS[3], first)
-  redis.call('HDEL', KEYS[4], first)
-  first = redis.call('ZRANGE', KEYS[3], 0, 0)[1]
+
+  local first = redis.call('ZRANGE', KEYS[3], 0, 0)[1]
+  while first ~= ARGV[1] do
+    local beat = tonumber(redis.call('HGET', KEYS[4], first) or '0')
+    if millis - beat <= tonumber(ARGV[4]) then
+      return {'wait'}
+    end
+    redis.call('ZREM', KEYS[3], first)
+    redis.call('HDEL', KEYS[4], first)
+    first = redis.call('ZRANGE', KEYS[3], 0, 0)[1]
+  end
+
+  redis.call('ZREM', KEYS[3], ARGV[1])
+  redis.call('HDEL', KEYS[4], ARGV[1])
 end
 
-redis.call('ZREM', KEYS[3], ARGV[1])
-redis.call('HDEL', KEYS[4], ARGV[1])
 redis.call('SET', KEYS[2], ARGV[2] .. '|' .. ARGV[1], 'PX', ARGV[3])
 local last = tonumber(redis.call('GET', KEYS[6]) or '0')
 local fence = string.format('%.0f', math.max(last + 1, micros))

@@ -1,11 +1,14 @@
 package org.bandeng;
 
+import io.lettuce.core.resource.NettyCustomizer;
+import io.netty.channel.Channel;
+import io.netty.handler.flush.FlushConsolidationHandler;
 import org.springframework.boot.data.redis.autoconfigure.ClientResourcesBuilderCustomizer;
 import org.springframework.boot.data.redis.autoconfigure.LettuceClientOptionsBuilderCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** How Lettuce hands on what Redis answers. */
+/** How Lettuce sends commands and hands on what Redis answers. */
 @Configuration(proxyBeanMethods = false)
 class RedisConfiguration {
 
@@ -27,5 +30,18 @@ class RedisConfiguration {
     @Bean
     ClientResourcesBuilderCustomizer threadsForAnswers() {
         return resources -> resources.computationThreadPoolSize(THREADS);
+    }
+
+    /** Commands of the same moment share one write to the socket, and Redis wakes up once for them. */
+    @Bean
+    ClientResourcesBuilderCustomizer sharedWrites() {
+        return resources -> resources.nettyCustomizer(new NettyCustomizer() {
+            @Override
+            public void afterChannelInitialized(Channel channel) {
+                channel.pipeline()
+                        .addFirst(new FlushConsolidationHandler(
+                                FlushConsolidationHandler.DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES, true));
+            }
+        });
     }
 }

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.bandeng.support.FakeWeChat;
@@ -30,6 +31,7 @@ class KillIT {
             House.arguments("--bandeng.wechat.compatible=true", "--bandeng.job-interval=300ms");
     private final FakeWeChat weChat = House.weChat();
     private final Map<TestResident, TicketNumber> registered = new ConcurrentHashMap<>();
+    private final Set<String> thanked = ConcurrentHashMap.newKeySet();
 
     /**
      * Residents report all the time, and every half second four tickets climb because nobody took them. Each turn of a resident and of a
@@ -47,7 +49,7 @@ class KillIT {
         }
         await("reports, and the first news of an escalation")
                 .atMost(Duration.ofSeconds(60))
-                .until(() -> registered.size() > 10 && waiting.stream().anyMatch(this::wasToldOfAnEscalation));
+                .until(() -> thanked.size() > 10 && waiting.stream().anyMatch(this::wasToldOfAnEscalation));
         killed.kill();
         CompletableFuture.allOf(busy.toArray(CompletableFuture[]::new)).join();
 
@@ -56,6 +58,13 @@ class KillIT {
             registered.forEach((resident, number) ->
                     assertThat(resident.via(program).says("查进度")).contains("编号 " + number));
 
+            assertThat(
+                            program.rows(
+                                    "select open_id from message m join resident r on r.id = m.resident_id where content = '谢谢'"))
+                    .extracting(row -> row.get("open_id"))
+                    .as("messages that share a statement are stored before they are answered")
+                    .doesNotHaveDuplicates()
+                    .containsAll(thanked);
             await("the other escalations")
                     .atMost(Duration.ofSeconds(60))
                     .until(() -> escalated(program) == LATE_TICKETS);
@@ -95,6 +104,9 @@ class KillIT {
             while (true) {
                 TestResident resident = TestResident.at(address);
                 registered.put(resident, resident.reports("5号楼1单元楼道灯坏了"));
+                if (resident.says("谢谢").contains("不客气")) {
+                    thanked.add(resident.openId());
+                }
             }
         } catch (UncheckedIOException | AssertionError killed) {
             // The last of them was told nothing.

@@ -1,6 +1,7 @@
 package org.bandeng.community;
 
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 /**
  * WeChat's name of one resident at one official account. Personal data: never to be logged.
@@ -10,10 +11,10 @@ import java.util.UUID;
 public record OpenId(String value) {
 
     /** Openids have 28 characters; this is room enough and a bound for keys. */
-    private static final int MAX_LENGTH = 64;
+    private static final Pattern FORM = Pattern.compile("[A-Za-z0-9_-]{1,64}");
 
     public OpenId {
-        if (!value.matches("[A-Za-z0-9_-]{1," + MAX_LENGTH + "}")) {
+        if (!FORM.matcher(value).matches()) {
             throw new IllegalArgumentException("Not an openid: it has " + value.length() + " characters");
         }
     }

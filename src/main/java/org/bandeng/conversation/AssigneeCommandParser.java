@@ -114,7 +114,7 @@ class AssigneeCommandParser {
                     .map(name -> Input.Event.of("invited", Map.of("staff.name", name, "bound", "false")))
                     .switchIfEmpty(Mono.defer(() -> notInvited(messageContext)));
         }
-        if (said.strip().matches("绑定|邀请码")) {
+        if (Set.of("绑定", "邀请码").contains(said.strip())) {
             return notInvited(messageContext);
         }
         Matcher tapped = TAPPED.matcher(choice);

@@ -31,17 +31,17 @@ class FallbackClassification {
 
     private final PublishedDialogs dialogs;
     private final Residents residents;
-    private final ObjectProvider<FallbackClassifier> outside;
+    private final @Nullable FallbackClassifier outside;
 
     FallbackClassification(PublishedDialogs dialogs, Residents residents, ObjectProvider<FallbackClassifier> outside) {
         this.dialogs = dialogs;
         this.residents = residents;
-        this.outside = outside;
+        this.outside = outside.getIfAvailable();
     }
 
     /** What the message is taken for; {@link Opinion#NONE} if nobody was asked, or nobody knew. */
     Mono<Opinion> of(InboundMessage message, StoredConversation before, PlaceDirectory placeDirectory) {
-        FallbackClassifier asked = outside.getIfAvailable();
+        FallbackClassifier asked = outside;
         String words = words(message.content());
         if (asked == null || words.length() < WORTH_ASKING || !isUnclear(words, before.talk(), placeDirectory)) {
             return Mono.just(Opinion.NONE);

@@ -22,8 +22,11 @@ final class FollowUpQuestion {
      * @param before what the resident asked a moment ago; empty: nothing
      */
     static String complete(String words, String before) {
+        if (before.isEmpty()) {
+            return words;
+        }
         String letters = words.replaceAll("[^\\p{L}\\p{N}]", "");
         boolean namesNothing = OF_ANYTHING.matcher(letters).replaceAll("").length() < SUBJECT;
-        return !before.isEmpty() && namesNothing && ASKS.matcher(words).find() ? before + " " + words : words;
+        return namesNothing && ASKS.matcher(words).find() ? before + " " + words : words;
     }
 }

@@ -11,6 +11,7 @@ import org.springframework.data.redis.core.script.RedisScript;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /**
  * Slows down who guesses passwords, without letting strangers shut anybody out.
@@ -37,12 +38,14 @@ public class LoginThrottle {
 
     private static final int LONGEST_NAME = 40;
 
-    private static final RedisScript<Long> BEGIN = RedisScripts.read("begin-try", Long.class);
+    private static final RedisScript<?> BEGIN = RedisScripts.read("begin-try");
 
     private final ReactiveStringRedisTemplate redis;
+    private final RedisScripts scripts;
 
-    LoginThrottle(ReactiveStringRedisTemplate redis) {
+    LoginThrottle(ReactiveStringRedisTemplate redis, RedisScripts scripts) {
         this.redis = redis;
+        this.scripts = scripts;
     }
 
     /**
@@ -90,9 +93,8 @@ public class LoginThrottle {
                         Stream.of(REMEMBERED.toMillis()), counters.stream().map(Counter::most))
                 .map(String::valueOf)
                 .toList();
-        return redis.execute(BEGIN, counters.stream().map(Counter::key).toList(), arguments)
-                .next()
-                .map(begun -> begun == 1);
+        return scripts.succeeds(BEGIN, counters.stream().map(Counter::key).toList(), arguments)
+                .publishOn(Schedulers.boundedElastic());
     }
 
     /** A try was right: whoever mistyped before begins anew, and it counts for nobody else. */

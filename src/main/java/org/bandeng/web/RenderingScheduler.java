@@ -18,12 +18,8 @@ import reactor.core.scheduler.Schedulers;
 @Order(Ordered.LOWEST_PRECEDENCE)
 class RenderingScheduler implements WebFilter {
 
-    private static final String WEBHOOK = "/wechat";
-
     @Override
     public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
-        return exchange.getRequest().getPath().value().equals(WEBHOOK)
-                ? chain.filter(exchange)
-                : Mono.just(exchange).publishOn(Schedulers.boundedElastic()).flatMap(chain::filter);
+        return Mono.just(exchange).publishOn(Schedulers.boundedElastic()).flatMap(chain::filter);
     }
 }

@@ -26,7 +26,7 @@ public class RequiredSecondFactor implements WebFilter {
 
     /** What is still open to them: that page, and what is open to everybody. */
     private static final List<PathPattern> OPEN = Stream.of(
-                    PAGE, "/login", "/language", "/assets/**", "/webjars/**", "/favicon.ico", "/r/**", "/wechat")
+                    PAGE, "/login", "/language", "/assets/**", "/webjars/**", "/favicon.ico", "/r/**")
             .map(PathPatternParser.defaultInstance::parse)
             .toList();
 

@@ -112,14 +112,12 @@ class SecurityConfiguration {
     };
 
     /**
-     * Where it does not matter who is logged in: no page is without its style because it takes long to find out who asks, and no
-     * message of WeChat, which signs its calls, is looked at by a dozen filters for browsers.
+     * Where it does not matter who is logged in: no page is without its style because it takes long to find out who asks.
      */
     @Bean
     @Order(Ordered.HIGHEST_PRECEDENCE)
     SecurityWebFilterChain withoutLogin(ServerHttpSecurity http) {
-        return headers(http.securityMatcher(
-                                ServerWebExchangeMatchers.pathMatchers("/assets/**", "/webjars/**", "/wechat"))
+        return headers(http.securityMatcher(ServerWebExchangeMatchers.pathMatchers("/assets/**", "/webjars/**"))
                         .authorizeExchange(exchange -> exchange.anyExchange().permitAll())
                         .securityContextRepository(NoOpServerSecurityContextRepository.getInstance())
                         .requestCache(ServerHttpSecurity.RequestCacheSpec::disable)

@@ -30,7 +30,7 @@ import reactor.core.publisher.Mono;
 @Order(Ordered.LOWEST_PRECEDENCE - 2)
 class SessionRevocationFilter implements WebFilter {
 
-    private static final List<PathPattern> FOR_EVERYBODY = Stream.of("/assets/**", "/webjars/**", "/r/**", "/wechat")
+    private static final List<PathPattern> FOR_EVERYBODY = Stream.of("/assets/**", "/webjars/**", "/r/**")
             .map(PathPatternParser.defaultInstance::parse)
             .toList();
 

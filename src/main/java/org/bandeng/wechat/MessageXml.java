@@ -117,7 +117,7 @@ public final class MessageXml {
     /** An element with a text; what XML forbids is left out. */
     public static String element(String name, String text) {
         String clean = FORBIDDEN.matcher(text).replaceAll("");
-        return "<%s><![CDATA[%s]]></%s>".formatted(name, clean.replace("]]>", "]]]]><![CDATA[>"), name);
+        return "<" + name + "><![CDATA[" + clean.replace("]]>", "]]]]><![CDATA[>") + "]]></" + name + ">";
     }
 
     /** The body cannot be read. */

@@ -5,9 +5,11 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.List;
+import org.bandeng.data.RedisScripts;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
+import org.springframework.data.redis.core.script.RedisScript;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
@@ -23,11 +25,13 @@ class SeenCalls {
     /** WeChat waits five seconds for the whole answer. */
     private static final Duration PATIENCE = Duration.ofMillis(500);
 
-    private final ReactiveStringRedisTemplate redis;
+    private static final RedisScript<?> REMEMBER = RedisScripts.read("remember-call");
+
+    private final RedisScripts scripts;
     private final Duration remembered;
 
-    SeenCalls(ReactiveStringRedisTemplate redis, WeChatProperties properties) {
-        this.redis = redis;
+    SeenCalls(RedisScripts scripts, WeChatProperties properties) {
+        this.scripts = scripts;
         // A timestamp may be as far ahead as behind.
         this.remembered = properties.maxClockSkew().multipliedBy(2).plusMinutes(1);
     }
@@ -43,13 +47,10 @@ class SeenCalls {
 
     /** Whether no other body came under this signature. While Redis is away, every call is taken. */
     Mono<Boolean> isOwnBody(String signature, String body) {
-        String key = "bandeng:call:" + signature;
-        String digest = digest(body);
-        return redis.opsForValue()
-                .setIfAbsent(key, digest, remembered)
-                .flatMap(first ->
-                        first ? Mono.just(true) : redis.opsForValue().get(key).map(digest::equals))
-                .defaultIfEmpty(true)
+        return scripts.succeeds(
+                        REMEMBER,
+                        List.of("bandeng:call:" + signature),
+                        List.of(digest(body), String.valueOf(remembered.toMillis())))
                 .timeout(PATIENCE)
                 .onErrorResume(problem -> {
                     LOG.warn("It is not known whether a call came before", problem);

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.bandeng.community.OpenId;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -13,23 +14,28 @@ import org.slf4j.LoggerFactory;
 import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.core.io.buffer.DataBufferLimitException;
 import org.springframework.core.io.buffer.DataBufferUtils;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
-import org.springframework.http.MediaType;
-import org.springframework.http.ResponseEntity;
+import org.springframework.http.server.reactive.HttpHandler;
+import org.springframework.http.server.reactive.HttpHandlerDecoratorFactory;
 import org.springframework.http.server.reactive.ServerHttpRequest;
-import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.RestController;
+import org.springframework.http.server.reactive.ServerHttpResponse;
+import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
 /**
  * Where WeChat calls. Who does not know the token is refused; who does always gets an answer in time that WeChat
  * understands, because anything else shows residents a line saying that the service is broken.
+ *
+ * <p>It stands in front of the filters and controllers for browsers. A signed call needs none of them, and they cost more than
+ * understanding the message.
  */
-@RestController
-@RequestMapping("/wechat")
-class WeChatWebhook {
+@Component
+class WeChatWebhook implements HttpHandlerDecoratorFactory {
+
+    private static final String PATH = "/wechat";
+    private static final Pattern SECONDS = Pattern.compile("[0-9]{1,11}");
 
     private static final Logger LOG = LoggerFactory.getLogger(WeChatWebhook.class);
 
@@ -52,35 +58,53 @@ class WeChatWebhook {
         this.clock = clock;
     }
 
-    /** The check of the URL, made when staff save it in the console. */
-    @GetMapping
-    Mono<ResponseEntity<String>> check(ServerHttpRequest request) {
-        Call call = Call.of(request);
-        return Mono.fromCallable(() -> {
-                    prove(call);
-                    return text(call.echostr);
-                })
-                .onErrorResume(Refusal.class, this::refused);
+    @Override
+    public HttpHandler apply(HttpHandler pages) {
+        return (request, response) ->
+                request.getPath().pathWithinApplication().value().equals(PATH)
+                        ? Mono.defer(() -> handle(request))
+                                .onErrorResume(problem -> {
+                                    response.setStatusCode(statusFor(problem));
+                                    return Mono.just("");
+                                })
+                                .flatMap(body -> write(body, response))
+                        : pages.handle(request, response);
     }
 
-    /** A message or an event. */
-    @PostMapping
-    Mono<ResponseEntity<String>> receive(ServerHttpRequest request) {
+    private Mono<String> handle(ServerHttpRequest request) {
+        if (request.getHeaders().getContentLength() > properties.maxBody().toBytes()) {
+            throw tooLarge();
+        }
         Call call = Call.of(request);
-        return Mono.fromCallable(() -> prove(call))
-                .flatMap(token -> body(request).map(body -> clear(call, token, body)))
-                .filterWhen(clear -> clear.key == null ? seen.isOwnBody(call.signature, clear.body) : Mono.just(true))
-                .switchIfEmpty(Mono.error(
-                        () -> new Refusal(HttpStatus.FORBIDDEN, "another body came under its signature before")))
-                .flatMap(clear -> answer(call, clear))
-                .onErrorResume(Refusal.class, this::refused)
-                .onErrorResume(WeChatWebhook::notTaken);
+        String token = prove(call);
+        if (request.getMethod().equals(HttpMethod.GET)) {
+            // WeChat checks the URL when staff save it in the console.
+            return Mono.just(call.echostr);
+        }
+        if (!request.getMethod().equals(HttpMethod.POST)) {
+            throw new Refusal(HttpStatus.METHOD_NOT_ALLOWED, "it is neither GET nor POST");
+        }
+        return body(request).flatMap(body -> receive(call, clear(call, token, body)));
     }
 
-    /** Nothing could be kept and nobody waits for words: WeChat brings the call again. The address, which has an openid, is not logged. */
-    private static Mono<ResponseEntity<String>> notTaken(Throwable problem) {
+    private Mono<String> receive(Call call, Clear clear) {
+        return clear.key != null
+                ? answer(call, clear)
+                : seen.isOwnBody(call.signature, clear.body)
+                        .flatMap(own -> own
+                                ? answer(call, clear)
+                                : Mono.error(new Refusal(
+                                        HttpStatus.FORBIDDEN, "another body came under its signature before")));
+    }
+
+    /** After a fault of ours WeChat brings the call again. The address has an openid and is not logged. */
+    private static HttpStatus statusFor(Throwable problem) {
+        if (problem instanceof Refusal refusal) {
+            LOG.warn("A call to /wechat was refused", refusal);
+            return refusal.status;
+        }
         LOG.error("A call could not be taken; WeChat is left to repeat it", problem);
-        return Mono.just(ResponseEntity.internalServerError().body(""));
+        return HttpStatus.INTERNAL_SERVER_ERROR;
     }
 
     /** Checks the signature, then the clock; the token that the call is signed with. */
@@ -100,10 +124,13 @@ class WeChatWebhook {
         return DataBufferUtils.join(request.getBody(), limit)
                 .map(WeChatWebhook::utf8)
                 .defaultIfEmpty("")
-                .onErrorMap(
-                        DataBufferLimitException.class,
-                        e -> new Refusal(
-                                HttpStatus.CONTENT_TOO_LARGE, "its body is larger than %d bytes".formatted(limit)));
+                .onErrorMap(DataBufferLimitException.class, e -> tooLarge());
+    }
+
+    private Refusal tooLarge() {
+        return new Refusal(
+                HttpStatus.CONTENT_TOO_LARGE,
+                "its body is larger than " + properties.maxBody().toBytes() + " bytes");
     }
 
     private static String utf8(DataBuffer buffer) {
@@ -162,12 +189,12 @@ class WeChatWebhook {
                 HttpStatus.FORBIDDEN, "it cannot be decrypted: " + (refused == null ? "" : refused.getMessage()));
     }
 
-    private Mono<ResponseEntity<String>> answer(Call call, Clear clear) {
+    private Mono<String> answer(Call call, Clear clear) {
         return webhookMessageHandler
                 .take(clear.body, call.timestamp + call.nonce, call.openId)
                 .filter(answered -> !answered.reply().isEmpty())
-                .map(answered -> text(written(call, clear, answered)))
-                .defaultIfEmpty(text(PassiveReply.NOTHING));
+                .map(answered -> written(call, clear, answered))
+                .defaultIfEmpty(PassiveReply.NOTHING);
     }
 
     private String written(Call call, Clear clear, WebhookMessageHandler.Answered answered) {
@@ -181,17 +208,18 @@ class WeChatWebhook {
         return PassiveReply.encrypted(encrypt, signature, call.timestamp, call.nonce);
     }
 
-    private Mono<ResponseEntity<String>> refused(Refusal refusal) {
-        LOG.warn("A call to /wechat was refused", refusal);
-        return Mono.just(ResponseEntity.status(refusal.status).body(""));
-    }
-
-    /** XML goes out as text/xml, the rest as plain text. */
-    private static ResponseEntity<String> text(String body) {
-        MediaType type = body.startsWith("<xml>") ? MediaType.TEXT_XML : MediaType.TEXT_PLAIN;
-        return ResponseEntity.ok()
-                .contentType(new MediaType(type, StandardCharsets.UTF_8))
-                .body(body);
+    /** The signature does not cover {@code echostr}, so a browser must run nothing that an answer contains. */
+    private static Mono<Void> write(String body, ServerHttpResponse response) {
+        HttpHeaders headers = response.getHeaders();
+        headers.set(
+                HttpHeaders.CONTENT_TYPE,
+                body.startsWith("<xml>") ? "text/xml;charset=UTF-8" : "text/plain;charset=UTF-8");
+        headers.set(HttpHeaders.CACHE_CONTROL, "no-store");
+        headers.set("X-Content-Type-Options", "nosniff");
+        headers.set("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'; sandbox");
+        byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
+        headers.setContentLength(bytes.length);
+        return response.writeWith(Mono.just(response.bufferFactory().wrap(bytes)));
     }
 
     /** The parameters of a call. */
@@ -229,7 +257,9 @@ class WeChatWebhook {
 
         /** Long ago, if it is no number. */
         Instant time() {
-            return timestamp.matches("[0-9]{1,11}") ? Instant.ofEpochSecond(Long.parseLong(timestamp)) : Instant.EPOCH;
+            return SECONDS.matcher(timestamp).matches()
+                    ? Instant.ofEpochSecond(Long.parseLong(timestamp))
+                    : Instant.EPOCH;
         }
     }
 

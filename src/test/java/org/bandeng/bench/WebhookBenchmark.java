@@ -1,16 +1,22 @@
 package org.bandeng.bench;
 
+import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.bandeng.conversation.PublishedDialogs;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.springframework.r2dbc.core.DatabaseClient;
@@ -30,8 +36,8 @@ public final class WebhookBenchmark {
     private static final List<String> WORDS = List.of("你好", "谢谢", "在吗", "查进度", "几点上班", "哈哈", "好的", "辛苦了");
     private static final int RESIDENTS = 5_000;
     private static final int AT_ONCE = 64;
-    /** The compiler is busy with so large a program for minutes; an office's program runs for weeks. */
-    private static final Duration WARM_UP = Duration.ofSeconds(Integer.getInteger("warm-up", 420));
+    /** On two busy cores the compiler needs about two minutes; an office's program runs for weeks. */
+    private static final Duration WARM_UP = Duration.ofSeconds(Integer.getInteger("warm-up", 160));
 
     private static final Duration MEASURED = Duration.ofSeconds(20);
 
@@ -52,12 +58,39 @@ public final class WebhookBenchmark {
                 return new Call(resident.path(), resident.text(WORDS.get(i % WORDS.size()), TestResident.nextMsgId()));
             };
             double answered = measure("Bandeng", program.address(), WARM_UP, calls);
+            requireAllAnswered(program);
             double stored =
                     measure("minimal program", "http://localhost:" + minimal.port(), WARM_UP.dividedBy(4), calls);
             System.out.printf("Bandeng / minimal program %.2f%n", answered / stored);
             minimal.disposeNow();
+            measure("first reports", program.address(), WARM_UP.dividedBy(4), firstReports(program));
+            requireAllAnswered(program);
         }
         System.exit(0);
+    }
+
+    /** The dearest kind of message: a new resident reports something in words that no cache has. */
+    private static IntFunction<Call> firstReports(TestProgram program) {
+        List<String> reports = program.bean(PublishedDialogs.class).scripts().matters().stream()
+                .flatMap(script -> script.head().examples().stream())
+                .collect(Collectors.toCollection(ArrayList::new));
+        Collections.shuffle(reports, new Random(1));
+        return i -> {
+            TestResident resident = TestResident.of(program);
+            String words = "%d号楼%d单元 %s 请看一下".formatted(1 + i % 12, 1 + i / 12 % 4, reports.get(i % reports.size()));
+            return new Call(resident.path(), resident.text(words, TestResident.nextMsgId()));
+        };
+    }
+
+    /** An apology has the status 200, too, and must not count. */
+    private static void requireAllAnswered(TestProgram program) {
+        double failed = program.bean(MeterRegistry.class)
+                .get("bandeng.messages.failed")
+                .counter()
+                .count();
+        if (failed > 0) {
+            throw new IllegalStateException("%.0f messages were not stored".formatted(failed));
+        }
     }
 
     /** What is posted, and where. */
@@ -82,7 +115,11 @@ public final class WebhookBenchmark {
                 .baseUrl(address)
                 .headers(headers -> headers.set("Content-Type", "text/xml"));
         AtomicInteger next = new AtomicInteger();
-        post(client, calls, next, warmUp);
+        System.out.printf("%s warms up, messages/s:", name);
+        for (long round = 0; round < warmUp.dividedBy(MEASURED); round++) {
+            System.out.printf(" %d", post(client, calls, next, MEASURED).length / MEASURED.toSeconds());
+        }
+        System.out.println();
         long before = cpuTime();
         long[] took = post(client, calls, next, MEASURED);
         long used = cpuTime() - before;

@@ -11,6 +11,7 @@ import org.bandeng.conversation.Reply;
 import org.bandeng.conversation.StoredConversation;
 import org.bandeng.data.RedisScripts;
 import org.bandeng.live.ChangeFeed;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
@@ -18,6 +19,7 @@ import org.springframework.data.redis.core.script.RedisScript;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -41,18 +43,22 @@ class RedisConversationLock implements ConversationLock {
     /** WeChat delivers again within 15 s ("接收普通消息", reported practice); hours cost little. */
     private static final Duration REPLY_LIFE = Duration.ofHours(6);
 
-    @SuppressWarnings("rawtypes")
-    private static final RedisScript<List> BEGIN = RedisScripts.read("begin-turn", List.class);
-
-    private static final RedisScript<Long> END = RedisScripts.read("end-turn", Long.class);
-    private static final RedisScript<Long> KEEP = RedisScripts.read("keep-turn", Long.class);
+    private static final RedisScript<?> BEGIN = RedisScripts.read("begin-turn");
+    private static final RedisScript<?> END = RedisScripts.read("end-turn");
+    private static final RedisScript<?> KEEP = RedisScripts.read("keep-turn");
 
     private final ReactiveStringRedisTemplate redis;
+    private final RedisScripts scripts;
     private final JsonMapper json;
     private final Duration stateLife;
 
-    RedisConversationLock(ReactiveStringRedisTemplate redis, JsonMapper json, ConversationProperties properties) {
+    RedisConversationLock(
+            ReactiveStringRedisTemplate redis,
+            RedisScripts scripts,
+            JsonMapper json,
+            ConversationProperties properties) {
         this.redis = redis;
+        this.scripts = scripts;
         this.json = json;
         this.stateLife = properties.stateLife();
     }
@@ -75,24 +81,28 @@ class RedisConversationLock implements ConversationLock {
                 String.valueOf(LEASE.toMillis()),
                 String.valueOf(PATIENCE.toMillis()),
                 String.valueOf(PACE.toMillis()));
-        return Flux.defer(() -> redis.execute(BEGIN, names, arguments))
-                .next()
-                .mapNotNull(answer -> turn(answer, openId, messageKey, lease))
-                .repeatWhenEmpty(again -> again.delayElements(ASK_AGAIN));
+        return untilBegun(scripts.strings(BEGIN, names, arguments)
+                .publishOn(Schedulers.parallel())
+                .mapNotNull(answer -> turn(answer, openId, messageKey, lease)));
     }
 
-    private @org.jspecify.annotations.Nullable Turn turn(
-            List<?> answer, OpenId openId, String messageKey, String lease) {
-        return switch ((String) answer.get(0)) {
-            case "done" -> new AlreadyHandled(json.readValue((String) answer.get(1), Reply.class));
+    /** Nearly every first attempt succeeds, so the repetition is only built when it is needed. */
+    private static Mono<Turn> untilBegun(Mono<Turn> attempt) {
+        return attempt.switchIfEmpty(
+                Mono.defer(() -> attempt.delaySubscription(ASK_AGAIN).repeatWhenEmpty(again -> again)));
+    }
+
+    private @Nullable Turn turn(List<String> answer, OpenId openId, String messageKey, String lease) {
+        return switch (answer.get(0)) {
+            case "done" -> new AlreadyHandled(json.readValue(answer.get(1), Reply.class));
             case "begun" ->
                 new Acquired(
                         openId,
                         messageKey,
-                        Long.parseLong((String) answer.get(1)),
+                        Long.parseLong(answer.get(1)),
                         lease + "|" + messageKey,
-                        state((String) answer.get(2)),
-                        Integer.parseInt((String) answer.get(3)));
+                        state(answer.get(2)),
+                        Integer.parseInt(answer.get(3)));
             default -> null;
         };
     }
@@ -124,11 +134,11 @@ class RedisConversationLock implements ConversationLock {
     @Override
     public Mono<Void> renew(Acquired turn) {
         return Flux.interval(LEASE.dividedBy(3))
-                .concatMap(tick -> redis.execute(
+                .concatMap(tick -> scripts.succeeds(
                         KEEP,
                         List.of(new Keys(turn.openId()).lock()),
                         List.of(turn.lease(), String.valueOf(LEASE.toMillis()))))
-                .takeUntil(kept -> kept == 0)
+                .takeUntil(kept -> !kept)
                 .then();
     }
 
@@ -145,7 +155,7 @@ class RedisConversationLock implements ConversationLock {
 
     private Mono<Void> commit(Acquired turn, String state, String reply, String change) {
         Keys keys = new Keys(turn.openId());
-        return redis.execute(
+        return scripts.succeeds(
                         END,
                         List.of(keys.reply(turn.messageKey()), keys.lock(), keys.state()),
                         List.of(

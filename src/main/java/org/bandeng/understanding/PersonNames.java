@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds people's names where words beside them say that they are names: 我叫, 联系人, 师傅, 阿姨. */
+/** Finds people's names where words beside them say that they are names: 我叫, 联系人, 师傅, 阿姨; and common names anywhere. */
 final class PersonNames {
 
     private static final String COMPOUND = "欧阳|司马|上官|诸葛|夏侯|东方|皇甫|尉迟|公孙|慕容|令狐|司徒|司空|端木|长孙|宇文|南宫";
@@ -32,6 +32,9 @@ final class PersonNames {
 
     private static final String TITLES =
             "先生|女士|小姐|阿姨|师傅|大爷|大妈|大叔|大伯|大娘|叔叔|伯伯|叔|婶|老师|书记|主任|医生|大夫|护士|奶奶|爷爷|大姐|大哥|经理|警官|队长|站长|会长|网格员|总";
+
+    /** Looked for first: comparing each character with hundreds of surnames is slow. */
+    private static final Pattern TITLE = Pattern.compile(TITLES);
 
     /** 王师傅, 王建国师傅. */
     private static final Pattern TITLED = Pattern.compile("(" + FULL + "|" + SURNAME + ")(?=" + TITLES + ")");
@@ -62,7 +65,7 @@ final class PersonNames {
                     + "江边|田地|张贴|孔洞|周末|周边|周围|周[一二三四五六日]|全体|党员|租户|明天|明白|成员|单独|单身|单元|管理|管道|路过|路灯|路边|车主|车子|房东|房子|房主|边上|左边|强烈|解决|解释|原来|原因|连续|连着|计划|计算|"
                     + "项目|简单|应该|关于|关门|游客|商家|商铺|商量|都是|和我|和平|来自|古树|古城|官方|文件|文明|任何|任务|向上|向您|易拉|康复|康乐|夏天|林业|龙头|雷电|汤圆|严重|严格|童车|盖子|宁静|包裹|包括|华为|桂花|"
                     + "兰花|梅花|柳树|松树|桑树|党支|党组|毛病|毛巾|白蚁|白色|红色|米面|木头|木板|木门|杂物|空调|电梯|门禁|保洁|保安|保修|银行|原住|阳台|阳光|景观|游乐|毕竟|向阳|谢谢|新来|新搬|老业|学生|残疾|低保|业主|居民|顶楼|乐意|"
-                    + "宗教|席位|申请|申诉|成功|成年|段时|康养|平时|车位|车库|车辆|充电|甘肃|宁夏|贵州|温州|常德|常州|广州|长沙).*",
+                    + "宗教|席位|申请|申诉|成功|成年|段时|康养|平时|车位|车库|车辆|充电|甘肃|宁夏|贵州|温州|常德|常州|广州|长沙|于卫生|高峰|程建|何成立).*",
             Pattern.DOTALL);
 
     private static final int WINDOW = 10;
@@ -71,6 +74,18 @@ final class PersonNames {
 
     private static final Pattern BEFORE_NUMBER = Pattern.compile(
             "(?<!\\p{IsHan})(" + FULL + ")[\\s,，:：]{0,2}(?=1[3-9][0-9][-\\s]?[0-9]{4}[-\\s]?[0-9]{4}(?![0-9]))");
+
+    private static final Pattern SAID_SURNAME = Pattern.compile("(?<=(?:我|他|她|免贵|家|人|主|本人)姓)" + SURNAME + "(?![么名氏])");
+    private static final Pattern LONG_NAME = Pattern.compile(SURNAME + GIVEN + "{2}");
+    private static final Pattern SHORT_NAME = Pattern.compile(SURNAME + GIVEN);
+
+    /** Characters that are common in given names and seldom follow each other in other words. */
+    private static final String COMMON_GIVEN =
+            "伟芳娜秀英敏静丽强磊军洋勇艳杰娟涛明超霞平刚桂兰华建国志文玉萍红玲芬燕彬鹏辉斌宇浩凯俊婷雪琳晓春梅海凤珍云莉淑荣德永庆福祥林峰波宁龙琴慧颖倩丹欣怡佳涵轩梓博思雅琪嘉晨阳瑞鑫振忠良义民成生东卫宏爱美素惠翠菊莲香芝蓉琼瑶璐薇媛茜洁健毅亮飞兵立光金宝贵富小亚";
+
+    /** 张建国 with no word beside it: one of the hundred most common surnames, and two such characters. */
+    private static final Pattern BARE =
+            Pattern.compile("[" + SURNAMES.substring(0, 100) + "][" + COMMON_GIVEN + "]{2}(?![路街区园苑村市县镇])");
 
     private PersonNames() {}
 
@@ -84,6 +99,10 @@ final class PersonNames {
         titled(narrow, found);
         cued(narrow, found);
         beforeNumber(narrow, found);
+        BARE.matcher(narrow)
+                .results()
+                .filter(bare -> !NO_NAME.matcher(bare.group()).matches())
+                .forEach(bare -> found.add(name(bare.start(), bare.end())));
         return found;
     }
 
@@ -105,8 +124,7 @@ final class PersonNames {
 
     /** 我姓陈. */
     private static void surnames(String text, List<PersonalData.Found> found) {
-        Matcher said = Pattern.compile("(?<=(?:我|他|她|免贵|家|人|主|本人)姓)" + SURNAME + "(?![么名氏])")
-                .matcher(text);
+        Matcher said = SAID_SURNAME.matcher(text);
         while (said.find()) {
             found.add(name(said.start(), said.end()));
         }
@@ -140,15 +158,18 @@ final class PersonNames {
         if (NO_NAME.matcher(window(text, start)).matches()) {
             return start;
         }
-        Matcher full = Pattern.compile(SURNAME + GIVEN + "{2}").matcher(text).region(start, text.length());
+        Matcher full = LONG_NAME.matcher(text).region(start, text.length());
         if (full.lookingAt() && ENDS.matcher(window(text, full.end())).matches()) {
             return full.end();
         }
-        Matcher half = Pattern.compile(SURNAME + GIVEN).matcher(text).region(start, text.length());
+        Matcher half = SHORT_NAME.matcher(text).region(start, text.length());
         return half.lookingAt() && ENDS.matcher(window(text, half.end())).matches() ? half.end() : start;
     }
 
     private static void titled(String text, List<PersonalData.Found> found) {
+        if (!TITLE.matcher(text).find()) {
+            return;
+        }
         Matcher titled = TITLED.matcher(text);
         int from = 0;
         while (titled.find(from)) {

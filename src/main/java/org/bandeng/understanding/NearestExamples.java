@@ -33,6 +33,9 @@ final class NearestExamples {
      */
     private static final int GROUPS = 32;
 
+    /** So many numbers of a vector choose its group. */
+    private static final int ROUGH = 32;
+
     private final List<Group> groups;
     private final Map<String, Double> weights = new HashMap<>();
 
@@ -68,13 +71,14 @@ final class NearestExamples {
         int size = (int) Math.ceil(Math.sqrt(examples.size()));
         List<Group> groups = new ArrayList<>();
         for (int i = 0; i < examples.size(); i += size) {
-            groups.add(new Group(examples.get(i).vector(), new ArrayList<>()));
+            groups.add(new Group(examples.get(i).vector().leading(ROUGH), new ArrayList<>()));
         }
         for (Example example : examples) {
+            SentenceEmbedding rough = example.vector().leading(ROUGH);
             Group nearest = groups.get(0);
             float closest = -1;
             for (Group group : groups) {
-                float similarity = example.vector().similarity(group.middle());
+                float similarity = rough.similarity(group.middle());
                 if (similarity > closest) {
                     closest = similarity;
                     nearest = group;
@@ -124,16 +128,18 @@ final class NearestExamples {
     /** The farthest of them first. */
     private PriorityQueue<Near> nearest(SentenceEmbedding vector) {
         PriorityQueue<Near> nearest = new PriorityQueue<>((a, b) -> Float.compare(a.similarity(), b.similarity()));
-        groupsNear(vector).flatMap(group -> group.members().stream()).forEach(example -> {
-            float similarity = vector.similarity(example.vector());
-            Near farthest = nearest.peek();
-            if (farthest == null || nearest.size() < NEAREST) {
-                nearest.add(new Near(example.label(), similarity));
-            } else if (similarity > farthest.similarity()) {
-                nearest.poll();
-                nearest.add(new Near(example.label(), similarity));
-            }
-        });
+        groupsNear(vector.leading(ROUGH))
+                .flatMap(group -> group.members().stream())
+                .forEach(example -> {
+                    float similarity = vector.similarity(example.vector());
+                    Near farthest = nearest.peek();
+                    if (farthest == null || nearest.size() < NEAREST) {
+                        nearest.add(new Near(example.label(), similarity));
+                    } else if (similarity > farthest.similarity()) {
+                        nearest.poll();
+                        nearest.add(new Near(example.label(), similarity));
+                    }
+                });
         return nearest;
     }
 

@@ -7,8 +7,6 @@ import java.util.regex.Pattern;
 /** What residents write without what differs from hand to hand and tells nothing. */
 final class PlainText {
 
-    private static final Pattern SIGNS = Pattern.compile("[^\\p{L}\\p{N}]+");
-
     /** A larger place written with a letter in its stead, as in published petitions: A市B3县. */
     private static final Pattern ANONYMOUS = Pattern.compile("[A-Za-z][0-9]*(市|县|省|镇|区(?!域))");
 
@@ -19,13 +17,33 @@ final class PlainText {
 
     /** Letters and digits alone, narrow, in lower case. */
     static String of(String text) {
+        // A start reads 70,000 examples, so patterns run only where they can match.
         String narrow = narrow(text).toLowerCase(Locale.ROOT);
-        return SIGNS.matcher(ANONYMOUS.matcher(narrow).replaceAll("")).replaceAll("");
+        String named = hasAny(narrow, "市县省镇区") ? ANONYMOUS.matcher(narrow).replaceAll("") : narrow;
+        StringBuilder plain = new StringBuilder(named.length());
+        for (int i = 0; i < named.length(); ) {
+            int sign = named.codePointAt(i);
+            if (Character.isLetterOrDigit(sign) || Character.getType(sign) == Character.LETTER_NUMBER) {
+                plain.appendCodePoint(sign);
+            }
+            i += Character.charCount(sign);
+        }
+        return plain.toString();
     }
 
     /** The same without the numbers of houses and doors: what is the matter is the same everywhere. */
     static String withoutAddress(String text) {
-        return ADDRESS.matcher(of(text)).replaceAll("");
+        String plain = of(text);
+        return hasAny(plain, "号栋幢座元") ? ADDRESS.matcher(plain).replaceAll("") : plain;
+    }
+
+    private static boolean hasAny(String text, String characters) {
+        for (int i = 0; i < characters.length(); i++) {
+            if (text.indexOf(characters.charAt(i)) >= 0) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Full-width signs made narrow. */

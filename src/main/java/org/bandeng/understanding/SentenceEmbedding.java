@@ -1,5 +1,7 @@
 package org.bandeng.understanding;
 
+import java.util.Arrays;
+
 /**
  * The meaning of a sentence as a vector of length one. Each number is kept in one byte, so that tens of thousands of examples need
  * little memory.
@@ -50,6 +52,16 @@ final class SentenceEmbedding {
             sum += a[i] * b[i];
         }
         return sum * unit * other.unit;
+    }
+
+    /** The vector of the first numbers alone. They are the main directions of meaning, and enough for a rough comparison. */
+    SentenceEmbedding leading(int count) {
+        byte[] first = Arrays.copyOf(values, count);
+        int square = 0;
+        for (byte each : first) {
+            square += each * each;
+        }
+        return new SentenceEmbedding(first, (float) (1 / Math.sqrt(Math.max(1, square))));
     }
 
     SentenceEmbedding copy() {

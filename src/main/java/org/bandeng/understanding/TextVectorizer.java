@@ -23,10 +23,10 @@ public final class TextVectorizer {
     TextVectorizer(Collection<List<String>> sentences) {
         long[] all = sentences.stream()
                 .flatMap(List::stream)
-                .flatMapToLong(sentence -> Arrays.stream(grams(sentence)).distinct())
+                .flatMapToLong(sentence -> Arrays.stream(distinct(grams(sentence))))
                 .sorted()
                 .toArray();
-        this.grams = Arrays.stream(all).distinct().toArray();
+        this.grams = distinct(all);
         this.sentencesWith = new short[grams.length];
         int gram = 0;
         for (long each : all) {
@@ -39,7 +39,7 @@ public final class TextVectorizer {
     /** The vector of a text; takes some microseconds. */
     public TextVector vector(String text) {
         long[] all = grams(text);
-        long[] distinct = Arrays.stream(all).distinct().toArray();
+        long[] distinct = distinct(all);
         float[] weights = new float[distinct.length];
         double square = 0;
         int next = 0;
@@ -57,6 +57,18 @@ public final class TextVectorizer {
             weights[i] /= length;
         }
         return new TextVector(distinct, weights, SentenceEncoder.shipped().encode(PlainText.withoutAddress(text)));
+    }
+
+    /** A stream would box each of half a million numbers at every start. */
+    private static long[] distinct(long[] ascending) {
+        long[] distinct = new long[ascending.length];
+        int count = 0;
+        for (long each : ascending) {
+            if (count == 0 || distinct[count - 1] != each) {
+                distinct[count++] = each;
+            }
+        }
+        return Arrays.copyOf(distinct, count);
     }
 
     private double rarity(long gram) {

@@ -29,10 +29,10 @@ public class ConversationService {
     private static final Logger LOG = LoggerFactory.getLogger(ConversationService.class);
 
     /** Said when nothing at all could be written down; so it cannot be a notice that somebody might forget. */
-    private static final Reply NOT_SAVED = new Reply("抱歉，刚才没有记下来，麻烦您过一会儿再发一次。", null);
+    private static final Reply NOT_SAVED = new Reply("抱歉，刚才没有记下来，麻烦您过一会儿再发一次。有危险请马上打 119、110 或 120。", null);
 
     /** Said when the database does not answer at all: the message may yet be taken, or not. */
-    private static final Reply SLOW = new Reply("现在系统有点慢。过几分钟还没收到回复的话，麻烦您再发一次。", null);
+    private static final Reply SLOW = new Reply("现在系统有点慢。过几分钟还没收到回复的话，麻烦您再发一次。有危险请马上打 119、110 或 120。", null);
 
     /** How long a late call may take to be kept; with the patience it stays below the five seconds that WeChat waits. */
     private static final Duration KEEPING = Duration.ofMillis(300);

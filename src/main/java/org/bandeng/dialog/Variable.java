@@ -116,7 +116,7 @@ public record Variable(String name, ValueType type, String from, int longest, Li
         oneOf(
                 "on: emergency",
                 "alarm",
-                "fire gas electric suicide injury lift crime manhole collapse water drowning help",
+                "fire gas electric suicide injury lift crime manhole collapse water drowning missing help",
                 "哪种危险");
     }
 

@@ -43,10 +43,10 @@ final class CharacterModel {
      * Trains a model; takes up to some seconds of one core.
      *
      * @param examples sentences by label
-     * @param syllables whether pairs of syllables count, too: 电梯 written 店题 is still recognised
+     * @param extended whether triples, pairs with a gap and pairs of syllables are terms, too
      */
-    static CharacterModel train(Map<String, List<String>> examples, boolean syllables) {
-        return train(examples, syllables, COST);
+    static CharacterModel train(Map<String, List<String>> examples, boolean extended) {
+        return train(examples, extended, COST);
     }
 
     /**
@@ -55,8 +55,8 @@ final class CharacterModel {
      *
      * @param examples sentences by label
      */
-    CharacterModel retrain(Map<String, List<String>> examples, boolean syllables) {
-        return train(examples, syllables, COST, this);
+    CharacterModel retrain(Map<String, List<String>> examples, boolean extended) {
+        return train(examples, extended, COST, this);
     }
 
     /** How many of these labels it tells apart. */
@@ -65,12 +65,12 @@ final class CharacterModel {
     }
 
     /** @param cost how closely the examples are followed */
-    static CharacterModel train(Map<String, List<String>> examples, boolean syllables, double cost) {
-        return train(examples, syllables, cost, null);
+    static CharacterModel train(Map<String, List<String>> examples, boolean extended, double cost) {
+        return train(examples, extended, cost, null);
     }
 
     private static CharacterModel train(
-            Map<String, List<String>> examples, boolean syllables, double cost, @Nullable CharacterModel start) {
+            Map<String, List<String>> examples, boolean extended, double cost, @Nullable CharacterModel start) {
         Map<String, List<String>> ordered = new TreeMap<>(examples);
         List<String> labels = List.copyOf(ordered.keySet());
         List<String> sentences = new ArrayList<>();
@@ -79,7 +79,8 @@ final class CharacterModel {
             sentences.add(PlainText.withoutAddress(sentence));
             targets.add(labels.indexOf(label));
         }));
-        TfIdf terms = TfIdf.of(sentences, 1, syllables);
+        // Most extended terms occur once; they would only fill the memory.
+        TfIdf terms = TfIdf.of(sentences, extended ? 2 : 1, extended);
         if (labels.size() < 2) {
             return new CharacterModel(labels, LinearModel.of(terms, new double[0], new double[0]));
         }

@@ -3,14 +3,14 @@ package org.bandeng.understanding;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import org.springframework.util.function.SingletonSupplier;
+import java.util.stream.IntStream;
 
 /**
  * Danger to life in a message, learned from thousands of messages of people in danger and of others who use the same words for
@@ -27,13 +27,13 @@ final class EmergencyDetector {
     static final String DANGER = "danger";
 
     /** From here on people on duty are called; chosen so that none of the dangers in several sets of messages is missed. */
-    private static final double ENOUGH = 0.45;
+    private static final double ENOUGH = 0.44;
 
-    /** Of what is farther from any danger as a whole, no clause is taken by itself. */
+    /** Below this the characters alone are sure that there is no danger. */
     private static final double NEAR = 0.05;
 
-    /** A clause alone must tell of it more plainly. */
-    private static final double PLAIN = 0.55;
+    /** A danger is told in about so many characters; the words around it must not drown them. */
+    private static final int WINDOW = 12;
 
     /** What people say before they come to the point: 好的谢谢 着火了. It must not make a danger sound harmless. */
     private static final Pattern COURTESY = Pattern.compile(
@@ -41,10 +41,6 @@ final class EmergencyDetector {
 
     /** From here on the characters alone are sure enough. */
     private static final double TELLING = 0.97;
-
-    private static final int SHORTEST_CLAUSE = 5;
-
-    private static final Pattern SENTENCE_PART = Pattern.compile("[，,。！!？?；;\\s]+");
 
     private static final int LONGEST_PIECE = 60;
 
@@ -63,11 +59,10 @@ final class EmergencyDetector {
     private final CharacterModel danger = TrainedModels.shipped().named(DANGER);
     private final CharacterModel kinds;
 
-    /** Made when the first message needs it: most have no character of a danger in them. */
-    private final Supplier<NearestExamples> meanings;
+    private final NearestExamples meanings;
 
-    /** One message is looked at several times, and so are its clauses. */
-    private final Cache<String, Double> recent =
+    /** One message is looked at several times. */
+    private final Cache<String, Danger> recent =
             Caffeine.newBuilder().maximumSize(REMEMBERED).build();
 
     /** @param examples messages by the danger that they speak of, {@code -}: none */
@@ -77,7 +72,7 @@ final class EmergencyDetector {
                 .filter(plain -> !kind.equals(NONE) || plain.length() < SHORT)
                 .forEach(plain -> verbatim.put(plain, kind.equals(NONE) ? "" : kind)));
         kinds = TrainedModels.shipped().get(kinds(examples), true);
-        meanings = SingletonSupplier.of(() -> new NearestExamples(byDanger(examples)));
+        meanings = new NearestExamples(byDanger(examples));
     }
 
     /** The examples by whether they speak of a danger. */
@@ -135,32 +130,11 @@ final class EmergencyDetector {
     }
 
     private Danger inWhole(String words) {
-        String plain = normalized(words);
-        if (plain.length() < SHORT || verbatim.containsKey(plain)) {
-            String kind = verbatim.getOrDefault(plain, "");
-            return new Danger(kind, kind.isEmpty() ? 0 : 1);
-        }
+
         return pieces(words).stream()
-                .map(piece -> danger(piece, words, probability(piece)))
-                .filter(danger -> !danger.kind().isEmpty())
-                .findFirst()
-                .orElseGet(() -> pieces(words).stream().anyMatch(piece -> probability(piece) >= NEAR)
-                        ? inOneClause(words)
-                        : Danger.NONE);
-    }
-
-    /** What the advice must be for: the clause that is most dangerous by itself; the piece if none is. */
-    private String worst(String piece, String words) {
-        return SENTENCE_PART
-                .splitAsStream(words)
-                .map(EmergencyDetector::normalized)
-                .filter(clause -> clause.length() >= SHORTEST_CLAUSE && probability(clause) >= PLAIN)
-                .max(Comparator.comparingDouble(this::probability))
-                .orElse(piece);
-    }
-
-    private Danger danger(String piece, String words, double probability) {
-        return probability >= ENOUGH ? new Danger(kind(piece, worst(piece, words)), probability) : Danger.NONE;
+                .map(piece -> recent.get(piece, this::inPiece))
+                .max(Comparator.comparingDouble(Danger::probability))
+                .orElse(Danger.NONE);
     }
 
     /** A long message piece by piece, as long as the examples are: one clause of danger would be lost among many others. */
@@ -178,36 +152,54 @@ final class EmergencyDetector {
         return pieces;
     }
 
-    /** How probable a present danger is: by its characters, and if they leave room for doubt by its meaning, too. */
-    private double probability(String normalized) {
-        return recent.get(normalized, this::measured);
-    }
-
-    private double measured(String normalized) {
-        double byCharacters = danger.probabilities(normalized).getOrDefault(DANGER, 0.0);
-        if (byCharacters < NEAR || byCharacters > TELLING) {
-            return byCharacters;
+    /** Three opinions count alike: the characters of the whole, those of its most dangerous window, and in doubt its meaning. */
+    private Danger inPiece(String piece) {
+        if (piece.length() < SHORT || verbatim.containsKey(piece)) {
+            String kind = verbatim.getOrDefault(piece, "");
+            return new Danger(kind, kind.isEmpty() ? 0 : 1);
         }
-        double byMeaning = meanings.get().probabilities(normalized).getOrDefault(DANGER, 0.0);
-        double both = Math.sqrt(byCharacters * byMeaning);
-        return both / (both + Math.sqrt((1 - byCharacters) * (1 - byMeaning)));
+        String window = worstWindow(piece);
+        double whole = byCharacters(piece);
+        double worst = byCharacters(window);
+        double probability = pooled(whole, worst);
+        if (probability >= NEAR && probability <= TELLING) {
+            probability = pooled(whole, worst, Math.max(byMeaning(piece), byMeaning(window)));
+        }
+        return probability >= ENOUGH ? new Danger(kind(piece, window), probability) : Danger.NONE;
     }
 
-    /** The one clause of a long complaint that plainly tells of a danger: 现在我就关在里头. */
-    private Danger inOneClause(String words) {
-        return SENTENCE_PART
-                .splitAsStream(words)
-                .map(EmergencyDetector::normalized)
-                .filter(clause -> clause.length() >= SHORTEST_CLAUSE && probability(clause) >= PLAIN)
-                .findFirst()
-                .map(clause -> new Danger(kind(clause, clause), PLAIN))
-                .orElse(Danger.NONE);
+    private String worstWindow(String piece) {
+        return IntStream.rangeClosed(0, piece.length() - WINDOW)
+                .mapToObj(from -> piece.substring(from, from + WINDOW))
+                .map(window -> Map.entry(window, byCharacters(window)))
+                .max(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
+                .orElse(piece);
     }
 
-    /** What the piece and its most dangerous clause together speak of. */
-    private String kind(String piece, String clause) {
+    /** The model has no opinion about characters that it has never seen, and says one half. */
+    private double byCharacters(String text) {
+        double probability = danger.probabilities(text).getOrDefault(DANGER, 0.0);
+        return probability == 0.5 ? 0 : probability;
+    }
+
+    private double byMeaning(String text) {
+        return meanings.probabilities(text).getOrDefault(DANGER, 0.0);
+    }
+
+    /** The probability whose odds are the geometric mean of the opinions' odds. */
+    private static double pooled(double... opinions) {
+        double logOdds = Arrays.stream(opinions)
+                .map(each -> Math.log(each / (1 - each)))
+                .average()
+                .orElseThrow();
+        return 1 / (1 + Math.exp(-logOdds));
+    }
+
+    /** What the piece and its most dangerous window together speak of. */
+    private String kind(String piece, String window) {
         Map<String, Double> whole = kinds.probabilities(piece);
-        return kinds.probabilities(clause).entrySet().stream()
+        return kinds.probabilities(window).entrySet().stream()
                 .max(Comparator.comparingDouble(each -> each.getValue() * whole.getOrDefault(each.getKey(), 0.0)))
                 .map(Map.Entry::getKey)
                 .orElse("");

@@ -17,10 +17,19 @@ import org.bandeng.chinese.Sounds;
 final class TfIdf {
 
     private static final long PAIR = 1L << 32;
+    private static final long TRIPLE = 1L << 48;
+
+    /** 关在里头 and 关在电梯里 share pairs whose characters stand up to so far apart. */
+    private static final int FARTHEST = 3;
+
+    private static final long GAP = 1L << 33;
+
+    /** 电梯 written 店题 is still recognised. */
     private static final long SYLLABLES = 1L << 62;
+
     private static final int SYLLABLE_BITS = 31;
 
-    private final boolean syllables;
+    private final boolean extended;
 
     /** Ascending. */
     private final long[] terms;
@@ -28,8 +37,8 @@ final class TfIdf {
     /** In the order of the terms. */
     private final float[] rarity;
 
-    private TfIdf(boolean syllables, long[] terms, float[] rarity) {
-        this.syllables = syllables;
+    private TfIdf(boolean extended, long[] terms, float[] rarity) {
+        this.extended = extended;
         this.terms = terms;
         this.rarity = rarity;
     }
@@ -46,11 +55,11 @@ final class TfIdf {
      * Counts the terms of sentences.
      *
      * @param least terms in fewer sentences are left out
-     * @param syllables whether pairs of syllables are terms, too: 电梯 written 店题 is still recognised
+     * @param extended whether triples, pairs with a gap and pairs of syllables are terms, too
      */
-    static TfIdf of(Collection<String> sentences, int least, boolean syllables) {
+    static TfIdf of(Collection<String> sentences, int least, boolean extended) {
         Map<Long, Integer> sentencesWith = new TreeMap<>();
-        sentences.forEach(sentence -> Arrays.stream(terms(sentence, syllables))
+        sentences.forEach(sentence -> Arrays.stream(terms(sentence, extended))
                 .distinct()
                 .forEach(term -> sentencesWith.merge(term, 1, Integer::sum)));
         sentencesWith.values().removeIf(count -> count < least);
@@ -61,7 +70,7 @@ final class TfIdf {
         for (int count : sentencesWith.values()) {
             rarity[i++] = (float) (Math.log((1.0 + sentences.size()) / (1.0 + count)) + 1);
         }
-        return new TfIdf(syllables, terms, rarity);
+        return new TfIdf(extended, terms, rarity);
     }
 
     /** How many terms there are. */
@@ -71,7 +80,7 @@ final class TfIdf {
 
     /** @param text without addresses, see {@link PlainText} */
     Weights weights(String text) {
-        long[] all = terms(text, syllables);
+        long[] all = terms(text, extended);
         int[] numbers = new int[all.length];
         float[] values = new float[all.length];
         int known = 0;
@@ -114,9 +123,9 @@ final class TfIdf {
     }
 
     /** Every term of a text as often as it occurs, ascending. */
-    private static long[] terms(String text, boolean syllables) {
+    private static long[] terms(String text, boolean extended) {
         int length = text.length();
-        long[] terms = new long[length + Math.max(0, length - 1) * (syllables ? 2 : 1)];
+        long[] terms = new long[length * (extended ? 3 + FARTHEST : 2)];
         int count = 0;
         long syllable = 0;
         for (int i = 0; i < length; i++) {
@@ -124,7 +133,13 @@ final class TfIdf {
             if (i > 0) {
                 terms[count++] = pair(text, i);
             }
-            if (syllables) {
+            if (extended) {
+                if (i > 1) {
+                    terms[count++] = TRIPLE | (long) text.charAt(i - 2) << 2 * Character.SIZE | both(text, i - 1, i);
+                }
+                for (int first = Math.max(0, i - FARTHEST); first < i - 1; first++) {
+                    terms[count++] = GAP | both(text, first, i);
+                }
                 long before = syllable;
                 syllable = Sounds.one(text.charAt(i)).hashCode() & Integer.MAX_VALUE;
                 if (i > 0) {
@@ -132,17 +147,21 @@ final class TfIdf {
                 }
             }
         }
-        Arrays.sort(terms);
-        return terms;
+        Arrays.sort(terms, 0, count);
+        return Arrays.copyOf(terms, count);
     }
 
     /** The term of a character and the one before it. */
     private static long pair(String text, int second) {
-        return PAIR | (long) text.charAt(second - 1) << Character.SIZE | text.charAt(second);
+        return PAIR | both(text, second - 1, second);
+    }
+
+    private static long both(String text, int first, int second) {
+        return (long) text.charAt(first) << Character.SIZE | text.charAt(second);
     }
 
     void write(DataOutputStream out) throws IOException {
-        out.writeBoolean(syllables);
+        out.writeBoolean(extended);
         out.writeInt(terms.length);
         for (int i = 0; i < terms.length; i++) {
             out.writeLong(terms[i]);
@@ -151,13 +170,13 @@ final class TfIdf {
     }
 
     static TfIdf read(DataInputStream in) throws IOException {
-        boolean syllables = in.readBoolean();
+        boolean extended = in.readBoolean();
         long[] terms = new long[in.readInt()];
         float[] rarity = new float[terms.length];
         for (int i = 0; i < terms.length; i++) {
             terms[i] = in.readLong();
             rarity[i] = in.readFloat();
         }
-        return new TfIdf(syllables, terms, rarity);
+        return new TfIdf(extended, terms, rarity);
     }
 }

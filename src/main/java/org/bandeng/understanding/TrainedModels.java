@@ -63,8 +63,8 @@ final class TrainedModels {
     }
 
     /** Whether a model was trained with these examples. */
-    boolean has(Map<String, List<String>> examples, boolean syllables) {
-        return models.containsKey(key(examples, syllables));
+    boolean has(Map<String, List<String>> examples, boolean extended) {
+        return models.containsKey(key(examples, extended));
     }
 
     /** The shipped model of that name, for whose training more is needed than the program has. */
@@ -77,14 +77,14 @@ final class TrainedModels {
     }
 
     /** The model for examples; if it is not here, the one that knows most of the labels is retrained. */
-    CharacterModel get(Map<String, List<String>> examples, boolean syllables) {
-        CharacterModel known = models.get(key(examples, syllables));
+    CharacterModel get(Map<String, List<String>> examples, boolean extended) {
+        CharacterModel known = models.get(key(examples, extended));
         return known != null
                 ? known
                 : models.values().stream()
                         .max(Comparator.comparingInt(model -> model.sharedLabels(examples.keySet())))
-                        .map(model -> model.retrain(examples, syllables))
-                        .orElseGet(() -> CharacterModel.train(examples, syllables));
+                        .map(model -> model.retrain(examples, extended))
+                        .orElseGet(() -> CharacterModel.train(examples, extended));
     }
 
     /**
@@ -92,16 +92,16 @@ final class TrainedModels {
      *
      * @param file need not exist; holds one model
      */
-    CharacterModel get(Map<String, List<String>> examples, boolean syllables, Path file) {
-        if (has(examples, syllables)) {
-            return get(examples, syllables);
+    CharacterModel get(Map<String, List<String>> examples, boolean extended, Path file) {
+        if (has(examples, extended)) {
+            return get(examples, extended);
         }
         TrainedModels before = kept(file);
-        if (before.has(examples, syllables)) {
-            return before.get(examples, syllables);
+        if (before.has(examples, extended)) {
+            return before.get(examples, extended);
         }
-        CharacterModel model = get(examples, syllables);
-        keep(Map.of(key(examples, syllables), model), file);
+        CharacterModel model = get(examples, extended);
+        keep(Map.of(key(examples, extended), model), file);
         return model;
     }
 
@@ -155,8 +155,8 @@ final class TrainedModels {
     }
 
     /** Tells training data apart. */
-    static UUID key(Map<String, List<String>> examples, boolean syllables) {
+    static UUID key(Map<String, List<String>> examples, boolean extended) {
         return UUID.nameUUIDFromBytes(
-                (VERSION + " " + syllables + " " + new TreeMap<>(examples)).getBytes(StandardCharsets.UTF_8));
+                (VERSION + " " + extended + " " + new TreeMap<>(examples)).getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -47,8 +47,8 @@ final class ModelTrainer {
         Map<UUID, CharacterModel> models = new HashMap<>();
         for (TrainingData data : TrainingData.all()) {
             models.put(
-                    TrainedModels.key(data.examples(), data.syllables()),
-                    CharacterModel.train(data.examples(), data.syllables()));
+                    TrainedModels.key(data.examples(), data.extended()),
+                    CharacterModel.train(data.examples(), data.extended()));
         }
         models.put(TrainedModels.key(EmergencyDetector.DANGER), trainDanger());
         TrainedModels.write(models, RESOURCES.resolve(TrainedModels.FILE));
@@ -94,7 +94,7 @@ final class ModelTrainer {
      *
      * @param examples sentences by label
      */
-    record TrainingData(Map<String, List<String>> examples, boolean syllables) {
+    record TrainingData(Map<String, List<String>> examples, boolean extended) {
 
         static List<TrainingData> all() {
             Map<String, List<String>> emergencies = EmergencyDetector.examples();

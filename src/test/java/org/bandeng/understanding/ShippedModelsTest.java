@@ -10,7 +10,7 @@ class ShippedModelsTest {
     void wereTrainedWithTheShippedExamples() {
         assertThat(ModelTrainer.TrainingData.all())
                 .as("Examples were changed and the models were not trained again: run bin/train")
-                .allMatch(data -> TrainedModels.shipped().has(data.examples(), data.syllables()));
+                .allMatch(data -> TrainedModels.shipped().has(data.examples(), data.extended()));
         assertThat(ModelTrainer.DIGEST)
                 .as("Examples were changed and the models were not trained again: run bin/train")
                 .hasContent(ModelTrainer.digest());

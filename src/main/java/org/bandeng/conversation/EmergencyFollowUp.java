@@ -7,9 +7,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.bandeng.dialog.Engine;
 import org.bandeng.dialog.Input;
+import org.bandeng.dialog.Script;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.understanding.EmergencyReply;
 import org.bandeng.understanding.Intent;
@@ -51,17 +53,21 @@ class EmergencyFollowUp {
     /** What words are to the danger that the resident reported; empty: there is none, or they are about something else. */
     Mono<Input.Event> reply(MessageContext messageContext, Input.Words words) {
         StoredConversation.Emergency emergency = messageContext.before().emergency();
+        Optional<Script> command = messageContext.release().scripts().startedBy(words.text());
         if (emergency == null
                 || emergency.since().plus(LASTS).isBefore(Instant.now(clock))
-                || messageContext.release().scripts().startedBy(words.text()).isPresent()
+                || command.filter(EmergencyFollowUp::answersByItself).isPresent()
                 || corrects(messageContext, words)
                 || messageContext.isInDialog() && words.reading().place().named()) {
             return Mono.empty();
         }
         String alarm = words.reading().alarm();
-        Prediction<EmergencyReply> reply =
-                messageContext.release().understanding().emergencyReply(words.text());
+        // 喂 and 救命 ask whether anybody is coming.
+        Prediction<EmergencyReply> reply = command.isPresent()
+                ? new Prediction<>(EmergencyReply.HURRY, 1)
+                : messageContext.release().understanding().emergencyReply(words.text());
         boolean sure = reply.probability() >= SURE;
+        Prediction<Intent> intent = messageContext.interpreter().intent(words.text(), false);
         boolean over = sure && reply.kind() == EmergencyReply.OVER && alarm.isEmpty();
         // 喷水池旁边 answers the question where it is; 没人被困 does not.
         boolean answers = !over
@@ -75,14 +81,10 @@ class EmergencyFollowUp {
         DialogRelease release = messageContext.release();
         String plain = release.advisedFor(release.understanding().alarm(words.text(), PLAIN));
         boolean another = !plain.isEmpty() && !plain.equals(ANY) && !plain.equals(emergency.alarm());
+        // 南门的杆子快抬起来让消防车进 names another place and is part of the rescue.
         boolean reports = alarm.isEmpty()
-                && new FollowingWords(
-                                release,
-                                words,
-                                messageContext.interpreter().intent(words.text(), false),
-                                null,
-                                Set.of())
-                        .areNew();
+                && !(sure && reply.kind() == EmergencyReply.HURRY)
+                && new FollowingWords(release, words, intent, null, Set.of()).areNew();
         return dialogActionExecutor
                 .own(emergency.ticket(), messageContext)
                 .filter(ticket -> ticket.status().isOpen() && !(reports && isElsewhere(words, ticket)))
@@ -98,6 +100,12 @@ class EmergencyFollowUp {
                     }
                     return new Input.Event(over ? OVER : REPLY, words, known, List.of());
                 });
+    }
+
+    /** 人工, 查进度 and 谢谢 mean the same as always; another 救命 must not open a second ticket. */
+    private static boolean answersByItself(Script script) {
+        return script.head().events().contains("thanks")
+                || script.head().interrupts() && !script.head().events().contains("emergency");
     }
 
     /** 3号楼的灯坏了, an hour after a fire in 5号楼. */

@@ -34,6 +34,9 @@ record FollowingWords(
 
     private static final Pattern ANOTHER = Pattern.compile("^(?:还有(?!没)|另外|再报|再说一|对了|顺便|顺带)");
 
+    /** 在水表井后头 is not about water. */
+    private static final Pattern LOCATES = Pattern.compile("^(?:就|是|位置)?(?:在|靠|挨着)");
+
     private static final double PROBABLE = 0.6;
     private static final double CLEAR = 0.75;
 
@@ -57,11 +60,13 @@ record FollowingWords(
                     || !input.reading().place().named() && OF_WHAT_WAS_REPORTED.contains(intent.kind());
             return other || !remark;
         }
-        if (matter.title().equals(latest.title())) {
+        if (matter.title().equals(latest.title())
+                || intent.kind() == Intent.ADD && LOCATES.matcher(input.text()).find()) {
             return false;
         }
         return switch (intent.kind()) {
-            case REPORT -> other || another || intent.probability() >= PROBABLE;
+            // A remark does not repeat the address.
+            case REPORT -> other || another || input.reading().place().named() || intent.probability() >= PROBABLE;
             case QUESTION ->
                 intent.probability() >= CLEAR
                         || release.understanding().answer(input.text()).isPresent();

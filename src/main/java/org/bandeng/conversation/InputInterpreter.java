@@ -56,7 +56,7 @@ public record InputInterpreter(
     private static final Pattern TICKET = Pattern.compile("(?:编号|工单号?|单号)[:：\\s]*[0-9]{2,9}号?");
 
     /** 我上礼拜报的那个事. */
-    private static final Pattern REPORTED = Pattern.compile("(?:报|登记|反映|投诉)(?:的|过|了)");
+    private static final Pattern REPORTED = Pattern.compile("(?:报|登记|反映|投诉)(?:的|过|了)|单子|工单|办完");
 
     private static final double PROBABLE = 0.5;
     private static final double SURE = 0.9;

@@ -48,6 +48,10 @@ class MessageRouter {
     /** Whoever says more of the same kind so soon means the same: 二楼的也不亮. */
     private static final Duration STILL_TELLING = Duration.ofMinutes(10);
 
+    /** 不等了 还是让机器人来吧, but not 别让机器人回我. */
+    private static final Pattern BACK_TO_BOT = Pattern.compile(
+            "(?:^|[，,。\\s])(?:那|我|就|还是|先){0,3}(?:(?:让|用|找|跟|和|叫|[换转切]回?|回到?)(?:机器人|小板凳)[来说办弄登记聊吧好就行了]{0,5}|不[用要等找]转?人工了)[。！!]?$");
+
     private static final int SHOWN_WORDS = 16;
 
     private static final Duration COMFORT_AGAIN = Duration.ofMinutes(10);
@@ -198,6 +202,14 @@ class MessageRouter {
     private Mono<MessageContext.TurnResult> answered(
             MessageContext messageContext, Input.Words input, String choice, List<RecentTicket> all) {
         String words = input.text();
+        if (messageContext.resident().withStaffSince() != null
+                && input.reading().alarm().isEmpty()
+                && BACK_TO_BOT.matcher(words).find()) {
+            Optional<Script> bot = messageContext.release().scripts().startedBy("机器人");
+            if (bot.isPresent()) {
+                return dialogs.on("#" + bot.get().name(), messageContext);
+            }
+        }
         Optional<Script> command = messageContext.release().scripts().startedBy(words);
         boolean takesBack = !messageContext.isInDialog()
                 && kind(

@@ -33,9 +33,12 @@ public enum ReplyIntent {
 
     private static final double PROBABLE = 0.5;
 
+    /** After a wrong withdrawal nobody comes. Less certain words are noted on the ticket, where staff read them. */
+    private static final double WITHDRAWS = 0.7;
+
     /** 自己亮了 不用来了: who says so wants nobody to look whether it is true. */
-    private static final Pattern CALLED_OFF =
-            Pattern.compile("不用(?:再)?(?:来|管|修|派|过来|跑|弄|处理|麻烦)|(?<!特)别(?:再|白)?(?:来|派|修|跑)|白跑|撤(?:了|掉|单)|取消");
+    private static final Pattern CALLED_OFF = Pattern.compile(
+            "不用(?:再)?(?:来|管|修|派|过来|跑|弄|处理|麻烦)|(?<!特)别(?:再|白)?(?:来|派|修|跑)|白跑|撤(?:了|掉|单)|取消|不麻烦|当我?没[说报]|不报了");
 
     private static final Pattern REPAIRED = Pattern.compile("(?:修|换|弄|处理|解决)好|师傅");
 
@@ -86,13 +89,18 @@ public enum ReplyIntent {
      */
     static ReplyIntent of(String words, Prediction<Intent> intent) {
         ReplyIntent said = of(words);
-        if (said == MARK || said == CHOICE || intent.probability() < PROBABLE) {
+        if (said == MARK || said == CHOICE || intent.probability() < PROBABLE && !callsOff(words, intent)) {
             return said;
         }
         return switch (intent.kind()) {
-            case CANCEL -> KEPT.matcher(words).find() ? WORDS : CANCEL;
+            case CANCEL ->
+                callsOff(words, intent)
+                                || intent.probability() >= WITHDRAWS
+                                        && !KEPT.matcher(words).find()
+                        ? CANCEL
+                        : WORDS;
             case CORRECT -> CORRECT;
-            case DONE -> isCalledOff(words) ? CANCEL : DONE;
+            case DONE -> callsOff(words, intent) ? CANCEL : DONE;
             case UNDONE -> UNDONE;
             case PROGRESS -> URGE;
             case THANKS -> THANKS;
@@ -102,8 +110,15 @@ public enum ReplyIntent {
         };
     }
 
+    /** Whether the words say that nobody need come, and the classifier leans the same way. */
+    static boolean callsOff(String words, Prediction<Intent> intent) {
+        return (intent.kind() == Intent.CANCEL || intent.kind() == Intent.DONE)
+                && isCalledOff(words)
+                && !KEPT.matcher(words).find();
+    }
+
     /** Whether it works again without anybody of ours; 修好了 不用再来了 says that somebody has been there. */
-    static boolean isCalledOff(String words) {
+    private static boolean isCalledOff(String words) {
         return CALLED_OFF.matcher(words).find()
                 && (words.contains("自己") || !REPAIRED.matcher(words).find());
     }

@@ -48,6 +48,13 @@ record ScriptChoice(DialogRelease release, String opinion) {
     /** A question about something that also could be repaired must be a clear one. */
     private static final double CLEAR = 0.8;
 
+    private static final double CERTAIN = 0.93;
+
+    /** 不是规定周末不能施工吗 and 猫的问题归你们不 want something done. */
+    private static final Pattern RHETORICAL = Pattern.compile("(?<!是)不是.{2,20}[吗嘛么]|难道|凭什么|归不?归?你们|管不管|没人管");
+
+    private static final Pattern CLAUSE = Pattern.compile("[，,。！!？?；;\\s]+");
+
     private static final int SPECIFIC = 3;
 
     /** Fewer letters say nothing by which anybody could be sent. */
@@ -71,18 +78,28 @@ record ScriptChoice(DialogRelease release, String opinion) {
             return category.get().name();
         }
         Optional<Script> wanted = intent.probability() < needed(intent.kind(), words)
+                        && !(inDialog && ReplyIntent.callsOff(words, intent))
                 ? Optional.empty()
                 : event(intent, words, inDialog)
-                        .filter(event -> !event.equals("address") || isJustAddress(words))
+                        .filter(event -> !event.equals("address")
+                                || isJustAddress(words)
+                                || intent.probability() >= CERTAIN
+                                        && analysis.place().named()
+                                        && reportsNothing(words))
                         .flatMap(release.scripts()::on);
         if (wanted.isPresent()) {
             return wanted.get().name();
         }
         boolean asks = intent.kind() == Intent.QUESTION
                 && !SUBJECT_ALONE.matcher(words.strip()).matches()
-                && (!matter || intent.probability() >= CLEAR)
+                && (!matter && !RHETORICAL.matcher(words).find() || intent.probability() >= CLEAR)
                 && (letters(words) >= TELLING || intent.probability() >= PROBABLE);
-        if (asks || category.isEmpty() && release.understanding().answer(words).isPresent()) {
+        // 3号楼门口扔了个旧床垫 does not ask where old furniture goes.
+        boolean reports = intent.kind() == Intent.REPORT && analysis.place().named();
+        if (asks
+                || !reports
+                        && category.isEmpty()
+                        && release.understanding().answer(words).isPresent()) {
             return release.answering().map(Script::name).orElse("");
         }
         if (!inDialog
@@ -98,8 +115,11 @@ record ScriptChoice(DialogRelease release, String opinion) {
     }
 
     /** 你找个师傅来 ends many a long report, and asks for no talk. */
-    private static double needed(Intent intent, String words) {
-        return intent != Intent.PERSON ? PROBABLE : letters(words) > SHORT ? CLEAR : QUITE_PROBABLE;
+    private double needed(Intent intent, String words) {
+        if (intent != Intent.PERSON) {
+            return PROBABLE;
+        }
+        return letters(words) > SHORT || isProbablyMatter(words) ? CLEAR : QUITE_PROBABLE;
     }
 
     /** The only matter that has a long word for itself (晾衣架): a new script is found although others have more examples. */
@@ -120,9 +140,13 @@ record ScriptChoice(DialogRelease release, String opinion) {
                                         .intent(rest, EnumSet.allOf(Intent.class))
                                         .kind()
                                 != Intent.REPORT
-                        && release.understanding().categories(rest).stream()
-                                .limit(1)
-                                .noneMatch(guess -> guess.probability() >= PROBABLE && isMatter(guess));
+                        && !isProbablyMatter(rest);
+    }
+
+    private boolean isProbablyMatter(String words) {
+        return release.understanding().categories(words).stream()
+                .limit(1)
+                .anyMatch(guess -> guess.probability() >= PROBABLE && isMatter(guess));
     }
 
     private boolean isMatter(Analysis.Guess guess) {
@@ -142,7 +166,9 @@ record ScriptChoice(DialogRelease release, String opinion) {
                     case THANKS -> inDialog || !isNothingElse(words) ? null : "thanks";
                     // What is over before it was registered need not be.
                     case DONE ->
-                        inDialog && (intent.probability() >= CLEAR || ReplyIntent.isCalledOff(words)) ? "cancel" : null;
+                        inDialog && (intent.probability() >= CLEAR || ReplyIntent.callsOff(words, intent))
+                                ? "cancel"
+                                : null;
                     default -> null;
                 });
     }
@@ -156,6 +182,14 @@ record ScriptChoice(DialogRelease release, String opinion) {
                         && release.understanding().categories(rest).stream()
                                 .limit(1)
                                 .noneMatch(guess -> guess.isSure() && isMatter(guess));
+    }
+
+    /** 老房子卖了 gives the reason for a new address; 马桶堵了 beside an address is a report. */
+    private boolean reportsNothing(String words) {
+        return !AnswerPatterns.namesTrouble(words)
+                && CLAUSE.splitAsStream(words)
+                        .map(clause -> release.understanding().intent(clause, EnumSet.allOf(Intent.class)))
+                        .noneMatch(intent -> intent.kind() == Intent.REPORT && intent.probability() >= PROBABLE);
     }
 
     /** Whether words say what is wrong. */

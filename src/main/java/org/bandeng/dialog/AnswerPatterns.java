@@ -143,6 +143,11 @@ public final class AnswerPatterns {
                 && EMPTY_WORDS.matcher(rest).replaceAll("").length() < SOMETHING;
     }
 
+    /** Whether words say that something leaks, is blocked, is broken or the like. */
+    public static boolean namesTrouble(String words) {
+        return TROUBLE.matcher(words).find() || BROKEN.matcher(words).find();
+    }
+
     /** A menu of numbered lines. */
     static String numbered(List<String> lines) {
         StringBuilder menu = new StringBuilder();

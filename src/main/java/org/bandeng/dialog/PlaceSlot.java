@@ -18,7 +18,7 @@ record PlaceSlot(boolean home) implements SlotType {
 
     /** 喷水池旁边, 车棚最里头: a place in somebody's own words. */
     private static final Pattern SOMEWHERE = Pattern.compile(
-            "[东西南北上下左右前后里外中旁边]+(边|面|头|侧|间|口|角)|旁边|附近|对面|隔壁|楼下|楼上|楼顶|门口|拐角|拐弯|尽头|当中|之间|[门路街园池亭棚库场站房店桥坡角区楼栋梯室厅台院处口边]$");
+            "[东西南北上下左右前后里外中旁边]+(边|面|头|侧|间|口|角)|旁边|附近|对面|隔壁|楼下|楼上|楼顶|门口|拐角|拐弯|尽头|当中|之间|[门路街园池亭棚库场站房店桥坡角区楼栋梯室厅台院处口边外旁前后]$");
 
     private static final int SHORTEST = 2;
 

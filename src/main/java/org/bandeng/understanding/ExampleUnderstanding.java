@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.Position;
@@ -34,6 +35,10 @@ public final class ExampleUnderstanding implements Understanding {
 
     /** The release that residents meet, the one before it, and one being tried. */
     private static final int TAUGHT_AT_ONCE = 4;
+
+    /** 灯是修好了 可是包装盒丢在楼道 is not about the lamp. */
+    private static final Pattern SETTLED =
+            Pattern.compile("^.{0,20}(?:[修换弄]好了|没毛病|没问题).{0,4}(?:可是|但是|不过|就是)(?=[^又]{8})");
 
     private static final Cache<UUID, Learned> LEARNED =
             Caffeine.newBuilder().maximumSize(TAUGHT_AT_ONCE).build();
@@ -138,7 +143,12 @@ public final class ExampleUnderstanding implements Understanding {
 
     @Override
     public List<Analysis.Guess> categories(String words) {
-        return recent.get(matter(words), each -> categorizer().guess(each)).guesses();
+        return guesses(words).guesses();
+    }
+
+    private Categorizer.Guesses guesses(String words) {
+        return recent.get(
+                matter(words), each -> categorizer().guess(SETTLED.matcher(each).replaceFirst("")));
     }
 
     @Override
@@ -172,8 +182,7 @@ public final class ExampleUnderstanding implements Understanding {
     @Override
     public Analysis understand(String words, PlaceDirectory placeDirectory, @Nullable Place within, LocalDateTime now) {
         String head = head(words);
-        Categorizer.Guesses guesses =
-                recent.get(matter(words), each -> categorizer().guess(each));
+        Categorizer.Guesses guesses = guesses(words);
         EmergencyDetector.Danger danger = EmergencyDetector.shipped().in(words);
         return new Analysis(
                 guesses.guesses(),

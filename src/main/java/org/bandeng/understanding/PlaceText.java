@@ -10,6 +10,8 @@ final class PlaceText {
 
     private static final String NUMBER = "[0-9零〇一二两三四五六七八九十百幺a-z]";
 
+    private static final Pattern DIGIT = Pattern.compile(NUMBER);
+
     private static final Pattern DASHES = Pattern.compile("(?<=" + NUMBER + ")\\s*[—–－─~杠]+\\s*(?=" + NUMBER + ")");
 
     private static final Pattern SEPARATED =
@@ -52,6 +54,13 @@ final class PlaceText {
     private static final Pattern UNIT = Pattern.compile("[0-9]{1,2}\\s*单元");
     private static final Pattern HOUSE = Pattern.compile("[0-9a-z]\\s*(?:号楼|栋|幢|座|#)");
 
+    /** The 1. of 1.12号楼路灯坏. */
+    private static final Pattern LIST_NUMBER = Pattern.compile("(?<![^\\s,;。:])[1-9]\\.(?=[0-9]{1,3}(?:号楼|栋|幢))");
+
+    /** A clause that only says where the resident lives, or where nobody is to go. */
+    private static final Pattern ELSEWHERE = Pattern.compile(
+            "(?:我们?家?住在?|别去|不用去|不要去)[0-9]{1,3}(?:号楼|栋|幢)(?:[0-9]{1,2}单元)?[0-9]{0,4}[室了的]?(?=[,。\\s]|不过|但|可)");
+
     private PlaceText() {}
 
     /** What is meant, in the spelling of the directory. */
@@ -70,6 +79,9 @@ final class PlaceText {
 
     private static String asSaid(String words) {
         String text = PlainText.narrow(words).toLowerCase(Locale.ROOT);
+        text = LIST_NUMBER
+                .matcher(PersonalData.PLATE.matcher(text).replaceAll(" "))
+                .replaceAll("");
         text = SPACES.matcher(simple(text)).replaceAll("");
         text = QUANTITY.matcher(DATE.matcher(text).replaceAll("")).replaceAll("");
         text = DASHES.matcher(text).replaceAll("-");
@@ -103,7 +115,7 @@ final class PlaceText {
     private static String units(String text) {
         StringBuilder mended = new StringBuilder(text);
         for (int i = 1; i + 1 < mended.length(); i++) {
-            boolean numbered = String.valueOf(mended.charAt(i - 1)).matches(NUMBER);
+            boolean numbered = DIGIT.matcher(mended).region(i - 1, i).matches();
             boolean misheard = "而儿耳伞散".indexOf(mended.charAt(i - 1)) >= 0;
             if ((numbered || misheard)
                     && Sounds.areAlike(mended.charAt(i), '单')
@@ -124,6 +136,8 @@ final class PlaceText {
                 after = UNIT.matcher(back.group()).replaceAll("") + after;
             }
         }
-        return withoutDenied(after);
+        String meant = withoutDenied(after);
+        String rest = ELSEWHERE.matcher(meant).replaceFirst("");
+        return HOUSE.matcher(rest).find() ? rest : meant;
     }
 }

@@ -14,11 +14,12 @@ import java.util.regex.Pattern;
  */
 final class RequestSplitter {
 
-    private static final Pattern CLAUSE = Pattern.compile("[，,。！!？?；;\\n]+|(?=(?:还有|另外|顺便|顺嘴|再就是|再一个|再有|对了))|\\s+");
+    private static final Pattern CLAUSE =
+            Pattern.compile("[，,。！!？?；;\\n]+|(?=(?:还有|另外|顺便|顺嘴|再就是|再一个|再有|对了|第[二三](?![天次层排回])))|\\s+");
 
     /** Words that open another request; 一是, 2. and the like. */
     private static final Pattern JOINT = Pattern.compile(
-            "^(?:(?=[^也]{1,5}也(?:不(?:亮|通|热|转|动|走|出水|制冷|能用)|没[水电气]|坏|堵|漏|停|掉|裂|烂|松|破|锈))|还有|另外|顺便|顺带|顺嘴(?:提一句)?|再就是|再一个|再有|再说|对了|其次|第[一二三]件?|一个是|[一二三]是|[一二三1-3][、.．]|(?:也|又)还?)");
+            "^(?:(?=[^也]{1,5}也(?:不(?:亮|通|热|转|动|走|出水|制冷|能用)|没[水电气]|坏|堵|漏|停|掉|裂|烂|松|破|锈))|还有|另外|顺便|顺带|顺嘴(?:提一句)?|再就是|再一个|再有|再说|对了|首先|其次|第[一二三][件个]?|一个是|[一二三]是|[一二三1-3][、.．]|(?:也|又)还?)");
 
     /**
      * A clause without a joint tells how it is (半夜过车咣咣响), unless it names a place of its own and is plainly about something else. At the
@@ -26,9 +27,13 @@ final class RequestSplitter {
      */
     private static final double PLAIN = 0.92;
 
-    private static final Pattern PLACE = Pattern.compile("[0-9一二三四五六七八九十]{1,3}(?:号楼|栋|幢|单元)|[东南西北]门|车库|广场");
+    private static final Pattern PLACE = Pattern.compile("[0-9一二三四五六七八九十]{1,3}(?:号楼|栋|幢|单元)|[东南西北]门|车库|地库|广场|[棚廊园亭]的");
 
-    private static final double AFTER_A_JOINT = 0.6;
+    /** The resident says that several things follow, or sets them apart. */
+    private static final Pattern SEVERAL =
+            Pattern.compile("[两三俩几23][个件]?(?:事|问题)|[；;]|还有|另外|顺便|再就是|再一个|其次|^[1一][.、．是]");
+
+    private static final double AFTER_A_JOINT = 0.5;
 
     /** Shorter ones are about nothing. */
     private static final int SHORTEST = 6;
@@ -53,12 +58,19 @@ final class RequestSplitter {
         StringBuilder before = new StringBuilder();
         StringBuilder at = before;
         boolean joint = false;
+        boolean announced = SEVERAL.matcher(words).find();
         for (String clause : clauses(words)) {
             if (JOINT.matcher(clause).replaceFirst("").isBlank()) {
                 joint = true;
                 continue;
             }
-            String category = category(clause, byCategory.isEmpty(), joint);
+            String category = category(
+                    clause,
+                    byCategory.isEmpty(),
+                    joint
+                            || announced
+                                    && (byCategory.isEmpty()
+                                            || PLACE.matcher(clause).find()));
             joint = false;
             if (!category.isEmpty()) {
                 at = byCategory.computeIfAbsent(category, key -> new StringBuilder());

@@ -1,0 +1,95 @@
+package org.bandeng.conversation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.bandeng.support.House;
+import org.bandeng.support.TestProgram;
+import org.bandeng.support.TestResident;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Residents add, correct and take back in their own words. Their tickets end up as a good clerk would leave them. */
+class ConversationRepairIT {
+
+    private final TestProgram program = House.program();
+    private final TestResident auntLi = TestResident.of(program);
+
+    @BeforeEach
+    void thePlatformWorks() {
+        House.weChat().works();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "不用给我回电话 扫了就行, true",
+        "照片就算了 我不会拍, true",
+        "先别取消, true",
+        "在六楼水表井后头, true",
+        "嗯嗯, true",
+        "人家是在搬家 当我没说, false",
+        "已经没了 不用来了, false"
+    })
+    void onlyAClearWithdrawalEndsTheTicket(String words, boolean open) {
+        auntLi.reports("10号楼4单元门口的垃圾没人扫");
+
+        auntLi.says(words);
+
+        assertThat(herTickets("open")).containsExactly(open);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"喂", "救命", "已经报警了", "南门的杆子快抬起来让消防车进"})
+    void wordsDuringAFireReachItsTicket(String words) {
+        auntLi.says("9号楼4单元着火了");
+
+        assertThat(auntLi.says(words)).doesNotContain("没事就好");
+
+        assertThat(herTickets("(select note from ticket_event where ticket_id = t.id order by id desc limit 1)"))
+                .containsExactly(words);
+    }
+
+    @Test
+    void aLostChildGetsItsOwnAdvice() {
+        assertThat(auntLi.says("四岁女儿在南门一转眼不见了")).contains("110", "衣着").doesNotContain("锁好门");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "我住10号楼2单元 不过堵的是11号楼3单元门口的下水道, 幸福里11号楼3单元",
+        "11号楼4单元那盏路灯不亮 遛狗都看不清路, 幸福里11号楼4单元",
+        "11号楼2单元门口有车乱停 苏B3K218, 幸福里11号楼2单元"
+    })
+    void theTicketNamesWhereTheTroubleIs(String words, String place) {
+        auntLi.reports(words);
+
+        assertThat(herTickets("place_text")).containsExactly(place);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"以后报修都按8栋4单元803这个地址", "新来的租户 住8幢四单元803 备注一下"})
+    void anAddressInManyWordsOpensNoTicket(String words) {
+        assertThat(auntLi.says(words)).contains("您住在幸福里8号楼4单元803");
+        assertThat(herTickets("open")).isEmpty();
+    }
+
+    @Test
+    void aResidentReturnsToTheBotInOwnWords() {
+        auntLi.says("人工");
+
+        assertThat(auntLi.says("别让机器人回我")).doesNotContain("我在呢");
+        assertThat(auntLi.says("不等了 还是让机器人来吧")).contains("我在呢");
+    }
+
+    private List<Object> herTickets(String column) {
+        return program
+                .rows("select %s as value from ticket t join resident r on r.id = t.resident_id where open_id = '%s'"
+                        .formatted(column, auntLi.openId()))
+                .stream()
+                .map(row -> row.get("value"))
+                .toList();
+    }
+}

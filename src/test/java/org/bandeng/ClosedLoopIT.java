@@ -87,6 +87,15 @@ class ClosedLoopIT {
         stewardSun.says("我的任务");
     }
 
+    @Test
+    void theBotClaimsACallOnlyIfItCanArrive() {
+        assertThat(auntLi.says("3号楼2单元着火了")).contains("已经发消息叫");
+
+        program.rows("update resident set followed = false where id in (select resident_id from staff)");
+
+        assertThat(uncleWang.says("3号楼1单元着火了")).contains("没有能直接叫到的人", "119");
+    }
+
     private void mondayMorning() {
         LocalDate monday = LocalDate.now(clock).with(TemporalAdjusters.next(DayOfWeek.MONDAY));
         clock.becomes(monday + "T10:00");

@@ -14,6 +14,7 @@ import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.issue.SimilarTickets;
+import org.bandeng.outbox.OutboxRelay;
 import org.bandeng.survey.Surveys;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.ChangeReason;
@@ -41,6 +42,7 @@ class DialogActionExecutor {
     private final Surveys surveys;
     private final Residents residents;
     private final Transcript transcript;
+    private final OutboxRelay relay;
     private final CommunityProperties community;
     private final StaffAccounts staff;
     private final AssigneeCommands assigneeCommands;
@@ -54,6 +56,7 @@ class DialogActionExecutor {
             Surveys surveys,
             Residents residents,
             Transcript transcript,
+            OutboxRelay relay,
             CommunityProperties community,
             StaffAccounts staff,
             AssigneeCommands assigneeCommands,
@@ -65,6 +68,7 @@ class DialogActionExecutor {
         this.surveys = surveys;
         this.residents = residents;
         this.transcript = transcript;
+        this.relay = relay;
         this.community = community;
         this.staff = staff;
         this.assigneeCommands = assigneeCommands;
@@ -168,8 +172,16 @@ class DialogActionExecutor {
         return reporter(messageContext)
                 .flatMap(actor -> desk.open(ticket, actor))
                 .flatMap(opened -> attach(opened, messageContext)
-                        .then(Mono.defer(() -> open.urgent() ? transcript.toldStaffOf(opened.id()) : Mono.just(false)))
+                        .then(Mono.defer(() -> open.urgent() ? reachesStaff(opened) : Mono.just(false)))
                         .map(told -> with(facts(opened, messageContext), "ticket.told", String.valueOf(told))));
+    }
+
+    /** A notification that waits until the steward writes again has called nobody. */
+    private Mono<Boolean> reachesStaff(Ticket ticket) {
+        return transcript
+                .notificationsToStaff(ticket.id())
+                .concatMap(each -> relay.canReach(each.getKey(), each.getValue()))
+                .reduce(false, Boolean::logicalOr);
     }
 
     /** Whoever looks after the community reports what they see on patrol the same way. */

@@ -115,7 +115,7 @@ class DialogRunner {
             done.add(dialogAction);
             if (dialogAction instanceof DialogAction.OpenTicket open && open.urgent()) {
                 emergency = new StoredConversation.Emergency(
-                        outcome.values().getOrDefault("ticket.number", ""), alarm(), now);
+                        outcome.values().getOrDefault("ticket.number", ""), alarm(), now, null);
             }
             if (dialogAction instanceof DialogAction.FindTickets) {
                 shown = outcome.offered().stream().map(Candidate::value).toList();

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.bandeng.dialog.Engine;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Script;
@@ -29,6 +30,11 @@ class EmergencyFollowUp {
     private static final String REPLY = "emergency-reply";
 
     private static final String MORE = "more";
+
+    private static final Pattern RESCUERS = Pattern.compile("消防[车员队]|救护车|急救|救援|警车|警察|(?<![0-9])1(?:19|20|10)(?![0-9])");
+
+    private static final String LIFT = "lift";
+    private static final Pattern TRAPPED = Pattern.compile("(?<!没人|没有人)被困|困在|[出下]不[来去]");
 
     /** A cry for help alone. */
     private static final String ANY = "help";
@@ -68,7 +74,13 @@ class EmergencyFollowUp {
                 : messageContext.release().understanding().emergencyReply(words.text());
         boolean sure = reply.probability() >= SURE;
         Prediction<Intent> intent = messageContext.interpreter().intent(words.text(), false);
-        boolean over = sure && reply.kind() == EmergencyReply.OVER && alarm.isEmpty();
+        boolean relapse = emergency.calledOffAt() != null;
+        if (relapse
+                && (alarm.isEmpty() && intent.kind() != Intent.UNDONE
+                        || words.reading().place().named())) {
+            return Mono.empty();
+        }
+        boolean over = !relapse && sure && reply.kind() == EmergencyReply.OVER && alarm.isEmpty();
         // 喷水池旁边 answers the question where it is; 没人被困 does not.
         boolean answers = !over
                 && messageContext.isInDialog()
@@ -80,10 +92,16 @@ class EmergencyFollowUp {
         // 里面老人喘不上气 needs other advice than the lift.
         DialogRelease release = messageContext.release();
         String plain = release.advisedFor(release.understanding().alarm(words.text(), PLAIN));
-        boolean another = !plain.isEmpty() && !plain.equals(ANY) && !plain.equals(emergency.alarm());
+        // 被困 sounds like a lift. In a fire its advice, to stay inside, could kill.
+        boolean trapped = TRAPPED.matcher(words.text()).find();
+        boolean another = !plain.isEmpty()
+                && (!plain.equals(LIFT)
+                        || words.text().contains("电梯") && !emergency.alarm().equals("fire"))
+                && !plain.equals(ANY)
+                && !plain.equals(emergency.alarm());
         // 南门的杆子快抬起来让消防车进 names another place and is part of the rescue.
         boolean reports = alarm.isEmpty()
-                && !(sure && reply.kind() == EmergencyReply.HURRY)
+                && !RESCUERS.matcher(words.text()).find()
                 && new FollowingWords(release, words, intent, null, Set.of()).areNew();
         return dialogActionExecutor
                 .own(emergency.ticket(), messageContext)
@@ -96,16 +114,23 @@ class EmergencyFollowUp {
                         known.put("alarm", another ? plain : emergency.alarm());
                         // 2单元 asks for nothing.
                         boolean asksForNothing = words.reading().place().named();
-                        known.put("wants", another ? "advice" : asksForNothing ? MORE : wants(reply.kind()));
+                        known.put(
+                                "wants",
+                                another
+                                                || relapse
+                                                || trapped && !emergency.alarm().equals(LIFT)
+                                        ? "advice"
+                                        : asksForNothing ? MORE : wants(reply.kind()));
                     }
                     return new Input.Event(over ? OVER : REPLY, words, known, List.of());
                 });
     }
 
-    /** 人工, 查进度 and 谢谢 mean the same as always; another 救命 must not open a second ticket. */
+    /** 停水, 人工, 查进度 and 谢谢 mean the same as always; another 救命 must not open a second ticket. */
     private static boolean answersByItself(Script script) {
-        return script.head().events().contains("thanks")
-                || script.head().interrupts() && !script.head().events().contains("emergency");
+        var events = script.head().events();
+        return !events.contains("emergency")
+                && (script.isMatter() || script.head().interrupts() || events.contains("thanks"));
     }
 
     /** 3号楼的灯坏了, an hour after a fire in 5号楼. */

@@ -56,7 +56,7 @@ public record InboundMessage(
         record Text(String text, String choice) implements Content {
             @Override
             public Content toRead() {
-                return new Text(Content.toRead(text), choice);
+                return new Text(Emoticons.decoded(Content.toRead(text)), choice);
             }
         }
 

@@ -5,11 +5,13 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.Position;
+import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.Corrections;
@@ -58,6 +60,9 @@ public record InputInterpreter(
     /** 我上礼拜报的那个事. */
     private static final Pattern REPORTED = Pattern.compile("(?:报|登记|反映|投诉)(?:的|过|了)|单子|工单|办完");
 
+    private static final Pattern ADDRESS =
+            Pattern.compile("[0-9一二三四五六七八九十]{1,3}(?:号楼|栋|幢)(?: ?[0-9一二三四五六七八九十]{1,2}单元)?(?:[0-9]{3,4})?");
+
     private static final double PROBABLE = 0.5;
     private static final double SURE = 0.9;
 
@@ -83,10 +88,15 @@ public record InputInterpreter(
         // Which ticket is meant says nothing of what is wanted.
         String rest = TICKET.matcher(text).replaceAll("");
         Prediction<Intent> own = release.understanding().intent(rest.isBlank() ? text : rest, possible);
-        if (!reported && !inDialog && REPORTED.matcher(text).find()) {
-            // They reported it elsewhere, by telephone for one.
+        if (!reported && !inDialog) {
             Prediction<Intent> any = release.understanding().intent(text, EnumSet.allOf(Intent.class));
-            if (any.kind() == Intent.PROGRESS && any.probability() >= SURE) {
+            // They reported it elsewhere, by telephone for one, or they say 算了 once more.
+            boolean fits =
+                    any.kind() == Intent.PROGRESS && REPORTED.matcher(text).find()
+                            || any.kind() == Intent.CANCEL
+                                    && !release.soundsLikeMatter(text)
+                                    && !AnswerPatterns.namesTrouble(text);
+            if (fits && any.probability() >= SURE) {
                 return any;
             }
         }
@@ -198,12 +208,32 @@ public record InputInterpreter(
         Prediction<Intent> intent = intent(text, inDialog);
         boolean calm = inDialog || intent.probability() >= PROBABLE && CALM.contains(intent.kind());
         return new MessageAnalysis(
-                HomeAddress.match(text, analysis.place(), home),
+                place(text, analysis),
                 time == null ? null : new TimeMatch(time.value(), time.text(), time.past()),
                 new ScriptChoice(release, opinion.matter()).of(text, analysis, intent, inDialog),
                 // 三楼拐角那个 must be clearer than a first message.
-                calm && analysis.alarmProbability() < CLEAR_ALARM ? "" : release.advisedFor(analysis.alarm()),
+                calm && analysis.alarmProbability() < CLEAR_ALARM || asksForHelpText(text)
+                        ? ""
+                        : release.advisedFor(analysis.alarm()),
                 List.of());
+    }
+
+    private boolean asksForHelpText(String text) {
+        return release.scripts()
+                .startedBy(text)
+                .filter(script -> script.head().events().contains("help"))
+                .isPresent();
+    }
+
+    /** Before an office has imported its places, an address counts as it was said. */
+    private PlaceMatch place(String text, Analysis analysis) {
+        if (directory.places().isEmpty()) {
+            Matcher address = ADDRESS.matcher(Corrections.affirmed(text));
+            if (address.find()) {
+                return new PlaceMatch(List.of(new Candidate("", address.group())), true, true);
+            }
+        }
+        return HomeAddress.match(text, analysis.place(), home);
     }
 
     /** The first of several requests, under all the words, with the others beside it; a place told of one is that of all. */

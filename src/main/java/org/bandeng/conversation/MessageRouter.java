@@ -50,7 +50,7 @@ class MessageRouter {
 
     /** 不等了 还是让机器人来吧, but not 别让机器人回我. */
     private static final Pattern BACK_TO_BOT = Pattern.compile(
-            "(?:^|[，,。\\s])(?:那|我|就|还是|先){0,3}(?:(?:让|用|找|跟|和|叫|[换转切]回?|回到?)(?:机器人|小板凳)[来说办弄登记聊吧好就行了]{0,5}|不[用要等找]转?人工了)[。！!]?$");
+            "^(?:不等了|算了|太慢了)?[，,。\\s]*(?:那|我|就|还是|先){0,3}(?:(?:让|用|找|跟|和|叫|[换转切]回?|回到?)(?:机器人|小板凳)[来说办弄登记聊吧好就行了]{0,5}|不[用要等找]转?人工了)[。！!]?$");
 
     private static final int SHOWN_WORDS = 16;
 
@@ -195,8 +195,9 @@ class MessageRouter {
     private Mono<MessageContext.TurnResult> inEmergency(MessageContext messageContext, Input.Event event) {
         return event.name().equals(EmergencyFollowUp.OVER)
                 ? dialogs.take(messageContext, event)
-                        .map(turnResult -> turnResult.with(turnResult.after().during(null)))
-                : unlessTakenOver(messageContext, () -> dialogs.take(messageContext, event));
+                        .map(turnResult -> turnResult.with(turnResult.after().calledOff(Instant.now(clock))))
+                : unlessTakenOver(messageContext, () -> dialogs.take(messageContext, event))
+                        .map(turnResult -> turnResult.with(turnResult.after().calledOff(null)));
     }
 
     private Mono<MessageContext.TurnResult> answered(

@@ -37,8 +37,8 @@ public enum ReplyIntent {
     private static final double WITHDRAWS = 0.7;
 
     /** 自己亮了 不用来了: who says so wants nobody to look whether it is true. */
-    private static final Pattern CALLED_OFF = Pattern.compile(
-            "不用(?:再)?(?:来|管|修|派|过来|跑|弄|处理|麻烦)|(?<!特)别(?:再|白)?(?:来|派|修|跑)|白跑|撤(?:了|掉|单)|取消|不麻烦|当我?没[说报]|不报了");
+    private static final Pattern CALLED_OFF =
+            Pattern.compile("不用(?:再)?(?:来|管|修|派|过来|跑|弄|处理|麻烦)|(?<!特)别(?:再|白)?(?:来|派|修|跑)|白跑|撤(?:了|掉|单)|取消");
 
     private static final Pattern REPAIRED = Pattern.compile("(?:修|换|弄|处理|解决)好|师傅");
 
@@ -68,8 +68,12 @@ public enum ReplyIntent {
                 Pattern.compile("(修好|好|亮|通|可以|能用|解决|处理好|处理|弄好|办好|搞定|恢复|正常|挪走|开走|清走|清理|换好|来水|来电|不漏|不堵|没问题|走)(啦|了)"));
     }
 
-    /** 先别取消, 别来太早: they still want it. */
-    private static final Pattern KEPT = Pattern.compile("(?:别|不要|不用|不能|甭)(?:给我|急着|先)?(?:取消|撤)|别来(?:太|得)");
+    /** These last words leave no doubt, whatever reason stands before them. */
+    private static final Pattern NEVER_MIND = Pattern.compile("(?:当我?没[说报]过?|不麻烦你?您?们?了|不报了)[吧哈啊。！!]{0,3}$");
+
+    /** 先别取消, 别来太早, 明天再来, 再不修我不报了: they still want it. */
+    private static final Pattern KEPT = Pattern.compile(
+            "(?:别|不要|不用|不能|甭)(?:给我|急着|先)?(?:取消|撤)|别来(?:太|得)|没(?:说|有|想|让)要?(?:取消|撤)|不是要?(?:取消|撤)|等[明后]天|(?:今天|[上中下]午|晚上)[先就]?(?:别|不用)来|再不|的话|(?:明天|后天|改天|下午|晚点|周.)再?来");
 
     /** The name in scripts. */
     public String code() {
@@ -113,7 +117,8 @@ public enum ReplyIntent {
     /** Whether the words say that nobody need come, and the classifier leans the same way. */
     static boolean callsOff(String words, Prediction<Intent> intent) {
         return (intent.kind() == Intent.CANCEL || intent.kind() == Intent.DONE)
-                && isCalledOff(words)
+                && (NEVER_MIND.matcher(words).find()
+                        || (intent.probability() >= PROBABLE || words.endsWith("不用来了")) && isCalledOff(words))
                 && !KEPT.matcher(words).find();
     }
 

@@ -29,8 +29,8 @@ record ScriptChoice(DialogRelease release, String opinion) {
             "(?:[0-9一二三四五六七八九十]{1,3}+(?:号楼|栋|幢|座|单元|门|室|号)?+)++|以前|现在|刚刚|刚|地址|住址|门牌|登记|新家|家里|搬家|搬|到|去|来|住|在|我们|我|你们|你|她|他|的|了|啦|换|改|成|为|把|帮|给|是|记|一下|下|家|从|要|不|再|以后|麻烦|请|啊|哈|跟|说|声");
 
     /** 想问下充电的事: they have not yet asked. */
-    private static final Pattern SUBJECT_ALONE =
-            Pattern.compile("(?:你好|您好)?[，,\\s]*我?[想要]?(?:问|咨询|打听|了解)(?:一?下|个)?.{0,6}(?:的?事|的?问题|的?情况)儿?[。.!！~]?");
+    private static final Pattern SUBJECT_ALONE = Pattern.compile(
+            "(?:你好|您好)?[，,\\s]*我?[想要]?(?:问|咨询|打听|了解)(?:一?下|个)?.{0,6}(?:的?事|的?问题|的?情况)儿?[。.!！~]?|我?[想要]?请?(?:问问?|打听)(?:一?下)?[。.!！~]?");
 
     private static final Pattern POLITE =
             Pattern.compile("(?:谢谢|多谢|感谢|谢了|谢啦|辛苦|麻烦|劳驾|师傅|你们|您们|大家|领导|物业|社区|您|你|哈|啊|[，,。.！!、\\s])++");
@@ -187,9 +187,13 @@ record ScriptChoice(DialogRelease release, String opinion) {
     /** 老房子卖了 gives the reason for a new address; 马桶堵了 beside an address is a report. */
     private boolean reportsNothing(String words) {
         return !AnswerPatterns.namesTrouble(words)
-                && CLAUSE.splitAsStream(words)
-                        .map(clause -> release.understanding().intent(clause, EnumSet.allOf(Intent.class)))
-                        .noneMatch(intent -> intent.kind() == Intent.REPORT && intent.probability() >= PROBABLE);
+                && CLAUSE.splitAsStream(words).noneMatch(this::reports);
+    }
+
+    private boolean reports(String clause) {
+        Prediction<Intent> intent = release.understanding().intent(clause, EnumSet.allOf(Intent.class));
+        return intent.kind() == Intent.REPORT && intent.probability() >= PROBABLE
+                || intent.kind() != Intent.ADDRESS && release.soundsLikeMatter(clause);
     }
 
     /** Whether words say what is wrong. */

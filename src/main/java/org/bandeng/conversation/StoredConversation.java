@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param comfortedAt when a resident who waits for a person was last told so; null: never
  * @param question what the resident has just asked and got an answer to; empty once anything else was said
  * @param shown the tickets that were just shown as a list, by number; empty once anything else was said
- * @param emergency the danger that they reported; null: none, or it is over
+ * @param emergency the danger that they reported; null: none
  */
 public record StoredConversation(
         int version,
@@ -32,8 +32,13 @@ public record StoredConversation(
      *
      * @param ticket its number
      * @param alarm the kind of danger
+     * @param calledOffAt when the resident said that it is over; null: they have not, or it came back
      */
-    public record Emergency(String ticket, String alarm, Instant since) {}
+    public record Emergency(
+            String ticket,
+            String alarm,
+            Instant since,
+            @Nullable Instant calledOffAt) {}
 
     public static final int VERSION = 3;
 
@@ -63,6 +68,11 @@ public record StoredConversation(
 
     StoredConversation comforted(Instant now) {
         return new StoredConversation(VERSION, talk, waits, askedAt, now, shown, question, emergency);
+    }
+
+    /** @param at when the resident said that the danger is over; null: it goes on */
+    StoredConversation calledOff(@Nullable Instant at) {
+        return emergency == null ? this : during(new Emergency(emergency.ticket, emergency.alarm, emergency.since, at));
     }
 
     StoredConversation during(@Nullable Emergency present) {

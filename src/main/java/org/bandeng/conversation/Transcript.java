@@ -8,9 +8,11 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
+import org.bandeng.data.Rows;
 import org.bandeng.ticket.TicketId;
 import org.jspecify.annotations.Nullable;
 import org.springframework.r2dbc.core.DatabaseClient;
@@ -245,14 +247,15 @@ public class Transcript {
                 .one();
     }
 
-    /** Whether somebody who works on tickets was written to about one. */
-    Mono<Boolean> toldStaffOf(TicketId ticket) {
-        return database.sql("""
-                        select exists (select 1 from message where ticket_id = :ticket and direction = 'out'
-                            and notice like 'work-%') as told""")
+    /** The notifications about a ticket that were written to those who work on it: recipient and name of each. */
+    Flux<Map.Entry<ResidentId, String>> notificationsToStaff(TicketId ticket) {
+        return database.sql(
+                        "select resident_id, notice from message where ticket_id = :ticket and direction = 'out' and notice like 'work-%'")
                 .bind("ticket", ticket.value())
-                .mapValue(Boolean.class)
-                .one();
+                .map(row ->
+                        Map.entry(new ResidentId(row.get("resident_id", Long.class)), row.get("notice", String.class)))
+                .all()
+                .transform(Rows::readAll);
     }
 
     /** Whether a person has written to the resident since then. */

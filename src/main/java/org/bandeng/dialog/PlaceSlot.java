@@ -18,7 +18,10 @@ record PlaceSlot(boolean home) implements SlotType {
 
     /** 喷水池旁边, 车棚最里头: a place in somebody's own words. */
     private static final Pattern SOMEWHERE = Pattern.compile(
-            "[东西南北上下左右前后里外中旁边]+(边|面|头|侧|间|口|角)|旁边|附近|对面|隔壁|楼下|楼上|楼顶|门口|拐角|拐弯|尽头|当中|之间|[门路街园池亭棚库场站房店桥坡角区楼栋梯室厅台院处口边外旁前后]$");
+            "[东西南北上下左右前后里外中旁边]+(边|面|头|侧|间|口|角)|旁边|附近|对面|隔壁|楼下|楼上|楼顶|门口|拐角|拐弯|尽头|当中|之间|那儿?$|米$|区[0-9]|[门路街园池亭棚库场站房店桥坡角区楼栋梯室厅台院处口边外旁前后]$");
+
+    /** 三楼到四楼拐角 is in every building. */
+    private static final Pattern FLOOR_ALONE = Pattern.compile("[就在是]{0,2}[0-9一二三四五六七八九十]{1,2}[楼层]");
 
     private static final int SHORTEST = 2;
 
@@ -82,6 +85,12 @@ record PlaceSlot(boolean home) implements SlotType {
         boolean coarse = !moment.coarse().equals(Answer.NOTHING);
         if (!coarse && isNoPlace(words.text())) {
             return moment.tries() < PATIENCE ? SlotMatch.NONE : SlotMatch.SKIPPED;
+        }
+        if (!coarse
+                && moment.tries() == 0
+                && FLOOR_ALONE.matcher(words.text()).lookingAt()
+                && !words.reading().place().named()) {
+            return SlotMatch.NONE;
         }
         return coarse
                         || moment.tries() + 1 >= TRIES

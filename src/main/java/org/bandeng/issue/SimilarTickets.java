@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.ResidentId;
@@ -39,6 +40,9 @@ public class SimilarTickets {
     /** Words that are shorter tell nothing. */
     private static final int TELLING = 4;
 
+    private static final Pattern INDOORS =
+            Pattern.compile("我家(?![门楼这那])|家里|屋里|马桶|厨房|卫生间|卧室|客厅|单元[0-9]{3,4}+(?!室?(?:门|的?楼道))");
+
     private final DatabaseClient database;
     private final Tickets tickets;
     private final Comparison comparison;
@@ -63,8 +67,8 @@ public class SimilarTickets {
      */
     public Mono<Ticket> find(
             ResidentId resident, String category, Place place, PlaceDirectory placeDirectory, String words) {
-        Long[] places = Nearby.of(place, placeDirectory, comparison.spreads(category, words))
-                .toArray(Long[]::new);
+        boolean spreads = comparison.spreads(category, words);
+        Long[] places = Nearby.of(place, placeDirectory, spreads).toArray(Long[]::new);
         return database.sql("""
                         select t.number, t.words, t.summary, t.place_id = :place as here from ticket t
                         where t.category = :category and t.place_id = any(:places) and t.resident_id <> :resident
@@ -81,6 +85,8 @@ public class SimilarTickets {
                         row.get("here", Boolean.class),
                         ComparedWords.of(row)))
                 .all()
+                .filter(open ->
+                        spreads || !areDifferentFlats(words, open.words().words()))
                 .collectList()
                 .filter(open -> !open.isEmpty())
                 .publishOn(Schedulers.boundedElastic())
@@ -89,6 +95,11 @@ public class SimilarTickets {
                         .or(() -> nearest(
                                 open.stream().filter(each -> !each.here()).toList(), words, ONE_CAUSE))))
                 .flatMap(tickets::numbered);
+    }
+
+    /** The plumber who comes to 301 does not look at the toilet of 102. */
+    private static boolean areDifferentFlats(String one, String other) {
+        return INDOORS.matcher(one).find() || INDOORS.matcher(other).find();
     }
 
     private Optional<TicketNumber> nearest(List<Open> open, String words, double least) {

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.bandeng.community.OpenId;
+import org.bandeng.community.ResidentId;
 import org.bandeng.live.ChangeFeed;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -81,6 +82,12 @@ public class OutboxRelay implements SmartLifecycle {
         return delivery.deliver(PendingMessage.unrecorded(resident, text), DeliveryRoute.SERVICE)
                 .doOnNext(outcome -> LOG.warn("A resident was told without any record: {}", outcome))
                 .then();
+    }
+
+    /** Whether WeChat allows a notification of that name to somebody now. Its delivery can still fail. */
+    public Mono<Boolean> canReach(ResidentId recipient, String notice) {
+        return messageQuota.of(recipient).map(quota -> !quota.open(templates.waysFor(notice))
+                .isEmpty());
     }
 
     /** Shows a resident whose answer takes long that somebody is writing. */

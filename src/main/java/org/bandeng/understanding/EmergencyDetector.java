@@ -42,6 +42,16 @@ final class EmergencyDetector {
     /** From here on the characters alone are sure enough. */
     private static final double TELLING = 0.97;
 
+    /** A clause alone must be so clear. */
+    private static final double PLAIN = 0.93;
+
+    /** How probable a danger is that only one clause tells of. */
+    private static final double BY_ONE_CLAUSE = 0.7;
+
+    private static final int SHORTEST_CLAUSE = 5;
+    private static final Pattern SENTENCE_PART = Pattern.compile("[，,。！!？?；;\\s]+");
+    private static final Pattern NOT_NOW = Pattern.compile("上次|上回|昨|去年|那天|后来|原来|结果|以为|万一|要是|如果|演[习练]|新闻|电视|没事|出来了|灭了");
+
     private static final int LONGEST_PIECE = 60;
 
     private static final int REMEMBERED = 2_000;
@@ -133,7 +143,24 @@ final class EmergencyDetector {
 
         return pieces(words).stream()
                 .map(piece -> recent.get(piece, this::inPiece))
+                .filter(found -> !found.kind().isEmpty())
                 .max(Comparator.comparingDouble(Danger::probability))
+                .orElseGet(() -> inOneClause(words));
+    }
+
+    /** 电梯年检过期了，我被困住了，按钮也不灵: one clause is beyond doubt, and the others do not say that it is over or imagined. */
+    private Danger inOneClause(String words) {
+        if (NOT_NOW.matcher(words).find()) {
+            return Danger.NONE;
+        }
+        return SENTENCE_PART
+                .splitAsStream(words)
+                .map(EmergencyDetector::normalized)
+                .filter(clause -> clause.length() >= SHORTEST_CLAUSE && byCharacters(clause) >= PLAIN)
+                .map(clause -> recent.get(clause, this::inPiece))
+                .filter(found -> found.probability() >= PLAIN)
+                .findFirst()
+                .map(found -> new Danger(found.kind(), BY_ONE_CLAUSE))
                 .orElse(Danger.NONE);
     }
 

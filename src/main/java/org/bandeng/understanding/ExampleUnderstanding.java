@@ -147,8 +147,15 @@ public final class ExampleUnderstanding implements Understanding {
     }
 
     private Categorizer.Guesses guesses(String words) {
-        return recent.get(
-                matter(words), each -> categorizer().guess(SETTLED.matcher(each).replaceFirst("")));
+        return recent.get(matter(words), this::guess);
+    }
+
+    private Categorizer.Guesses guess(String words) {
+        String rest = SETTLED.matcher(words).replaceFirst("");
+        Categorizer.Guesses ofRest = categorizer().guess(rest);
+        return rest.equals(words) || ofRest.guesses().get(0).isSure()
+                ? ofRest
+                : categorizer().guess(words);
     }
 
     @Override

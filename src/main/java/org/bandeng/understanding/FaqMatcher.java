@@ -22,6 +22,9 @@ final class FaqMatcher {
     /** Anything else that residents say may be nearer by so much. */
     private static final double AS_NEAR = 0.01;
 
+    /** An office writes one wording of a question where the program ships ten, so its own may be so much farther. */
+    private static final double OWN_AHEAD = 0.08;
+
     /** The words say a little beside the meaning: 居住证 is not 身份证. */
     private static final double WORDS = 0.15;
 
@@ -70,13 +73,20 @@ final class FaqMatcher {
         List<Fit> near = fits.stream()
                 .filter(fit -> fits.get(0).score() - fit.score() <= APART)
                 .toList();
-        List<Fit> own = near.stream().filter(fit -> fit.entry().own()).toList();
+        List<Fit> office = fits.stream()
+                .filter(fit ->
+                        fit.entry().own() && fit.score() > SURE && fits.get(0).score() - fit.score() <= OWN_AHEAD)
+                .toList();
+        List<Fit> own = office.stream()
+                .filter(fit -> office.get(0).score() - fit.score() <= APART)
+                .toList();
         // What the office wrote goes before what comes with the program.
         List<Fit> meant = own.isEmpty() ? near : own;
         Fit best = meant.get(0);
         return best.score() > SURE
                         && meant.size() == 1
-                        && best.meaning() + AS_NEAR > others.closestOutside(category, unanswered, asked.meaning())
+                        && best.meaning() + (own.isEmpty() ? AS_NEAR : OWN_AHEAD)
+                                > others.closestOutside(category, unanswered, asked.meaning())
                 ? Optional.of(best.entry())
                 : Optional.empty();
     }

@@ -32,8 +32,6 @@ final class PlaceReader {
     /** Who says where home is tells of something elsewhere, if a street is named, too. */
     private static final Pattern HOME = Pattern.compile("我家?(?:是|在|住)|家住|住在");
 
-    private static final Pattern DOOR = Pattern.compile("(?:号楼|栋|幢)[0-9]{1,2}单元");
-
     /** Who shares a position stands at the place, or as far from it as positions are wrong between houses. */
     private static final double HERE_METRES = 60;
 
@@ -72,7 +70,7 @@ final class PlaceReader {
         boolean unknown = UNKNOWN_PHASE.matcher(rest).find() && names.hasPhases();
         List<Place> spots = named(named, false);
         boolean foreign = UnknownPlaces.in(
-                upToDoor(without(named.stream().filter(PlaceReader::isTelling).toList(), text)));
+                without(named.stream().filter(PlaceReader::isTelling).toList(), text));
         if (!spots.isEmpty() && !unknown && !foreign) {
             return reading(spots(spots, compounds, parts, within), parts, true);
         }
@@ -87,12 +85,6 @@ final class PlaceReader {
             return reading(names.units(within, ChineseNumbers.digits(bare.group(1))), parts, true);
         }
         return reading(compounds, parts, !compounds.isEmpty());
-    }
-
-    /** A street or compound stands before its doors; 看不清路 after a full address names no street. */
-    private static String upToDoor(String text) {
-        Matcher door = DOOR.matcher(text);
-        return door.find() && !HOME.matcher(text).find() ? text.substring(0, door.end()) : text;
     }
 
     /** 广场 and 公交站 are the last words of many names. */

@@ -54,12 +54,10 @@ final class PlaceText {
     private static final Pattern UNIT = Pattern.compile("[0-9]{1,2}\\s*单元");
     private static final Pattern HOUSE = Pattern.compile("[0-9a-z]\\s*(?:号楼|栋|幢|座|#)");
 
-    /** The 1. of 1.12号楼路灯坏. */
-    private static final Pattern LIST_NUMBER = Pattern.compile("(?<![^\\s,;。:])[1-9]\\.(?=[0-9]{1,3}(?:号楼|栋|幢))");
-
-    /** A clause that only says where the resident lives, or where nobody is to go. */
-    private static final Pattern ELSEWHERE = Pattern.compile(
-            "(?:我们?家?住在?|别去|不用去|不要去)[0-9]{1,3}(?:号楼|栋|幢)(?:[0-9]{1,2}单元)?[0-9]{0,4}[室了的]?(?=[,。\\s]|不过|但|可)");
+    /** Where nobody is to go, or the home of a resident who goes on to say that the trouble is in another building. */
+    private static final Pattern ELSEWHERE =
+            Pattern.compile("(?:别|不用|不要)去%1$s|我们?家?住在?%1$s(?=[,。\\s]*+(?:(?:不过|但是?|可是).?.?|.{1,3}的)[是在][0-9])"
+                    .formatted("[0-9]{1,3}(?:号楼|栋|幢)(?:[0-9]{1,2}单元)?+[0-9]{0,4}+[室了的]?"));
 
     private PlaceText() {}
 
@@ -79,9 +77,7 @@ final class PlaceText {
 
     private static String asSaid(String words) {
         String text = PlainText.narrow(words).toLowerCase(Locale.ROOT);
-        text = LIST_NUMBER
-                .matcher(PersonalData.PLATE.matcher(text).replaceAll(" "))
-                .replaceAll("");
+        text = PersonalData.PLATE.matcher(text).replaceAll(" ");
         text = SPACES.matcher(simple(text)).replaceAll("");
         text = QUANTITY.matcher(DATE.matcher(text).replaceAll("")).replaceAll("");
         text = DASHES.matcher(text).replaceAll("-");

@@ -33,6 +33,9 @@ final class RequestSplitter {
     private static final Pattern SEVERAL =
             Pattern.compile("[两三俩几23][个件]?(?:事|问题)|[；;]|还有|另外|顺便|再就是|再一个|其次|^[1一][.、．是]");
 
+    /** The 1. of 1.12号楼路灯坏 is no part of the address. */
+    private static final Pattern LIST_NUMBER = Pattern.compile("(?<![^\\s，,；;。：:])[1-9][.．、]");
+
     private static final double AFTER_A_JOINT = 0.5;
 
     /** Shorter ones are about nothing. */
@@ -59,6 +62,7 @@ final class RequestSplitter {
         StringBuilder at = before;
         boolean joint = false;
         boolean announced = SEVERAL.matcher(words).find();
+        boolean listed = LIST_NUMBER.matcher(words).results().count() > 1;
         for (String clause : clauses(words)) {
             if (JOINT.matcher(clause).replaceFirst("").isBlank()) {
                 joint = true;
@@ -75,7 +79,8 @@ final class RequestSplitter {
             if (!category.isEmpty()) {
                 at = byCategory.computeIfAbsent(category, key -> new StringBuilder());
             }
-            at.append(at.length() == 0 ? "" : "，").append(clause);
+            at.append(at.length() == 0 ? "" : "，")
+                    .append(listed ? LIST_NUMBER.matcher(clause).replaceFirst("") : clause);
         }
         if (byCategory.size() < 2 || byCategory.size() > MOST) {
             return List.of(words);

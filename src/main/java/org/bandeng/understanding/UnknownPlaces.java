@@ -20,7 +20,7 @@ final class UnknownPlaces {
 
     /** What stands before 小区, 路 or 广场 without being a name. */
     private static final Pattern NO_NAME = Pattern.compile(
-            ".*(?:[区我们咱本这那个你的住在整全进出到外是旧壁他别近型档通各每马公道走铁电网线短断管思水陆堵占让修铺带迷大小条了过上下一半问末后前入绕问顺挡拦路面侧旁]|门口|[旁路外里楼这那后前]边)$");
+            ".*(?:[区我们咱本这那个你的住在整全进出到外是旧壁他别近型档通各每马公道走铁电网线短断管思水陆堵占让修铺带迷大小条了过上下一半问末后前入绕问顺挡拦路面侧旁]|门口|不[清见着了]|[旁路外里楼这那后前]边)$");
 
     private UnknownPlaces() {}
 

@@ -12,6 +12,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.data.redis.core.script.RedisScript;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /**
  * Remembers the unencrypted calls. Their signature does not cover the body: whoever has seen one could send words of somebody else under it.
@@ -52,6 +53,7 @@ class SeenCalls {
                         List.of("bandeng:call:" + signature),
                         List.of(digest(body), String.valueOf(remembered.toMillis())))
                 .timeout(PATIENCE)
+                .publishOn(Schedulers.parallel())
                 .onErrorResume(problem -> {
                     LOG.warn("It is not known whether a call came before", problem);
                     return Mono.just(true);

@@ -28,6 +28,11 @@ class ConversationRepairIT {
         "不用给我回电话 扫了就行, true",
         "照片就算了 我不会拍, true",
         "先别取消, true",
+        "算了，我等明天吧, true",
+        "不麻烦的话今天来一下, true",
+        "今天别来了 明天再来, true",
+        "我没说要取消, true",
+        "再不修以后我不报了, true",
         "在六楼水表井后头, true",
         "嗯嗯, true",
         "人家是在搬家 当我没说, false",
@@ -52,6 +57,38 @@ class ConversationRepairIT {
                 .containsExactly(words);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"我妈还在里面出不来", "有人被困", "我被困在家里了"})
+    void peopleTrappedInAFireGetAdviceForAFire(String words) {
+        auntLi.says("9号楼4单元着火了");
+
+        assertThat(auntLi.says(words)).contains("119", "到窗口呼救").doesNotContain("空气够用");
+    }
+
+    @Test
+    void aDangerThatComesBackContinuesItsTicket() {
+        auntLi.says("9号楼3单元有人晕倒了");
+        assertThat(auntLi.says("没事了 虚惊一场")).contains("没事就好");
+
+        assertThat(auntLi.says("又不行了")).contains("请马上打 120");
+
+        assertThat(herTickets("summary")).singleElement().asString().contains("又不行了");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"help", "Help", "/:strong", "/:rose", "/::)", "算了不弄了", "我想问问"})
+    void wordsThatReportNothingOpenNoTicket(String words) {
+        assertThat(auntLi.says(words)).isNotEmpty();
+        assertThat(herTickets("summary")).isEmpty();
+    }
+
+    @Test
+    void anotherFlatGetsItsOwnTicket() {
+        TestResident.of(program).reports("6号楼2单元301马桶堵了");
+
+        assertThat(auntLi.says("6号楼2单元102马桶堵了")).contains("登记好了");
+    }
+
     @Test
     void aLostChildGetsItsOwnAdvice() {
         assertThat(auntLi.says("四岁女儿在南门一转眼不见了")).contains("110", "衣着").doesNotContain("锁好门");
@@ -60,6 +97,8 @@ class ConversationRepairIT {
     @ParameterizedTest
     @CsvSource({
         "我住10号楼2单元 不过堵的是11号楼3单元门口的下水道, 幸福里11号楼3单元",
+        "我住3号楼2单元，家里着火了，就在5号楼对面, 幸福里3号楼2单元",
+        "我现在住5号楼2单元301，屋里有蟑螂, 幸福里5号楼2单元301",
         "11号楼4单元那盏路灯不亮 遛狗都看不清路, 幸福里11号楼4单元",
         "11号楼2单元门口有车乱停 苏B3K218, 幸福里11号楼2单元"
     })

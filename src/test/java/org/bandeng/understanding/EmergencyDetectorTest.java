@@ -102,6 +102,8 @@ class EmergencyDetectorTest {
         "有个老人晕倒在花坛边, injury",
         "路中间的井盖没了，是个大洞, manhole",
         "楼顶有人要跳楼, suicide",
+        "电梯年检过期了，我被困住了，按钮也不灵, lift",
+        "物业费怎么交，停车费多少钱，厨房着火了，发票能开吗, fire",
         "救命啊, help"
     })
     void hearsWhatEverybodySays(String words, String danger) {

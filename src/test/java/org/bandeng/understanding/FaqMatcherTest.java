@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.bandeng.conversation.DialogRelease;
 import org.bandeng.yaml.Problem;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** With the shipped FAQ, on questions that others wrote: answered only when it is sure what was asked. */
@@ -20,6 +23,20 @@ class FaqMatcherTest {
     @ValueSource(strings = {"3号楼停水了", "楼上装修太吵了", "电动车堵在楼道口", "你好", "1", ""})
     void aReportIsNoQuestion(String words) {
         assertThat(RELEASE.understanding().answer(words)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"物业费多少钱一平, true", "物业费是多少, true", "停车费多少钱, false", "空房子要交物业费吗, false"})
+    void theOfficesAnswerComesFirstWhereItFits(String question, boolean own) {
+        Map<String, String> texts = new HashMap<>(RELEASE.texts());
+        texts.put(DialogRelease.OFFICE_FAQ, "faq:\n  - {questions: [物业费多少钱], answer: 每平2.5元, source: 物业}\n");
+
+        assertThat(DialogRelease.of("dialogs", texts)
+                        .understanding()
+                        .answer(question)
+                        .filter(Faq.Entry::own)
+                        .isPresent())
+                .isEqualTo(own);
     }
 
     @Test

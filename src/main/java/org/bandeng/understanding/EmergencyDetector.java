@@ -39,6 +39,10 @@ final class EmergencyDetector {
     private static final Pattern COURTESY = Pattern.compile(
             "(?<![^，,。.！!\\s])(?:好的?|行|嗯|你好|您好)?(?:谢谢你?们?|多谢|辛苦了?|麻烦(?:了|您了?)?|知道了|收到|师傅(?:已经)?来过?了|不用(?:来|修)了|算了|取消吧?|好的?)(?:[，,。.！!\\s]+|$)");
 
+    /** Who writes, to whom, and that something is to be done: this is the same in every report. */
+    private static final Pattern FORMALITIES = Pattern.compile(
+            "我是[^，,。\\s]{0,10}?(?:业主|住户|租户|租客|居民|邻居)|(?:物业|管家|社区|师傅)?(?:[你您]好|在吗)|我?要?反映一?[个下](?:情况|问题|事)?|(?:麻烦|请)(?:尽快)?(?:处理|解决)一?下?|地址[是在：:][^，,。\\s]{0,20}[0-9元室楼栋](?![^，,。\\s])");
+
     /** From here on the characters alone are sure enough. */
     private static final double TELLING = 0.97;
 
@@ -134,7 +138,9 @@ final class EmergencyDetector {
     /** The danger that the words speak of as present. */
     Danger in(String words) {
         Danger whole = inWhole(words);
-        String rest = COURTESY.matcher(words).replaceAll("");
+        String rest = COURTESY.matcher(
+                        FORMALITIES.matcher(PersonalData.without(words)).replaceAll(""))
+                .replaceAll("");
         Danger beside = rest.equals(words) || rest.isBlank() ? Danger.NONE : inWhole(rest);
         return beside.probability() > whole.probability() ? beside : whole;
     }
@@ -156,9 +162,12 @@ final class EmergencyDetector {
         return SENTENCE_PART
                 .splitAsStream(words)
                 .map(EmergencyDetector::normalized)
-                .filter(clause -> clause.length() >= SHORTEST_CLAUSE && byCharacters(clause) >= PLAIN)
+                .filter(clause -> clause.length() >= SHORT
+                        && (verbatim.containsKey(clause)
+                                || clause.length() >= SHORTEST_CLAUSE && byCharacters(clause) >= PLAIN))
                 .map(clause -> recent.get(clause, this::inPiece))
-                .filter(found -> found.probability() >= PLAIN)
+                // 救命啊 opens many an ordinary complaint.
+                .filter(found -> found.probability() >= PLAIN && !found.kind().equals("help"))
                 .findFirst()
                 .map(found -> new Danger(found.kind(), BY_ONE_CLAUSE))
                 .orElse(Danger.NONE);

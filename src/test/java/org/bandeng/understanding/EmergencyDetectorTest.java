@@ -67,6 +67,25 @@ class EmergencyDetectorTest {
                 .doesNotContainAnyElementsOf(learned);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "3号楼1单元%s 13312345674",
+                "3号楼1单元%s13312345674",
+                "%s，我是刘志强，电话13312345674",
+                "%s，我是业主",
+                "我是3号楼的租户%s",
+                "物业你好，%s，麻烦处理一下",
+                "%s 物业电话打不通",
+                "反映个情况，5号楼%s",
+                "管家在吗 %s",
+                "%s，地址是幸福里小区8栋2单元"
+            })
+    void wordsAroundADangerDoNotHideIt(String frame) {
+        assertThat(List.of("着火了", "起火了", "失火了", "煤气漏了", "有人晕倒了", "有人触电了", "电梯困人了", "有人要跳楼", "孩子掉水里了", "家里进小偷了"))
+                .allMatch(danger -> !detector.in(frame.formatted(danger)).kind().isEmpty());
+    }
+
     @Test
     void dangerIsHeardAtTheEndOfALongStory() {
         String story = "我们这个楼的灯坏了半个月了，跟物业说过三次，每次都说派人来，";

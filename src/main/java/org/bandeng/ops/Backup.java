@@ -34,8 +34,7 @@ final class Backup {
     static final String TABLES = "tables/";
     static final String FILES = "files/";
 
-    /** What belongs to the database in the data directory. */
-    private static final List<String> KEPT = List.of("master-key", "media");
+    private static final String MASTER_KEY = "master-key";
 
     /** Flyway's own, which a restore makes anew. */
     static final String HISTORY = "flyway_schema_history";
@@ -51,8 +50,9 @@ final class Backup {
      * Writes the file; half a file is never left under its name.
      *
      * @param withFiles whether the files of the data directory are taken, too
+     * @param masterKey the key of the settings, which goes before the file; empty: none is set
      */
-    static void write(Connection connection, Path dataDirectory, Path file, boolean withFiles)
+    static void write(Connection connection, Path dataDirectory, Path file, boolean withFiles, String masterKey)
             throws SQLException, IOException {
         Path part = file.resolveSibling(file.getFileName() + ".part");
         Files.createDirectories(part.toAbsolutePath().getParent());
@@ -72,8 +72,11 @@ final class Backup {
             add(zip, SEQUENCES, String.join("\n", strings(connection, SEQUENCE_STATES)));
             connection.rollback();
             if (withFiles) {
-                for (String kept : KEPT) {
-                    addFiles(zip, dataDirectory, dataDirectory.resolve(kept));
+                addFiles(zip, dataDirectory, dataDirectory.resolve("media"));
+                if (masterKey.isBlank()) {
+                    addFiles(zip, dataDirectory, dataDirectory.resolve(MASTER_KEY));
+                } else {
+                    add(zip, FILES + MASTER_KEY, masterKey);
                 }
             }
         }

@@ -69,7 +69,12 @@ public final class BackupCommands {
     private static int backup(Environment environment, Path file, PrintStream out) throws IOException, SQLException {
         try (Connection connection =
                 flyway(environment).getConfiguration().getDataSource().getConnection()) {
-            Backup.write(connection, dataDirectory(environment), file, true);
+            Backup.write(
+                    connection,
+                    dataDirectory(environment),
+                    file,
+                    true,
+                    environment.getProperty("bandeng.master-key", ""));
         }
         out.println("Everything is in %s, %d MB. Whoever has this file can read all of it: keep it safe."
                 .formatted(file, Files.size(file) / 1_000_000));

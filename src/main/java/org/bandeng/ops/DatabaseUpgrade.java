@@ -43,7 +43,7 @@ class DatabaseUpgrade implements FlywayMigrationStrategy {
         Path file = backups.resolve("schema-%s.zip".formatted(version));
         LOG.info("The database is older than this release; it is saved in {} first", file);
         try (Connection connection = flyway.getConfiguration().getDataSource().getConnection()) {
-            Backup.write(connection, dataDirectory, file, false);
+            Backup.write(connection, dataDirectory, file, false, "");
         } catch (IOException | SQLException e) {
             throw new CannotStartException(
                     "The database must be changed for this release, but could not be saved before: %s."

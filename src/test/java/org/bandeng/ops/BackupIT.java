@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.zip.ZipFile;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.ResidentId;
 import org.bandeng.support.House;
@@ -33,6 +34,15 @@ class BackupIT {
             auntLi = TestResident.of(program);
             number = auntLi.reports("3号楼2单元楼道灯坏了");
             program.bean(PhoneContacts.class).add("孙奶奶", "13800001111").block();
+
+            assertThat(run("backup", broken, "--bandeng.master-key=rotated"))
+                    .as(said())
+                    .isZero();
+            try (ZipFile zip = new ZipFile(file.toFile())) {
+                assertThat(zip.getInputStream(zip.getEntry("files/master-key")))
+                        .as("a key in the settings is the one in use")
+                        .hasContent("rotated");
+            }
 
             assertThat(run("backup", broken)).as(said()).isZero();
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))

@@ -3,7 +3,10 @@ package org.bandeng;
 import io.lettuce.core.resource.NettyCustomizer;
 import io.netty.channel.Channel;
 import io.netty.handler.flush.FlushConsolidationHandler;
+import java.time.Duration;
+import org.bandeng.data.ResponseTimeoutHandler;
 import org.springframework.boot.data.redis.autoconfigure.ClientResourcesBuilderCustomizer;
+import org.springframework.boot.data.redis.autoconfigure.DataRedisProperties;
 import org.springframework.boot.data.redis.autoconfigure.LettuceClientOptionsBuilderCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -34,10 +37,15 @@ class RedisConfiguration {
 
     /** Commands of the same moment share one write to the socket, and Redis wakes up once for them. */
     @Bean
-    ClientResourcesBuilderCustomizer sharedWrites() {
+    ClientResourcesBuilderCustomizer channelHandlers(DataRedisProperties redis) {
         return resources -> resources.nettyCustomizer(new NettyCustomizer() {
             @Override
             public void afterChannelInitialized(Channel channel) {
+                if (redis.getSentinel() != null) {
+                    // Lettuce asks the sentinels for the master only when it connects, and a master that hangs closes
+                    // nothing.
+                    channel.pipeline().addFirst(new ResponseTimeoutHandler(Duration.ofSeconds(5)));
+                }
                 channel.pipeline()
                         .addFirst(new FlushConsolidationHandler(
                                 FlushConsolidationHandler.DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES, true));

@@ -1,6 +1,8 @@
 package org.bandeng.web;
 
+import io.netty.util.NetUtil;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -28,7 +30,7 @@ public class LoginThrottle {
 
     private static final long MOST_TOGETHER = 8;
 
-    /** Less than 100 an hour, from however many addresses (OWASP ASVS 2.2.1). */
+    /** After so many, each address has only two tries for the account; see {@code begin-try.lua}. */
     private static final long MOST_FOR_ACCOUNT = 24;
 
     private static final long MOST_FROM_ADDRESS = 60;
@@ -80,10 +82,8 @@ public class LoginThrottle {
 
     /** Whoever has one IPv6 address has the other 2^64 of its network, too. */
     private static String network(String address) {
-        return address.matches("[0-9a-fA-F:]+:[0-9a-fA-F:]*")
-                ? String.join(
-                        ":", List.of(address.split(":", -1)).subList(0, Math.min(4, address.split(":", -1).length)))
-                : address;
+        byte[] bytes = NetUtil.createByteArrayFromIpAddressString(address);
+        return bytes != null && bytes.length == 16 ? HexFormat.of().formatHex(bytes, 0, 8) : address;
     }
 
     /** Begins a try; false: there were too many, and this one must not go on. */

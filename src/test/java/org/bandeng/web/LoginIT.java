@@ -87,6 +87,24 @@ class LoginIT {
         aQuarterOfAnHourPasses();
     }
 
+    @Test
+    void strangersFromManyNetworksShutOutOnlyThemselves() throws Exception {
+        for (int i = 0; i < 30; i++) {
+            mayTryFrom("203.0.113." + i);
+        }
+
+        assertThat(List.of(mayTryFrom("2001:db8::1"), mayTryFrom("2001:db8::2"), mayTryFrom("2001:db8::3")))
+                .containsExactly(true, true, false);
+        assertThat(logsIn(Staff.PASSWORD)).endsWith("/inbox");
+        aQuarterOfAnHourPasses();
+    }
+
+    private boolean mayTryFrom(String address) {
+        return program.bean(LoginThrottle.class)
+                .begin(new LoginThrottle.Try(username, address, ""))
+                .block();
+    }
+
     private void aQuarterOfAnHourPasses() {
         ReactiveStringRedisTemplate redis = program.bean(ReactiveStringRedisTemplate.class);
         redis.keys("bandeng:{login}:*").flatMap(redis::delete).blockLast();

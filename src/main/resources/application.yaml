@@ -43,7 +43,8 @@ spring:
   webflux:
     multipart:
       max-parts: 40
-      max-disk-usage-per-part: 11MB
+      # As much as UploadFilter lets in: the page then refuses a photo that is too large, and keeps the words.
+      max-disk-usage-per-part: 21MB
   thymeleaf:
     enable-spring-el-compiler: true
     reactive:
@@ -96,6 +97,9 @@ logging:
     # What goes wrong at start is said once, in plain words, after it.
     org.springframework.boot.web.server.reactive.context: error
     org.springframework.boot.diagnostics.LoggingFailureAnalysisReporter: off
+    # ErrorLoggingFilter logs these without their address.
+    org.springframework.boot.webflux.autoconfigure.error.AbstractErrorWebExceptionHandler: off
+    org.springframework.web.HttpLogging: off
 bandeng:
   data-dir: ./data
   job-interval: 5s

@@ -7,6 +7,7 @@ import java.time.ZoneId;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.community.Place;
@@ -18,6 +19,7 @@ import org.bandeng.ticket.TicketCursor;
 import org.bandeng.ticket.TicketFilter;
 import org.bandeng.ticket.TicketStatus;
 import org.bandeng.ticket.TicketVisibility;
+import org.bandeng.understanding.PersonalData;
 import org.bandeng.web.StaffUser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.UriComponentsBuilder;
@@ -81,6 +83,7 @@ record ListFilter(
                 .tag(text(tag))
                 .text(text(text))
                 .byReporter(user.isHandler())
+                .mask(user.isHandler() ? UnaryOperator.identity() : PersonalData::masked)
                 .byDeadline(DUE.equals(order))
                 .build();
     }
@@ -119,7 +122,7 @@ record ListFilter(
     }
 
     private static String text(@Nullable String typed) {
-        return typed == null ? "" : typed.strip();
+        return typed == null ? "" : typed.replace("\0", "").strip();
     }
 
     public @Nullable TicketCursor cursor() {

@@ -98,7 +98,7 @@ class Reports {
                                                 ? null
                                                 : where.place().id(),
                                         where.text(),
-                                        false),
+                                        service.head().events().contains("emergency")),
                                 Actor.SYSTEM))))
                 .map(this::created);
     }

@@ -1,6 +1,7 @@
 package org.bandeng.ticket;
 
 import java.time.Instant;
+import java.util.function.UnaryOperator;
 import org.bandeng.community.Scope;
 import org.bandeng.community.StaffId;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param from opened at that time or later
  * @param until opened before that time
  * @param text words that all stand in the number, the place or the summary, with blanks between them
+ * @param mask hides what the reader may not see; a search finds nothing by hidden words
  * @param byReporter whether the text may also be the name of who reported it without WeChat, or 居民 and the number of who did
  * @param byDeadline whether those that are due first stand first; else those for which somebody must go at once, and of the
  *     others the latest change
@@ -33,6 +35,7 @@ public record TicketFilter(
         @Nullable Instant until,
         String tag,
         String text,
+        UnaryOperator<String> mask,
         boolean byReporter,
         boolean byDeadline) {
 
@@ -83,6 +86,7 @@ public record TicketFilter(
         private @Nullable Instant until;
         private String tag = "";
         private String text = "";
+        private UnaryOperator<String> mask = UnaryOperator.identity();
         private boolean byReporter;
         private boolean byDeadline;
 
@@ -139,6 +143,11 @@ public record TicketFilter(
         }
 
         /** Finds by who reported it, too: for who may talk to residents. */
+        public Builder mask(UnaryOperator<String> wanted) {
+            mask = wanted;
+            return this;
+        }
+
         public Builder byReporter(boolean wanted) {
             byReporter = wanted;
             return this;
@@ -164,6 +173,7 @@ public record TicketFilter(
                     until,
                     tag,
                     text,
+                    mask,
                     byReporter,
                     byDeadline);
         }

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bandeng.community.Scope;
 import org.bandeng.community.StaffId;
 import org.jspecify.annotations.Nullable;
@@ -63,13 +64,31 @@ public class TicketQueries {
         return rows(filter, after, size + 1).collectList().map(rows -> {
             boolean more = rows.size() > size;
             List<Ticket> shown = more ? rows.subList(0, size) : rows;
-            return new Page(shown, more ? TicketCursor.after(shown.get(size - 1), filter.byDeadline()) : null);
+            return new Page(
+                    shown.stream()
+                            .filter(ticket -> isFoundOpenly(ticket, filter))
+                            .toList(),
+                    more ? TicketCursor.after(shown.get(size - 1), filter.byDeadline()) : null);
         });
     }
 
     /** All tickets that fit, at most so many, in the order of the list. */
     public Flux<Ticket> all(TicketFilter filter, int limit) {
-        return rows(filter, null, limit);
+        return rows(filter, null, limit).filter(ticket -> isFoundOpenly(ticket, filter));
+    }
+
+    /** Otherwise a viewer could find out a masked number digit by digit. */
+    private static boolean isFoundOpenly(Ticket ticket, TicketFilter filter) {
+        if (filter.text().isBlank() || filter.byReporter()) {
+            return true;
+        }
+        String shown = String.join(
+                        " ",
+                        ticket.number().toString(),
+                        filter.mask().apply(ticket.placeText()),
+                        filter.mask().apply(ticket.summary()))
+                .toLowerCase(Locale.ROOT);
+        return Stream.of(filter.text().toLowerCase(Locale.ROOT).split("\\s+")).allMatch(shown::contains);
     }
 
     private Flux<Ticket> rows(TicketFilter filter, @Nullable TicketCursor after, int limit) {
@@ -137,13 +156,16 @@ public class TicketQueries {
         }
     }
 
-    /** Tickets opened in a span of time and not taken back, latest first. */
+    /** Tickets opened in a span of time and not taken back, latest first. An urgent one counts from the start of its day, as it is published. */
     public Flux<Ticket> opened(Opened query) {
         String status = query.open() == null ? "" : query.open() ? " and open" : " and not open";
         return database.sql("select" + COLUMNS + """
-                        from ticket where opened_at between :from and :until and category = any(:categories)
+                        from ticket where opened_at between :from and :until + interval '1 day'
+                            and case when urgent then date_trunc('day', opened_at, :zone) else opened_at end between :from and :until
+                            and category = any(:categories)
                           and status <> 'withdrawn'%s order by opened_at desc, id desc offset :offset limit :limit""".formatted(status))
                 .bind("from", query.from())
+                .bind("zone", clock.getZone().getId())
                 .bind("until", query.until())
                 .bind("categories", query.categories().toArray(String[]::new))
                 .bind("offset", query.offset())

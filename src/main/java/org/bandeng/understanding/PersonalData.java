@@ -24,9 +24,10 @@ public final class PersonalData {
     private static final Pattern SPOKEN =
             Pattern.compile("(?<![零〇幺一二两三四五六七八九])[一幺]\\s?[三四五六七八九](?:\\s?[零〇幺一二两三四五六七八九]){9}(?![零〇幺一二两三四五六七八九])");
 
-    /** With its area, or after a word that says what it is; 400 and 95 are numbers of firms. */
+    /** With its area, of eight digits, or after a word that says what it is; 400 and 95 are numbers of firms. */
     private static final Pattern LANDLINE =
             Pattern.compile("(?<![0-9])\\(?0[1-9][0-9]{1,2}\\)?[-\\s]?[2-8][0-9]{2,3}\\s?[0-9]{4}(?![0-9])"
+                    + "|(?<![0-9A-Za-z号.-])(?!20[0-3])[2-8][0-9]{7}(?![0-9元块])"
                     + "|(?<=(?:电话|座机|号码|固话|手机)[是为:\\s,号]{0,3})[2-8][0-9]{2,3}[-\\s]?[0-9]{4}(?![0-9])");
 
     private static final Pattern IDENTITY = Pattern.compile(

@@ -78,8 +78,8 @@ class WeChatWebhook implements HttpHandlerDecoratorFactory {
         Call call = Call.of(request);
         String token = prove(call);
         if (request.getMethod().equals(HttpMethod.GET)) {
-            // WeChat checks the URL when staff save it in the console.
-            return Mono.just(call.echostr);
+            // WeChat checks the URL when staff save it in the console. Its signature is used up by that.
+            return seen.isOwnBody(call.signature, "").thenReturn(call.echostr);
         }
         if (!request.getMethod().equals(HttpMethod.POST)) {
             throw new Refusal(HttpStatus.METHOD_NOT_ALLOWED, "it is neither GET nor POST");
@@ -88,7 +88,8 @@ class WeChatWebhook implements HttpHandlerDecoratorFactory {
     }
 
     private Mono<String> receive(Call call, Clear clear) {
-        return clear.key != null
+        // In compatible mode the signature of an encrypted call would be good for a plain one.
+        return clear.key != null && !properties.compatible()
                 ? answer(call, clear)
                 : seen.isOwnBody(call.signature, clear.body)
                         .flatMap(own -> own

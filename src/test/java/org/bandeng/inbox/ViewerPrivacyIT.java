@@ -48,6 +48,11 @@ class ViewerPrivacyIT {
                 "promises", viewer.get("/inbox/promises").body());
         assertThat(seen).allSatisfy((where, body) -> assertThat(body).as(where).contains(number.toString()));
         assertThat(seen).allSatisfy((where, body) -> assertThat(body).as(where).doesNotContain(PHONE, "王建国"));
+        String guess = ".csv?text=" + PHONE.substring(0, 7);
+        assertThat(handler.get("/inbox/tickets" + guess).body()).contains(number + ",");
+        assertThat(viewer.get("/inbox/tickets" + guess).body())
+                .as("a search confirms no hidden digit")
+                .doesNotContain(number + ",");
         assertThat(viewer.get("/inbox/talents").statusCode()).isEqualTo(403);
     }
 

@@ -14,6 +14,8 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +66,25 @@ class Open311IT {
         TicketNumber lift = TestResident.of(program).reports("5号楼1单元电梯坏了");
         Staff.wangFang(program).does(TicketAction.ACCEPT, lift, "");
         Staff.wangFang(program).does(TicketAction.RESOLVE, lift, "换了门机");
+    }
+
+    @Test
+    void noFilterTellsTheHourOfAnEmergency() throws Exception {
+        Instant before = Instant.now();
+        String fire = "\"" + TestResident.of(program).reports("7号楼1单元着火了") + "\"";
+        try {
+            assertThat(emergenciesSince(before.minus(Duration.ofDays(1)))).contains(fire);
+            assertThat(emergenciesSince(before)).doesNotContain(fire);
+        } finally {
+            program.rows("update ticket set opened_at = opened_at - interval '1 year' where urgent");
+        }
+    }
+
+    private String emergenciesSince(Instant start) throws Exception {
+        URI address =
+                URI.create(program.address() + "/open311/v2/requests.json?service_code=emergency&start_date=" + start);
+        return HTTP.send(HttpRequest.newBuilder(address).build(), HttpResponse.BodyHandlers.ofString())
+                .body();
     }
 
     @AfterAll

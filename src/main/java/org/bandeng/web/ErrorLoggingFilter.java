@@ -1,0 +1,41 @@
+package org.bandeng.web;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+import org.springframework.stereotype.Component;
+import org.springframework.web.ErrorResponse;
+import org.springframework.web.reactive.HandlerMapping;
+import org.springframework.web.server.ServerWebExchange;
+import org.springframework.web.server.WebFilter;
+import org.springframework.web.server.WebFilterChain;
+import org.springframework.web.util.DisconnectedClientHelper;
+import reactor.core.publisher.Mono;
+
+/** Logs a failed page by its route. Spring Boot would log the address, with a resident's secret link or a searched name in it. */
+@Component
+@Order(Ordered.HIGHEST_PRECEDENCE)
+class ErrorLoggingFilter implements WebFilter {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ErrorLoggingFilter.class);
+
+    @Override
+    public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
+        return chain.filter(exchange)
+                .doOnError(
+                        ErrorLoggingFilter::isOurs,
+                        problem -> LOG.error(
+                                "{} {} failed",
+                                exchange.getRequest().getMethod(),
+                                exchange.<Object>getAttributeOrDefault(
+                                        HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE, "of a page"),
+                                problem));
+    }
+
+    private static boolean isOurs(Throwable problem) {
+        return problem instanceof ErrorResponse response
+                ? response.getStatusCode().is5xxServerError()
+                : !DisconnectedClientHelper.isClientDisconnectedException(problem);
+    }
+}

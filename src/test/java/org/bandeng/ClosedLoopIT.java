@@ -64,6 +64,7 @@ class ClosedLoopIT {
                         name,role,scope,rank,duty
                         陈秀英,红管家,幸福里3号楼,1,
                         孙志强,红管家,幸福里3号楼,2,
+                        钱师傅,物业维修,幸福里12号楼,1,
                         """)))
                 .block();
         stewardChen = bound("陈秀英");
@@ -89,11 +90,12 @@ class ClosedLoopIT {
 
     @Test
     void theBotClaimsACallOnlyIfItCanArrive() {
-        assertThat(auntLi.says("3号楼2单元着火了")).contains("已经发消息叫");
+        TestResident fitterQian = bound("钱师傅");
+        assertThat(auntLi.says("12号楼2单元着火了")).contains("已经发消息叫");
 
-        program.rows("update resident set followed = false where id in (select resident_id from staff)");
+        fitterQian.event("unsubscribe", "");
 
-        assertThat(uncleWang.says("3号楼1单元着火了")).contains("没有能直接叫到的人", "119");
+        assertThat(uncleWang.says("12号楼1单元着火了")).contains("没有能直接叫到的人", "119");
     }
 
     private void mondayMorning() {

@@ -68,7 +68,7 @@ public enum ReplyIntent {
                 Pattern.compile("(修好|好|亮|通|可以|能用|解决|处理好|处理|弄好|办好|搞定|恢复|正常|挪走|开走|清走|清理|换好|来水|来电|不漏|不堵|没问题|走)(啦|了)"));
     }
 
-    /** These last words leave no doubt, whatever reason stands before them. */
+    /** These last words leave no doubt. The reason before them does not matter. */
     private static final Pattern NEVER_MIND = Pattern.compile("(?:当我?没[说报]过?|不麻烦你?您?们?了|不报了)[吧哈啊。！!]{0,3}$");
 
     /** 先别取消, 别来太早, 明天再来, 再不修我不报了: they still want it. */

@@ -72,7 +72,7 @@ class ArchitectureTest {
                         "org.bandeng.ticket..",
                         "org.bandeng.survey..",
                         "org.bandeng.conversation..",
-                        "org.bandeng.outbox..")
+                        "org.bandeng.notification..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("org.springframework.web..", "org.springframework.http..", "io.netty..")

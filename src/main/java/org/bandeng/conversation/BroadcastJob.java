@@ -8,7 +8,7 @@ import java.util.List;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.ResidentId;
 import org.bandeng.data.DueJob;
-import org.bandeng.outbox.Outbox;
+import org.bandeng.notification.Outbox;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

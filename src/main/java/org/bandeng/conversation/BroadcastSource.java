@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.ResidentId;
-import org.bandeng.outbox.Notification;
+import org.bandeng.notification.Notification;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 

@@ -14,7 +14,7 @@ import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.issue.SimilarTickets;
-import org.bandeng.outbox.OutboxRelay;
+import org.bandeng.notification.OutboxRelay;
 import org.bandeng.survey.Surveys;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.ChangeReason;

@@ -3,7 +3,7 @@ package org.bandeng.conversation;
 import java.time.Instant;
 import java.util.List;
 import org.bandeng.community.OpenId;
-import org.bandeng.outbox.MessagingWindow;
+import org.bandeng.notification.MessagingWindow;
 
 /**
  * One message or event from a resident.

@@ -11,7 +11,7 @@
             "issue",
             "learning",
             "live",
-            "outbox",
+            "notification",
             "survey",
             "text",
             "ticket",

@@ -6,7 +6,7 @@
             "data",
             "dialog",
             "issue",
-            "outbox",
+            "notification",
             "text",
             "ticket",
             "yaml"

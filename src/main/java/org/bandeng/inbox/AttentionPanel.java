@@ -8,7 +8,7 @@ import org.bandeng.community.ResidentId;
 import org.bandeng.community.Residents;
 import org.bandeng.conversation.Transcript;
 import org.bandeng.data.Rows;
-import org.bandeng.outbox.HomeVisitTasks;
+import org.bandeng.notification.HomeVisitTasks;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketTask;
 import org.bandeng.ticket.TicketTasks;

@@ -12,7 +12,7 @@ import org.bandeng.community.StaffAccounts;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.conversation.TicketFormatter;
-import org.bandeng.outbox.HomeVisitTasks;
+import org.bandeng.notification.HomeVisitTasks;
 import org.bandeng.survey.Surveys;
 import org.bandeng.ticket.Level;
 import org.bandeng.ticket.Mentions;

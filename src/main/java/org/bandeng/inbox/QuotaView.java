@@ -1,7 +1,7 @@
 package org.bandeng.inbox;
 
 import org.bandeng.community.Resident;
-import org.bandeng.outbox.QuotaStatus;
+import org.bandeng.notification.QuotaStatus;
 
 /**
  * How a resident can be reached now, for who is about to write.

@@ -18,7 +18,7 @@
             "issue",
             "learning",
             "understanding",
-            "outbox",
+            "notification",
             "live",
             "media",
             "privacy",

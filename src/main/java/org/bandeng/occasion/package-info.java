@@ -1,6 +1,14 @@
 /** Occasions: what people come together for at a time and a place, who signs up, who comes, and what is said there. */
 @ApplicationModule(
-        allowedDependencies = {"community", "conversation", "data", "deliberation", "dialog", "outbox", "text", "ticket"
+        allowedDependencies = {
+            "community",
+            "conversation",
+            "data",
+            "deliberation",
+            "dialog",
+            "notification",
+            "text",
+            "ticket"
         })
 @NullMarked
 package org.bandeng.occasion;

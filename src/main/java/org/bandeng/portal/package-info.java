@@ -7,7 +7,7 @@
             "dialog",
             "live",
             "media",
-            "outbox",
+            "notification",
             "survey",
             "ticket",
             "understanding",

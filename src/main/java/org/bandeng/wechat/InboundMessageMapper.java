@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.bandeng.community.OpenId;
 import org.bandeng.conversation.InboundMessage;
 import org.bandeng.conversation.InboundMessage.Content;
-import org.bandeng.outbox.MessagingWindow;
+import org.bandeng.notification.MessagingWindow;
 
 /** Says what WeChat's messages and events mean for the conversation, and which of them open a window to write back. */
 final class InboundMessageMapper {

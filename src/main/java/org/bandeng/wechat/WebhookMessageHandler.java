@@ -10,7 +10,7 @@ import org.bandeng.conversation.DeferredProcessing;
 import org.bandeng.conversation.InboundMessage;
 import org.bandeng.conversation.Reply;
 import org.bandeng.data.Rows;
-import org.bandeng.outbox.MessagingWindow;
+import org.bandeng.notification.MessagingWindow;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;

@@ -1,6 +1,16 @@
 /** The official account's protocol in both directions; the only place that speaks WeChat. */
 @ApplicationModule(
-        allowedDependencies = {"community", "data", "conversation", "dialog", "yaml", "live", "media", "outbox", "web"})
+        allowedDependencies = {
+            "community",
+            "data",
+            "conversation",
+            "dialog",
+            "yaml",
+            "live",
+            "media",
+            "notification",
+            "web"
+        })
 @NullMarked
 package org.bandeng.wechat;
 

@@ -19,7 +19,7 @@ import org.bandeng.deliberation.NewTopic;
 import org.bandeng.deliberation.TopicAction;
 import org.bandeng.deliberation.TopicDesk;
 import org.bandeng.deliberation.TopicStatus;
-import org.bandeng.outbox.OutboxRelay;
+import org.bandeng.notification.OutboxRelay;
 import org.bandeng.support.House;
 import org.bandeng.support.MutableClock;
 import org.bandeng.support.Staff;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bandeng.conversation.InboundMessage;
 import org.bandeng.conversation.InboundMessage.Content;
-import org.bandeng.outbox.MessagingWindow;
+import org.bandeng.notification.MessagingWindow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -6,10 +6,10 @@ import org.bandeng.community.ResidentId;
 import org.bandeng.conversation.BroadcastSource;
 import org.bandeng.conversation.Notifier;
 import org.bandeng.dialog.Rating;
+import org.bandeng.notification.Notification;
 import org.bandeng.occasion.Occasion;
 import org.bandeng.occasion.OccasionListener;
 import org.bandeng.occasion.Occasions;
-import org.bandeng.outbox.Notification;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 

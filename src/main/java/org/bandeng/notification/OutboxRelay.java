@@ -1,4 +1,4 @@
-package org.bandeng.outbox;
+package org.bandeng.notification;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package org.bandeng.outbox;
+package org.bandeng.notification;
 
 /**
  * One road to a resident.

@@ -1,4 +1,4 @@
-package org.bandeng.outbox;
+package org.bandeng.notification;
 
 import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.equalTo;

@@ -1,4 +1,4 @@
-package org.bandeng.outbox;
+package org.bandeng.notification;
 
 import java.time.Duration;
 import java.util.List;

@@ -1,4 +1,4 @@
-package org.bandeng.outbox;
+package org.bandeng.notification;
 
 import io.r2dbc.spi.Parameter;
 import io.r2dbc.spi.Parameters;

@@ -1,13 +1,13 @@
-# 议事：有哪些会，管多大的范围，谁来召集，桌边坐着谁，多少户附议就上会。
+# 议事：有哪些会，管多大的范围，谁来召集，桌边坐着谁。
 # 社区可以自己加会，不用写程序：照样子加一段就行。
-# reach：unit 一个单元、building 一栋楼、compound 一个小区、community 全社区。support：居民提的议题要多少户附议，0 是不用附议。
+# reach：unit 一个单元、building 一栋楼、compound 一个小区、community 全社区。
 forums:
-  stairwell-council: { name: 楼栋议事会, reach: unit, convenor: 红管家, support: 3 }
-  bench: { name: 板凳会, reach: building, convenor: 红管家, support: 3 }
-  neighbours-council: { name: 邻里议事会, reach: compound, convenor: 小区党支部, parties: neighbours, support: 10 }
-  listening: { name: 民情恳谈会, reach: compound, convenor: 社区, parties: neighbours, support: 5 }
-  parlour: { name: 梦享会客厅, reach: compound, convenor: 居民轮值, support: 5 }
-  street-council: { name: 街事会, reach: community, convenor: 社区党组织, parties: street, support: 30 }
+  stairwell-council: { name: 楼栋议事会, reach: unit, convenor: 红管家 }
+  bench: { name: 板凳会, reach: building, convenor: 红管家 }
+  neighbours-council: { name: 邻里议事会, reach: compound, convenor: 小区党支部, parties: neighbours }
+  listening: { name: 民情恳谈会, reach: compound, convenor: 社区, parties: neighbours }
+  parlour: { name: 梦享会客厅, reach: compound, convenor: 居民轮值 }
+  street-council: { name: 街事会, reach: community, convenor: 社区党组织, parties: street }
 
 # 三件同诉即议：同一件事有这么多张单，就由小板凳提成议题，交给这个会的召集人看。tickets: 0 是不自动提。
 hot: { tickets: 3, within: 60d, forum: neighbours-council }
@@ -17,8 +17,6 @@ parties:
   neighbours: [党员, 人大代表, 政协委员, 居民代表, 物业, 民警]
   street: [商户, 市政城管, 共建单位, 新就业群体, 居民]
   five: [社区, 司法所, 法律顾问, 民警, 物业]
-  # “135N”在文件里只有名字，没有说明是哪几方，由社区自己填。
-  135N: []
 
 # 权责清单：什么事归谁管，支部、业委会、物业三方商定，按本地的实际写。居民问“电梯归谁管”照这个答，三方协商的页面上也看得到。
 responsibilities:

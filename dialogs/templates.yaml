@@ -21,33 +21,6 @@ resolved:
     thing2: "{ticket.title}"
     thing3: "{note}"
 
-talent:
-  template: sandbox-talent
-  channel: template
-  for: [talent-asked]
-  fields:
-    character_string1: "{ticket.number}"
-    thing2: "{ticket.title}"
-    thing3: 请您帮忙，打开公众号看
-
-talent-late:
-  template: sandbox-talent
-  channel: template
-  for: [talent-late]
-  fields:
-    character_string1: "{ticket.number}"
-    thing2: "{ticket.title}"
-    thing3: 已经有人接了，谢谢您
-
-talent-thanked:
-  template: sandbox-talent
-  channel: template
-  for: [talent-thanked]
-  fields:
-    character_string1: "{ticket.number}"
-    thing2: "{ticket.title}"
-    thing3: 邻居谢谢您帮忙
-
 work:
   template: sandbox-work
   channel: template
@@ -58,134 +31,191 @@ work:
     thing3: "{ticket.place}"
     time4: "{time}"
 
+poll:
+  template: sandbox-topic
+  channel: template
+  for: [poll-single, poll-multiple]
+  fields:
+    character_string1: "{number}"
+    thing2: "{title}"
+    thing3: 请您投票，点开或者回复“投票”
+
+topic-meeting:
+  template: sandbox-topic
+  channel: template
+  for: [topic-meeting]
+  fields:
+    character_string1: "{number}"
+    thing2: "{title}"
+    thing3: "{time}开会"
+
 topic:
   template: sandbox-topic
   channel: template
-  for: [topic-proposed, topic-submitted, topic-refused, topic-scheduled, ballot-replaced, topic-not-passed, topic-decided, topic-not-decided, topic-progress, topic-measure, topic-reported, topic-withdrawn]
+  for: [topic-decided, topic-carried-out, topic-done, topic-dropped, topic-declined, topic-adviser, poll-ended]
   fields:
-    character_string1: "{topic.number}"
-    thing2: "{topic.title}"
-    thing3: 有新消息，回复“议题”看
+    character_string1: "{number}"
+    thing2: "{title}"
+    thing3: 有新消息，点开或者回复“议题”
 
-agreement:
-  template: sandbox-agreement
+negotiation:
+  template: sandbox-topic
   channel: template
-  for: [agreement-word, agreement-offer, agreement-frozen, agreement-refused, agreement-agreed, agreement-failed, agreement-follow-up, agreement-closed]
+  for: [negotiation-invited, negotiation-meeting, negotiation-terms, negotiation-agreed, negotiation-failed, negotiation-follow-up, negotiation-attention]
   fields:
-    character_string1: "{agreement.number}"
+    character_string1: "{number}"
     thing2: 您参加的协商有消息
-    thing3: 回复“我的协商”查看
+    thing3: 点开或者回复“协商”
 
-occasion:
-  template: sandbox-occasion
+activity:
+  template: sandbox-activity
   channel: template
-  for: [occasion-invited, occasion-moved-up, occasion-tomorrow, occasion-soon, duty-yours, duty-missed]
+  for: [activity-invitation, activity-slots, duty-invitation]
   fields:
-    character_string1: "{occasion.number}"
-    thing2: "{occasion.title}"
-    thing3: "{occasion.where}"
-    thing4: "{occasion.when}"
+    character_string1: "{number}"
+    thing2: "{title}"
+    thing3: 可以报名了，回复“活动”
 
-occasion-off:
-  template: sandbox-occasion
+activity-reminder:
+  template: sandbox-activity
   channel: template
-  for: [occasion-cancelled]
+  for: [activity-reminder, activity-moved-up, duty-reminder]
   fields:
-    character_string1: "{occasion.number}"
-    thing2: "{occasion.title}"
-    thing3: 不办了，请您不要去
-    thing4: "{occasion.when}"
+    character_string1: "{number}"
+    thing2: "{title}"
+    thing3: "请您来：{time}"
 
-duty-for-others:
-  template: sandbox-occasion
+activity-news:
+  template: sandbox-activity
   channel: template
-  for: [duty-swap-asked, duty-gap]
+  for: [activity-progress, activity-done]
   fields:
-    character_string1: "{occasion.number}"
-    thing2: "{occasion.title}"
-    thing3: 请您接班，回复“接班”加编号
-    thing4: "{occasion.when}"
+    character_string1: "{number}"
+    thing2: "{title}"
+    thing3: "{note}"
 
-duty-taken:
-  template: sandbox-occasion
+activity-cancelled:
+  template: sandbox-activity
   channel: template
-  for: [duty-taken]
+  for: [activity-cancelled]
   fields:
-    character_string1: "{occasion.number}"
-    thing2: "{occasion.title}"
-    thing3: 有邻居接了，您不用去
-    thing4: "{occasion.when}"
+    character_string1: "{number}"
+    thing2: "{title}"
+    thing3: 取消了，很抱歉
 
-ballot:
-  template: sandbox-ballot
+duty-swap:
+  template: sandbox-activity
   channel: template
-  for: [topic-ballot, topic-ballot-reminder]
+  for: [duty-swap]
   fields:
-    character_string1: "{topic.number}"
-    thing2: "{topic.title}"
-    thing3: 请您表决，回复“投票 {topic.number}”
-    time4: "{ballot.until}"
+    character_string1: "{number}"
+    thing2: "{title}"
+    thing3: 请您替一次班，回复“值班表”
+
+duty-vacant:
+  template: sandbox-activity
+  channel: template
+  for: [duty-vacant, duty-still-vacant, duty-unconfirmed]
+  fields:
+    character_string1: "{number}"
+    thing2: "{title}"
+    thing3: "可能没人值班：{time}"
+
+duty-replaced:
+  template: sandbox-activity
+  channel: template
+  for: [duty-replaced]
+  fields:
+    character_string1: "{number}"
+    thing2: "{title}"
+    thing3: "有人接班了：{time}"
 
 works:
-  template: sandbox-works
+  template: sandbox-activity
   channel: template
-  for: [works-announced, works-moved, works-done, works-cancelled, works-linked, works-progress]
+  for: [works-announced]
   fields:
-    character_string1: "{works.number}"
-    thing2: "{works.title}"
-    thing3: "{works.where}"
-    thing4: 回复“施工”查看
+    character_string1: "{number}"
+    thing2: "{title}"
+    thing3: 要施工了，回复“施工”查看
 
-canvass:
-  template: sandbox-canvass
+works-complaint:
+  template: sandbox-activity
   channel: template
-  for: [canvass-demand]
+  for: [works-complaint]
   fields:
-    character_string1: "{canvass.number}"
-    thing2: "{canvass.question}"
-    thing3: 回复“问卷”加编号
-    thing4: "{canvass.until}截止"
+    character_string1: "{number}"
+    thing2: "{title}"
+    thing3: "居民反映：{text}"
 
-care:
-  template: sandbox-care
+volunteer:
+  template: sandbox-volunteer
   channel: template
-  for: [care-visit, care-again]
+  for: [volunteer-request, volunteer-task]
+  fields:
+    character_string1: "{number}"
+    thing2: "{title}"
+    thing3: 请您帮忙，回复“志愿任务”
+
+volunteer-news:
+  template: sandbox-volunteer
+  channel: template
+  for: [volunteer-news]
+  fields:
+    character_string1: "{number}"
+    thing2: "{title}"
+    thing3: "{note}"
+
+volunteer-thanks:
+  template: sandbox-volunteer
+  channel: template
+  for: [volunteer-thanks]
+  fields:
+    character_string1: "{number}"
+    thing2: "{title}"
+    thing3: 已经结束，谢谢您帮忙
+
+# 没有下面前三个模板就不能登记看望：同事两天没说话，警报就发不出去。
+visit:
+  template: sandbox-visit
+  channel: template
+  for: [visit-asked, visit-again]
   fields:
     character_string1: "{number}"
     thing2: 今天请去看望一位邻居
     thing3: 回复“看望”查看
 
-care-call:
-  template: sandbox-care
+visit-call:
+  template: sandbox-visit
   channel: template
-  for: [care-call, care-silent, care-overdue]
+  for: [visit-call, visit-overdue]
   fields:
     character_string1: "{number}"
     thing2: 请马上给一位邻居打电话
     thing3: 回复“看望”查看
 
-care-alarm:
-  template: sandbox-care
+visit-alarm:
+  template: sandbox-visit
   channel: template
-  for: [care-alarm]
+  for: [visit-alarm]
   fields:
     character_string1: "{number}"
     thing2: 急：请马上上门看一位邻居
     thing3: 回复“看望”查看
 
-care-well:
-  template: sandbox-care
+visit-well:
+  template: sandbox-visit
   channel: template
-  for: [care-well]
+  for: [visit-well]
   fields:
     character_string1: "{number}"
     thing2: 人联系上了，不用再跑
     thing3: 谢谢您
 
-care-orphaned:
-  template: sandbox-care
+visit-orphaned:
+  template: sandbox-visit
   channel: template
-  for: [care-orphaned]
+  for: [visit-orphaned]
   fields:
     character_string1: "{number}"
     thing2: 有一次看望过了时间没有消息

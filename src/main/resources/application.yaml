@@ -6,6 +6,9 @@ spring:
     exclude:
       - org.springframework.boot.data.redis.autoconfigure.observation.LettuceObservationAutoConfiguration
       - org.springframework.boot.r2dbc.autoconfigure.observation.R2dbcObservationAutoConfiguration
+  flyway:
+    placeholders:
+      zone: ${bandeng.zone}
   main:
     banner-mode: "off"
     lazy-initialization: false

@@ -230,27 +230,50 @@
     if (event.target.closest('[data-print]')) { window.print(); }
   });
 
-  // What was typed into a long form is there again when it comes back with a problem.
-  document.querySelectorAll('form[data-keep]').forEach(function (form) {
-    const key = 'form ' + form.getAttribute('action');
-    const kept = sessionStorage.getItem(key);
-    sessionStorage.removeItem(key);
-    if (kept && location.search.indexOf('problem=') > 0) {
-      const values = JSON.parse(kept);
-      form.querySelectorAll('input:not([type=hidden]), select, textarea').forEach(function (field) {
-        if (field.type === 'checkbox') {
-          field.checked = (values[field.name] || []).indexOf(field.value) >= 0;
-        } else if (values[field.name]) {
-          field.value = values[field.name][0];
+  function reveal(element) {
+    for (let at = element; at; at = at.parentElement) {
+      if (at.matches('details')) { at.open = true; }
+    }
+  }
+  reveal(document.getElementById(location.hash.slice(1)));
+
+  // A rejected form comes back with what was typed, and with the reason above the field to correct.
+  function formId(form) {
+    const hidden = form.querySelectorAll('input[type=hidden]:not([name=_csrf])');
+    return form.getAttribute('action') + Array.from(hidden, function (field) { return ' ' + field.value; }).join('');
+  }
+  const sent = JSON.parse(sessionStorage.getItem('form'));
+  const rejected = document.getElementById('rejected');
+  sessionStorage.removeItem('form');
+  document.querySelectorAll('form.stack').forEach(function (form) {
+    const fields = Array.from(form.querySelectorAll('input:not([type=hidden], [type=file]), select, textarea'));
+    if (rejected && sent && sent.id === formId(form)) {
+      const values = new URLSearchParams(sent.values);
+      fields.forEach(function (field) {
+        if (field.matches('[type=checkbox], [type=radio]')) {
+          field.checked = values.getAll(field.name).includes(field.value);
+        } else if (values.has(field.name)) {
+          field.value = values.get(field.name);
+          if (field.matches('input, textarea') && field.value !== field.defaultValue) { reveal(field); }
         }
       });
+      const wrong = fields.find(function (field) { return field.name === new URLSearchParams(location.search).get('field'); });
+      (wrong ? wrong.closest('label') : form.firstElementChild).before(rejected);
+      reveal(rejected);
+      rejected.scrollIntoView({ block: 'center', behavior: 'instant' });
     }
-    form.addEventListener('submit', function () {
-      const values = {};
-      new FormData(form).forEach(function (value, name) {
-        if (name !== '_csrf' && typeof value === 'string') { (values[name] = values[name] || []).push(value); }
-      });
-      sessionStorage.setItem(key, JSON.stringify(values));
+    // A browser cannot point at a missing field that is folded away.
+    form.addEventListener('invalid', function (event) { reveal(event.target); }, true);
+    form.addEventListener('submit', function (event) {
+      // A second tap on a slow network would notify everybody twice.
+      if (Date.now() - form.dataset.sentAt < 5000) { event.preventDefault(); return; }
+      form.dataset.sentAt = Date.now();
+      sessionStorage.setItem('form', JSON.stringify({ id: formId(form), values: new URLSearchParams(new FormData(form)).toString() }));
     });
+  });
+  document.addEventListener('click', function (event) {
+    const button = event.target.closest('[data-confirm]');
+    if (button && !confirm(button.dataset.confirm)) { event.preventDefault(); }
+    if (event.target.closest('[data-print]')) { print(); }
   });
 })();

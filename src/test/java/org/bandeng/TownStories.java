@@ -1,15 +1,20 @@
 package org.bandeng;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import com.github.tomakehurst.wiremock.client.WireMock;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.temporal.TemporalAdjusters;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bandeng.community.DirectoryImport;
@@ -22,114 +27,205 @@ import org.bandeng.support.MutableClock;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
+import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.Tickets;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.TestInstance;
 
-/**
- * What stories of months need: a town with its office, a steward and a clerk, days that pass when the story says so, and WeChat.
- */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-abstract class TownStories {
+/** One town for stories that take weeks: a convenor, a steward, a fitter, WeChat, and days that pass when the story says so. */
+public abstract class TownStories {
 
-    static final Pattern NUMBER_OF_TICKET = Pattern.compile("编号 ([0-9]{4,9})");
+    private static final int MOST_FORMS = 5;
 
-    final FakeWeChat weChat = House.weChat();
-    final MutableClock clock = MutableClock.Months.clock();
-    TestProgram program;
-    Clerk clerk;
-    Staff wangFang;
-    TestResident stewardChen;
+    protected static final FakeWeChat weChat = House.weChat();
+    protected static final MutableClock clock = MutableClock.Months.clock();
+    protected static final TestProgram program = start();
+    protected static final Staff wangFang = Staff.wangFang(program);
+    protected static final TestResident stewardChen = linked("陈秀英");
+    protected static final TestResident fitterZhao = linked("赵师傅");
+    protected static final TestResident convenor = linked("管理员");
 
-    @BeforeAll
-    void openTheOffice() throws Exception {
-        Path dialogs = House.temporary();
-        try (Stream<Path> files = Files.list(Path.of("dialogs"))) {
-            for (Path file : files.toList()) {
-                String text = Files.readString(file);
-                Files.writeString(
-                        dialogs.resolve(file.getFileName()), text.replace("template: sandbox-", "template: TEMPLATE_"));
-            }
+    protected final Clerk clerk = new Clerk(program);
+    private int forms;
+
+    private static TestProgram start() {
+        Path dialogs = org.bandeng.support.ShippedDialogs.withoutStories(House.temporary());
+        try {
+            Path templates = dialogs.resolve("templates.yaml");
+            Files.writeString(
+                    templates, Files.readString(templates).replace("template: sandbox-", "template: TEMPLATE_"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        String[] arguments = Stream.of(
-                        House.arguments("--bandeng.wechat.compatible=true", "--bandeng.session.longest=3650d"))
-                .map(each -> each.startsWith("--bandeng.dialogs.path=") ? "--bandeng.dialogs.path=" + dialogs : each)
-                .toArray(String[]::new);
-        program = TestProgram.start(House.temporary(), List.of(MutableClock.Months.class), arguments);
-        program.bean(DirectoryImport.class)
+        TestProgram started = TestProgram.start(
+                House.temporary(),
+                List.of(MutableClock.Months.class),
+                House.arguments(
+                        "--bandeng.wechat.compatible=true",
+                        "--bandeng.session.longest=3650d",
+                        "--bandeng.conversation.most-at-once=1000",
+                        "--bandeng.dialogs.path=" + dialogs));
+        started.bean(DirectoryImport.class)
                 .take(List.of(new DirectoryImport.NamedFile("people.csv", """
-                        name,role,scope,rank,duty
-                        陈秀英,红管家,幸福里5号楼,1,
-                        """)))
+                name,role,scope,rank,duty
+                陈秀英,红管家,幸福里5号楼,1,
+                赵师傅,物业维修,幸福里,1,
+                """)))
                 .block();
-        weChat.works();
-        stewardChen = bound("陈秀英");
-        wangFang = Staff.wangFang(program);
-    }
-
-    @AfterAll
-    void closeTheOffice() {
-        program.close();
+        return started;
     }
 
     @BeforeEach
     void aNewWeekBegins() throws Exception {
         weChat.works();
-        LocalDate monday = LocalDate.now(clock).with(TemporalAdjusters.next(DayOfWeek.MONDAY));
-        clock.becomes(monday + "T09:00");
-        clerk = new Clerk(program);
+        clock.becomes(today().with(TemporalAdjusters.next(DayOfWeek.MONDAY)) + "T09:00");
         clerk.logIn("admin", Staff.PASSWORD);
-        stewardChen.says("我的任务");
+        Stream.of(stewardChen, fitterZhao, convenor).forEach(colleague -> colleague.says("取消"));
+    }
+    /** The next story begins in a quiet town. */
+    @AfterEach
+    void theStoryEnds() {
+        program.rows("update topic set status = 'dropped', chair_id = null, updated_at = '2000-01-01'");
+        program.rows("update activity set status = 'done'");
+        program.rows("delete from visit_recipient");
+        program.rows(
+                "update resident set followed = id in (select resident_id from staff where resident_id is not null)");
+        program.rows("update message set question_until = null where question_until is not null");
+        program.rows(
+                "update ticket set status = 'withdrawn', due_at = null, remind_at = null, outcome = null, waiting_for = null, waiting_since = null, merged_into = null");
     }
 
-    TestResident bound(String name) {
+    protected static TestResident linked(String name) {
         TestResident person = TestResident.of(program);
-        long id = (long) program.value("select id from staff where name = '" + name + "'");
-        String code = program.bean(LinkCodes.class).invite(new StaffId(id)).block();
-        assertThat(person.says("绑定 " + code)).contains(name + "，欢迎您");
+        assertThat(person.says("绑定 "
+                        + program.bean(LinkCodes.class)
+                                .invite(new StaffId(Long.parseLong(staffId(name))))
+                                .block()))
+                .contains(name + "，欢迎您");
         return person;
     }
 
-    TestResident livingAt(String home) {
+    protected static String staffId(String name) {
+        return program.value("select id from staff where name = '" + name + "'").toString();
+    }
+
+    protected static String idOf(TestResident resident) {
+        return program.value("select id from resident where open_id = '" + resident.openId() + "'")
+                .toString();
+    }
+
+    protected static TestResident livingAt(String home) {
         TestResident resident = TestResident.of(program);
         resident.says("换地址");
         assertThat(resident.says(home)).contains("记下了");
         return resident;
     }
 
-    Document page(String address) throws Exception {
-        return Jsoup.parse(clerk.get(address).body());
+    protected TestResident volunteer(String home, String name, String skill) throws Exception {
+        TestResident resident = livingAt(home);
+        assertThat(resident.says("我想当志愿者，" + skill)).contains("记下了：" + skill);
+        sends("/inbox/volunteers", "", "item=" + idOf(resident), "name=" + name);
+        forms--;
+        return resident;
     }
 
-    void does(String topic, String action, String note) throws Exception {
-        String at = "/inbox/topics/" + topic;
-        clerk.submit(page(at), at + "/" + action, Map.of("note", note));
+    protected static LocalDate today() {
+        return LocalDate.now(clock);
     }
 
-    String status(String topic) {
-        return (String) program.value("select status from topic where number = " + topic);
+    protected Document page(String path) throws Exception {
+        return shown(clerk, path);
     }
 
-    static String found(String sentence, String pattern) {
+    protected static Document shown(Clerk browser, String path) throws Exception {
+        HttpResponse<String> answer = browser.get(path);
+        assertThat(answer.statusCode()).as(path).isEqualTo(200);
+        assertThat(answer.body()).as("a text is missing").doesNotContain("??");
+        return Jsoup.parse(answer.body());
+    }
+
+    protected static String publicText(String topic) throws Exception {
+        return shown(new Clerk(program), topic.replace("/inbox", "/r")).text();
+    }
+    /** A browser in the resident's WeChat. */
+    protected static Clerk phoneOf(TestResident resident) throws Exception {
+        Clerk phone = new Clerk(program);
+        weChat.on(WireMock.get(WireMock.urlPathEqualTo("/sns/oauth2/access_token"))
+                .willReturn(
+                        WireMock.okJson("{\"access_token\":\"A\",\"openid\":\"%s\"}".formatted(resident.openId()))));
+        phone.get("/r/oauth?code=%s&state=%s"
+                .formatted(
+                        UUID.randomUUID(),
+                        found(
+                                phone.get("/r/me")
+                                        .headers()
+                                        .firstValue("location")
+                                        .orElseThrow(),
+                                "state=(\\w+)")));
+        return phone;
+    }
+    /** The convenor fills in a form, and it is accepted. Returns the page that follows. */
+    protected String sends(String page, String action, String... typed) throws Exception {
+        String next = tries(page, action, typed);
+        assertThat(next).doesNotContain("problem=");
+        forms++;
+        return next.replaceFirst("#.*", "");
+    }
+
+    protected String tries(String page, String action, String... typed) throws Exception {
+        return clerk.fillIn(page(page), page.replaceFirst("\\?.*", "") + action, typed);
+    }
+
+    protected void assertFewForms() {
+        assertThat(forms).as("the convenor's forms").isLessThanOrEqualTo(MOST_FORMS);
+    }
+    /** Waits until WeChat has taken a notification with these words, as a text or as a template, and returns its text. */
+    protected static String hears(TestResident resident, String words) {
+        await(words).atMost(Duration.ofSeconds(20)).untilAsserted(() -> assertThat(heard(resident, ""))
+                .anyMatch(text -> text.contains(words)));
+        return heard(resident, "").stream()
+                .filter(text -> text.contains(words))
+                .findFirst()
+                .orElseThrow();
+    }
+    /** The delivered notifications whose names match, latest first. */
+    protected static List<String> heard(TestResident resident, String names) {
+        return program.rows("""
+                select content from message m join delivery d on d.message_id = m.id
+                where m.resident_id = %s and notice <> '' and notice ~ '%s' and status = 'sent' order by m.id desc""".formatted(idOf(resident), names)).stream()
+                .map(row -> (String) row.get("content"))
+                .toList();
+    }
+    /** Taps an answer below the notification with these words. */
+    protected static String taps(TestResident resident, String words, String caption) {
+        return resident.taps(choice(resident, words, caption), caption);
+    }
+
+    protected static String choice(TestResident resident, String words, String caption) {
+        return weChat.awaitPush(resident.openId(), words)
+                .path("msgmenu")
+                .path("list")
+                .valueStream()
+                .filter(each -> each.path("content").asString().equals(caption))
+                .findFirst()
+                .orElseThrow()
+                .path("id")
+                .asString();
+    }
+
+    protected static Ticket ticket(TicketNumber number) {
+        return program.bean(Tickets.class).numbered(number).block();
+    }
+
+    protected static String found(String text, String pattern) {
         return Pattern.compile(pattern)
-                .matcher(sentence)
+                .matcher(text)
                 .results()
                 .map(result -> result.group(1))
                 .findFirst()
-                .orElseThrow(() -> new AssertionError("No " + pattern + " in: " + sentence));
-    }
-
-    String occasion(Map<String, String> form) throws Exception {
-        Map<String, String> all = new HashMap<>(Map.of("venue", "小广场", "from", "09:00", "to", "11:00", "day", ""));
-        all.putAll(form);
-        String location = clerk.submit(page("/inbox/occasions"), "/inbox/occasions", all)
-                .headers()
-                .firstValue("location")
-                .orElseThrow();
-        assertThat(location).matches("/inbox/occasions/[0-9]+");
-        return location.replaceAll(".*/", "");
+                .orElseThrow(() -> new AssertionError("No " + pattern + " in: " + text));
     }
 }

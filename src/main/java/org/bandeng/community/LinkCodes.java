@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Mono;
@@ -40,13 +41,10 @@ public class LinkCodes {
 
     /** A new code for somebody, as it is read out: K7FM-9Q2T. The one before is good no longer. */
     public Mono<String> invite(StaffId staff) {
-        StringBuilder code = new StringBuilder();
-        while (code.length() < LENGTH) {
-            code.append(SIGNS.charAt(random.nextInt(SIGNS.length())));
-        }
+        String code = randomCode();
         return database.sql(
                         "update staff set invitation = :hash, invited_until = :until where id = :id and left_at is null")
-                .bind("hash", hash(code.toString()))
+                .bind("hash", hash(code))
                 .bind("until", Instant.now(clock).plus(LIFE))
                 .bind("id", staff.value())
                 .fetch()
@@ -82,5 +80,12 @@ public class LinkCodes {
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("Every Java has SHA-256", e);
         }
+    }
+
+    /** Eight random capitals and digits that can be read out. */
+    public String randomCode() {
+        return random.ints(LENGTH, 0, SIGNS.length())
+                .mapToObj(i -> SIGNS.substring(i, i + 1))
+                .collect(Collectors.joining());
     }
 }

@@ -10,6 +10,8 @@ import java.util.regex.Pattern;
  */
 public record OpenId(String value) {
 
+    static final String OFFICE = "caller-office-";
+
     /** Openids have 28 characters; this is room enough and a bound for keys. */
     private static final Pattern FORM = Pattern.compile("[A-Za-z0-9_-]{1,64}");
 
@@ -35,5 +37,10 @@ public record OpenId(String value) {
     @Override
     public String toString() {
         return "OpenId[…]";
+    }
+
+    /** Whether it stands for the office itself and not for a person. */
+    public boolean isOffice() {
+        return value.startsWith(OFFICE);
     }
 }

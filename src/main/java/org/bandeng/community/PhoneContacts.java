@@ -81,4 +81,15 @@ public class PhoneContacts {
                 })
                 .one();
     }
+
+    /** Adds a reporter that is no person, such as a forum. Nobody notifies it, and it is never erased. */
+    public Mono<ResidentId> addOffice(String name) {
+        return database.sql(
+                        "insert into resident (open_id, account, followed, name) values (:prefix || gen_random_uuid(), '', false, :name) returning id")
+                .bind("prefix", OpenId.OFFICE)
+                .bind("name", name)
+                .mapValue(Long.class)
+                .one()
+                .map(ResidentId::new);
+    }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** All places as they were at one moment. */
 public final class PlaceDirectory {
@@ -96,5 +97,28 @@ public final class PlaceDirectory {
                         .flatMap(this::place)
                         .filter(parent -> isWithin(parent, outer))
                         .isPresent();
+    }
+
+    /** Whether a place is in an area. The area null is the whole community, and contains unknown places too. */
+    public boolean contains(@Nullable PlaceId area, @Nullable PlaceId id) {
+        return area == null
+                || Optional.ofNullable(id).flatMap(this::place).stream()
+                        .flatMap(place -> around(place).stream())
+                        .anyMatch(each -> each.id().equals(area));
+    }
+
+    /** The full name of a place; empty for null or an unknown place. */
+    public String nameOf(@Nullable PlaceId id) {
+        return Optional.ofNullable(id).flatMap(this::place).map(Place::fullName).orElse("");
+    }
+
+    /** The building that a place is or is in; null if it is outdoors or unknown. */
+    public @Nullable PlaceId buildingOf(@Nullable PlaceId id) {
+        return Optional.ofNullable(id).flatMap(this::place).stream()
+                .flatMap(place -> around(place).stream())
+                .filter(each -> each.kind() == Place.Kind.BUILDING)
+                .map(Place::id)
+                .findFirst()
+                .orElse(null);
     }
 }

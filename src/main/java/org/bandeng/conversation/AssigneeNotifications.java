@@ -115,7 +115,12 @@ class AssigneeNotifications implements TicketListener {
                 .flatMap(resident -> pictures.newFor(resident, ticket.id(), 1)
                         .next()
                         .flatMap(picture -> outbox.put(OutgoingMessage.pictureOfEvent(
-                                resident, "work-picture", picture, ticket.id().value(), event.id()))))
+                                        resident,
+                                        "work-picture",
+                                        picture,
+                                        ticket.id().value(),
+                                        event.id())
+                                .keepingReserve())))
                 .then();
     }
 
@@ -125,7 +130,7 @@ class AssigneeNotifications implements TicketListener {
         facts.put("summary", ticket.summary());
         facts.put("time", words.stamp(event.at()));
         facts.put("note", event.action() == TicketAction.OPEN ? "" : event.note());
-        return OutgoingMessage.ofEvent(
+        OutgoingMessage message = OutgoingMessage.ofEvent(
                 resident,
                 notice,
                 facts,
@@ -134,6 +139,8 @@ class AssigneeNotifications implements TicketListener {
                 ticket.id().value(),
                 event.id(),
                 false);
+        boolean alarm = ticket.urgent() && (notice.equals("work-offered") || notice.equals("work-unassigned"));
+        return alarm ? message : message.keepingReserve();
     }
 
     private static Map<String, String> choices(String notice, Ticket ticket) {

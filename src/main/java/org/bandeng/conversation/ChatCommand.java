@@ -1,101 +1,78 @@
 package org.bandeng.conversation;
 
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bandeng.dialog.ChineseNumerals;
+import org.bandeng.notification.Notice;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /**
- * Something that people do with one line or one tap, without a question: 报名 101, 签到 1234, 散会. Features offer theirs as
- * {@link ChatFeature}.
+ * Something that a feature does for a message. An answer to a {@code ChatQuestion}, a tap, a QR code or typed words run it.
  *
- * @param name for tests and messages, such as {@code sign-up}
- * @param line what is typed; null: it can only be tapped
- * @param tap what the ids of choices begin with, such as {@code occasion:sign-up} of occasion:sign-up:101:2; empty: it can only be typed
- * @param condition whether the words mean this and nothing else, and the person may do it
- * @param confidential whether the words and the answer are hidden from everybody who reads the transcript
+ * @param name taps and QR codes are called NAME:NUMBER or NAME:NUMBER:WORDS
+ * @param line the words that run it without a question; null: there are none
  */
-public record ChatCommand(
-        String name, @Nullable Pattern line, String tap, Condition condition, boolean confidential, Action action) {
+public record ChatCommand(String name, @Nullable Pattern line, Set<Flag> flags, Action action) {
 
-    private static final String NUMBER = "(?<number>";
-    private static final String WORDS = "(?<words>";
-
+    /** How the conversation treats a command. */
+    public enum Flag {
+        /** The inbox shows neither the message nor the reply. */
+        CONFIDENTIAL,
+        /** It comes before every dialog and every other command. */
+        URGENT,
+        /** A picture answers its question, too. The words are then empty. */
+        PICTURES,
+        /** The blank {@code text} of its reply is then handled as an ordinary message. */
+        FORWARDS,
+        /** A QR code may run it. A tap may not. */
+        SCANNED
+    }
     /**
      * What somebody said with a command.
      *
-     * @param number of an activity, a topic, an option …; 0: not said
-     * @param words the rest; empty: nothing
+     * @param number the subject of the question; 0: none
+     * @param words the value of the option, or the text. Of a multiple choice the values with commas, rejected ones negative
+     * @param comment what was said besides
      */
-    public record Arguments(long number, String words) {
-        public static final Arguments NONE = new Arguments(0, "");
+    public record Arguments(long number, String words, String comment) {
+        /** The value of the chosen option; 0 if the words are no number. */
+        public int option() {
+            return words.matches("[0-9]{1,9}") ? Integer.parseInt(words) : 0;
+        }
     }
-
-    /** What a command does, in the turn's transaction. */
+    /** What a command does, in the turn's transaction. It must check who asks: anybody can forge a tap. */
     @FunctionalInterface
     public interface Action {
-        /** Does it and says what came of it; empty: these are words like any other. */
-        Mono<CommandReply> run(Arguments arguments, MessageContext messageContext);
+        /** Returns the reply; empty: nothing was done, and the message is handled like any other. */
+        Mono<Notice> run(Arguments arguments, MessageContext context);
+    }
+    /** A command for the answers to a question. */
+    public static ChatCommand of(String name, Action action, Flag... flags) {
+        return new ChatCommand(name, null, Set.of(flags), action);
+    }
+    /** A command for words. The regex must match the whole line; its group {@code words} becomes the argument. */
+    public static ChatCommand typed(String regex, Action action, Flag... flags) {
+        return new ChatCommand(
+                "", Pattern.compile("(?:" + regex + ")[。.!！?？~\\s]{0,9}", Pattern.DOTALL), Set.of(flags), action);
     }
 
-    /** When a command is one; it changes nothing. */
-    @FunctionalInterface
-    public interface Condition {
-        Mono<Boolean> holds(Arguments arguments, MessageContext messageContext);
+    boolean is(Flag flag) {
+        return flags.contains(flag);
     }
 
-    /** A command that nobody can say yet; see {@link #typed} and {@link #tapped}. */
-    public static ChatCommand of(String name, Action action) {
-        return new ChatCommand(name, null, "", (arguments, messageContext) -> Mono.just(true), false, action);
-    }
-
-    /** @param regex for the whole line; its groups {@code number} and {@code words} become the arguments */
-    public ChatCommand typed(String regex) {
-        return new ChatCommand(name, Pattern.compile(regex, Pattern.DOTALL), tap, condition, confidential, action);
-    }
-
-    /** @param id a choice is called ID:NUMBER or ID:NUMBER:WORDS */
-    public ChatCommand tapped(String id) {
-        return new ChatCommand(name, line, id, condition, confidential, action);
-    }
-
-    public ChatCommand onlyIf(Condition other) {
-        return new ChatCommand(name, line, tap, other, confidential, action);
-    }
-
-    public ChatCommand inConfidence() {
-        return new ChatCommand(name, line, tap, condition, true, action);
-    }
-
-    /** The arguments, if a tapped choice is this command. */
-    Optional<Arguments> ofTap(String choice) {
-        if (tap.isEmpty() || !choice.startsWith(tap + ":")) {
-            return Optional.empty();
-        }
-        String[] parts = choice.substring(tap.length() + 1).split(":", 2);
-        return parts[0].matches("[0-9]{1,18}")
-                ? Optional.of(new Arguments(Long.parseLong(parts[0]), parts.length == 1 ? "" : parts[1]))
-                : Optional.empty();
-    }
-
-    /** The arguments, if a line is this command. */
     Optional<Arguments> ofLine(String said) {
-        if (line == null) {
-            return Optional.empty();
-        }
-        Matcher matcher = line.matcher(said);
-        if (!matcher.matches()) {
-            return Optional.empty();
-        }
-        String number = line.pattern().contains(NUMBER) ? matcher.group("number") : null;
-        String words = line.pattern().contains(WORDS) ? matcher.group("words") : null;
-        return Optional.of(new Arguments(
-                number == null || number.isEmpty() ? 0 : valueOf(number), words == null ? "" : words.strip()));
-    }
-
-    private static long valueOf(String number) {
-        return Character.isDigit(number.charAt(0)) ? Long.parseLong(number) : ChineseNumerals.value(number);
+        return Optional.ofNullable(line)
+                .map(pattern -> pattern.matcher(said))
+                .filter(Matcher::matches)
+                .map(found -> new Arguments(
+                        0,
+                        found.groupCount() == 0
+                                ? ""
+                                : Objects.requireNonNullElse(found.group("words"), "")
+                                        .strip(),
+                        ""));
     }
 }

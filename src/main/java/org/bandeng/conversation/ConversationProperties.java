@@ -2,6 +2,7 @@ package org.bandeng.conversation;
 
 import java.time.Duration;
 import java.time.LocalTime;
+import org.bandeng.notification.BroadcastHours;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
@@ -30,10 +31,12 @@ public record ConversationProperties(
         @DefaultValue("7d") Duration eraseAfterUnfollow,
         @DefaultValue("20") int mostAtOnce,
         @DefaultValue("08:00") LocalTime tellFrom,
-        @DefaultValue("21:00") LocalTime tellUntil) {
+        @DefaultValue("21:00") LocalTime tellUntil)
+        implements BroadcastHours {
 
     /** Whether all who live somewhere may be told something now. */
-    boolean isDay(LocalTime now) {
+    @Override
+    public boolean isDay(LocalTime now) {
         return !now.isBefore(tellFrom) && now.isBefore(tellUntil);
     }
 }

@@ -46,7 +46,6 @@ class DialogActionExecutor {
     private final CommunityProperties community;
     private final StaffAccounts staff;
     private final AssigneeCommands assigneeCommands;
-    private final ChatFeatures features;
     private final TicketFormatter words;
 
     DialogActionExecutor(
@@ -60,7 +59,6 @@ class DialogActionExecutor {
             CommunityProperties community,
             StaffAccounts staff,
             AssigneeCommands assigneeCommands,
-            ChatFeatures features,
             TicketFormatter words) {
         this.desk = desk;
         this.tickets = tickets;
@@ -72,7 +70,6 @@ class DialogActionExecutor {
         this.community = community;
         this.staff = staff;
         this.assigneeCommands = assigneeCommands;
-        this.features = features;
         this.words = words;
     }
 
@@ -97,9 +94,7 @@ class DialogActionExecutor {
         if (dialogAction instanceof DialogAction.Work work) {
             return assigneeCommands.carryOut(work, messageContext);
         }
-        if (dialogAction instanceof DialogAction.Bench bench) {
-            return features.carryOut(bench, messageContext);
-        }
+
         return values(dialogAction, messageContext).map(Input.Outcome::of);
     }
 

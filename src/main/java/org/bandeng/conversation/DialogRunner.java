@@ -25,17 +25,11 @@ import reactor.core.publisher.Mono;
 class DialogRunner {
 
     private final DialogActionExecutor dialogActionExecutor;
-    private final ChatFeatures features;
     private final CommunityProperties community;
     private final Clock clock;
 
-    DialogRunner(
-            DialogActionExecutor dialogActionExecutor,
-            ChatFeatures features,
-            CommunityProperties community,
-            Clock clock) {
+    DialogRunner(DialogActionExecutor dialogActionExecutor, CommunityProperties community, Clock clock) {
         this.dialogActionExecutor = dialogActionExecutor;
-        this.features = features;
         this.community = community;
         this.clock = clock;
     }
@@ -139,10 +133,7 @@ class DialogRunner {
             said.addAll(replies);
             StoredConversation after = messageContext.before().in(last.state(), waits(), now, shown, question);
             return new MessageContext.TurnResult(
-                    said,
-                    last.choices(),
-                    emergency == null ? after : after.during(emergency),
-                    isConfidential() ? null : record(last));
+                    said, last.choices(), emergency == null ? after : after.during(emergency), record(last));
         }
 
         /** A reminder does not change which message the waiting question answered. */
@@ -173,14 +164,6 @@ class DialogRunner {
                                     messageContext.interpreter().now()))
                     .distinct()
                     .toList();
-        }
-
-        /** What somebody votes or says in confidence is recorded nowhere. */
-        private boolean isConfidential() {
-            return done.stream()
-                    .filter(DialogAction.Bench.class::isInstance)
-                    .map(DialogAction.Bench.class::cast)
-                    .anyMatch(features::isConfidential);
         }
 
         private DialogTurn record(Result last) {

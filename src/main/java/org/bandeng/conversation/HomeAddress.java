@@ -83,4 +83,11 @@ public record HomeAddress(Place place, String name, PlaceDirectory directory) {
                 reading.places().size() == 1 && !wide && reading.places().get(0).kind() != Place.Kind.BUILDING;
         return new PlaceMatch(candidates, complete, reading.named(), wide);
     }
+
+    /** The room, such as 501; empty if it is not known. */
+    public String room() {
+        return name.startsWith(place.fullName())
+                ? name.substring(place.fullName().length()).strip()
+                : "";
+    }
 }

@@ -26,7 +26,7 @@ class InboundMessageWriter {
     static final String SUBJECTS = """
             exists (select 1 from ticket where resident_id = sender.id)
                 or exists (select 1 from ticket_follower where resident_id = sender.id) as tickets,
-            (select notice from message where resident_id = sender.id and direction = 'out' order by id desc limit 1) as notice""";
+            (select max(question_until) from message where resident_id = sender.id and question_until is not null) as question_until""";
 
     private static final String ARRIVE = """
             with sender as (%s returning *),
@@ -75,12 +75,12 @@ class InboundMessageWriter {
      * What a resident was told of, so that their words can be about it.
      *
      * @param tickets whether any ticket concerns them
-     * @param notice the last thing that they were told, a name of {@code notices.yaml}; empty: it was an answer, or nothing yet
+     * @param questionUntil until when a question of a feature can be answered
      */
-    record Subjects(boolean tickets, String notice) {
+    record Subjects(boolean tickets, Instant questionUntil) {
 
         /** They were told of nothing. */
-        static final Subjects NONE = new Subjects(false, "");
+        static final Subjects NONE = new Subjects(false, Instant.MIN);
     }
 
     /**
@@ -119,7 +119,7 @@ class InboundMessageWriter {
                 media,
                 new Subjects(
                         row.get("tickets", Boolean.class),
-                        Objects.requireNonNullElse(row.get("notice", String.class), "")));
+                        Objects.requireNonNullElse(row.get("question_until", Instant.class), Instant.MIN)));
     }
 
     /** @param held whether anything waits for the resident to do something */

@@ -4,10 +4,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.Resident;
+import org.bandeng.community.ResidentId;
+import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.DialogFrame;
@@ -55,6 +58,11 @@ public record MessageContext(
         String reply() {
             String all = String.join("\n", replies);
             return all.isBlank() ? "" : all;
+        }
+
+        TurnResult precededBy(String reply) {
+            return new TurnResult(
+                    Stream.concat(Stream.of(reply), replies.stream()).toList(), choices, after, turn);
         }
 
         TurnResult withoutReply() {
@@ -125,31 +133,48 @@ public record MessageContext(
         return homeAddress == null ? null : homeAddress.place();
     }
 
-    /** The ids of where they live and of what is around it; none: that is not known. */
-    public Long[] around() {
-        Place place = home();
-        return place == null
-                ? new Long[0]
-                : directory().around(place).stream()
-                        .map(each -> each.id().value())
-                        .toArray(Long[]::new);
-    }
-
     /** The place that words name; empty: none, or several could be meant. */
     public Optional<Place> placeIn(String words) {
+        return addressIn(words).map(HomeAddress::place);
+    }
+
+    /** The place and the room that words name. A room alone is in the resident's own stairwell. */
+    public Optional<HomeAddress> addressIn(String words) {
+        Place own = home();
+        String whole = own != null && words.matches("[0-9]{3,4}室?") ? own.fullName() + words : words;
         List<Candidate> places = interpreter
-                .interpret(words, "", ConversationState.EMPTY)
+                .interpret(whole, "", ConversationState.EMPTY)
                 .reading()
                 .place()
                 .places();
         return places.size() == 1 && places.get(0).value().matches("[0-9]{1,18}")
-                ? directory().place(new PlaceId(Long.parseLong(places.get(0).value())))
+                ? directory()
+                        .place(new PlaceId(Long.parseLong(places.get(0).value())))
+                        .map(place -> new HomeAddress(place, places.get(0).name(), directory()))
                 : Optional.empty();
     }
 
-    /** The last thing that the resident was told, a name of {@code notices.yaml}; empty: it was an answer, or nothing yet. */
-    public String lastNotice() {
-        return subjects.notice();
+    /** The resident's address; empty if it is not known. */
+    public String homeName() {
+        return directory().nameOf(resident.home()) + resident.homeRoom();
+    }
+
+    /** Whether words clearly report something that is broken. */
+    public boolean isReport(String words) {
+        return AnswerPatterns.namesTrouble(words)
+                && release().soundsLikeMatter(words)
+                && (words.contains("我家")
+                        || words.contains("坏了")
+                        || placeIn(words).isPresent());
+    }
+
+    /** Whether words sound like an emergency. */
+    public boolean isDanger(String words) {
+        return !interpreter
+                .interpret(words, "", ConversationState.EMPTY)
+                .reading()
+                .alarm()
+                .isEmpty();
     }
 
     /** Whether a dialog has asked something. */
@@ -166,5 +191,15 @@ public record MessageContext(
                         .named(top.dialog())
                         .filter(script -> script.head().events().contains("work"))
                         .isPresent();
+    }
+
+    /** The id of the resident who sent the message. */
+    public ResidentId sender() {
+        return resident.id();
+    }
+
+    /** Whether the resident lives at a place; null is the whole community. */
+    public boolean livesAt(@Nullable PlaceId place) {
+        return directory().contains(place, resident.home());
     }
 }

@@ -3,14 +3,17 @@ package org.bandeng.conversation;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.Residents;
@@ -26,6 +29,7 @@ import org.bandeng.survey.Surveys;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.understanding.Intent;
 import org.bandeng.understanding.Prediction;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
@@ -39,11 +43,6 @@ class MessageRouter {
 
     /** What tapped choices of surveys are called: rate:TICKET:SCORE. */
     private static final Pattern TAPPED_RATING = Pattern.compile("rate:([0-9]{2,15}):([1-5])");
-
-    /** So long after they were asked how something was, what somebody says may be about that. */
-    private static final Duration FEEDBACK_FRESH = Duration.ofHours(48);
-
-    private static final Pattern QUESTION = Pattern.compile("[?？]|吗|什么|怎么|哪里|哪儿|多少|几点|为啥");
 
     /** Whoever says more of the same kind so soon means the same: 二楼的也不亮. */
     private static final Duration STILL_TELLING = Duration.ofMinutes(10);
@@ -65,7 +64,6 @@ class MessageRouter {
     private final SubscriptionEventHandler subscriptionEventHandler;
     private final AssigneeCommandParser assigneeCommandParser;
     private final ChatCommandHandler chatCommandHandler;
-    private final ChatFeatures features;
     private final TicketFormatter ticketFormatter;
     private final Transcript transcript;
     private final ConversationProperties properties;
@@ -81,7 +79,6 @@ class MessageRouter {
             SubscriptionEventHandler subscriptionEventHandler,
             AssigneeCommandParser assigneeCommandParser,
             ChatCommandHandler chatCommandHandler,
-            ChatFeatures features,
             TicketFormatter ticketFormatter,
             Transcript transcript,
             ConversationProperties properties,
@@ -95,7 +92,6 @@ class MessageRouter {
         this.subscriptionEventHandler = subscriptionEventHandler;
         this.assigneeCommandParser = assigneeCommandParser;
         this.chatCommandHandler = chatCommandHandler;
-        this.features = features;
         this.ticketFormatter = ticketFormatter;
         this.transcript = transcript;
         this.properties = properties;
@@ -157,16 +153,49 @@ class MessageRouter {
                             startSurvey(messageContext, survey.ticket().toString(), tapped.group(2)))
                     .switchIfEmpty(Mono.defer(() -> understood(messageContext, words, "")));
         }
-        return assigneeCommandParser
-                .parse(messageContext, words, choice)
-                .flatMap(event -> dialogs.take(assigneeCommandParser.withoutWork(messageContext), event))
-                .switchIfEmpty(Mono.defer(() -> chatCommandHandler.handle(messageContext, words, choice)))
+        return chatCommandHandler
+                .first(messageContext, words, choice)
+                .flatMap(handled -> withRest(messageContext, handled))
+                .switchIfEmpty(Mono.defer(() -> assigneeCommandParser.parse(messageContext, words, choice))
+                        .flatMap(event -> dialogs.take(assigneeCommandParser.withoutWork(messageContext), event)))
                 .switchIfEmpty(Mono.defer(() -> understood(messageContext, words, choice)));
+    }
+
+    /** Answers what a feature has left over, such as the report in 同意，另外楼道灯坏了. */
+    private Mono<MessageContext.TurnResult> withRest(
+            MessageContext messageContext, ChatCommandHandler.Handled handled) {
+        if (handled.rest().isEmpty()) {
+            return Mono.just(handled.result());
+        }
+        Input.Words rest = messageContext.interpreter().interpret(handled.rest(), "", messageContext.talk());
+        return tickets(messageContext)
+                .flatMap(all -> answered(messageContext, rest, "", all))
+                .map(result -> result.precededBy(handled.result().replies().get(0)));
+    }
+
+    /** Lets features handle the words. A survey, a list of tickets or a person may have asked later than they did. */
+    private Mono<MessageContext.TurnResult> byFeature(
+            MessageContext messageContext, Input.Words input, List<RecentTicket> all) {
+        Instant otherQuestion = messageContext.resident().isWithStaff()
+                        || !messageContext.before().shown().isEmpty()
+                ? Instant.MAX
+                : latest(all.stream().map(RecentTicket::surveyAt));
+        return input.tapped().contains(":")
+                ? Mono.empty()
+                : chatCommandHandler
+                        .words(messageContext, input, otherQuestion)
+                        .flatMap(handled -> withRest(messageContext, handled));
+    }
+
+    private static Instant latest(Stream<@Nullable Instant> times) {
+        return times.filter(Objects::nonNull).max(Comparator.naturalOrder()).orElse(Instant.MIN);
     }
 
     private Mono<MessageContext.TurnResult> understood(MessageContext messageContext, String words, String choice) {
         if (messageContext.isAtWork()) {
-            return dialogs.take(messageContext, new Input.Words(words, choice, MessageAnalysis.NOTHING));
+            Input.Words input = new Input.Words(words, choice, MessageAnalysis.NOTHING);
+            return byFeature(messageContext, input, List.of())
+                    .switchIfEmpty(Mono.defer(() -> dialogs.take(messageContext, input)));
         }
         return tickets(messageContext)
                 .flatMap(all -> understood(
@@ -189,6 +218,7 @@ class MessageRouter {
         return emergencyFollowUp
                 .reply(messageContext, input)
                 .flatMap(event -> inEmergency(messageContext, event))
+                .switchIfEmpty(Mono.defer(() -> byFeature(messageContext, input, all)))
                 .switchIfEmpty(Mono.defer(() -> answered(messageContext, input, choice, all)));
     }
 
@@ -311,56 +341,7 @@ class MessageRouter {
                 command.isPresent() || isPersonAskedFor(messageContext, input) || following.areNew(),
                 Instant.now(clock));
         ReplyMatcher.Decision decision = ReplyMatcher.decide(input.text(), kind, situation);
-        return answers
-                ? decided(messageContext, input, decision)
-                : feedback(messageContext, input, decision, situation)
-                        .switchIfEmpty(Mono.defer(() -> decided(messageContext, input, decision)));
-    }
-
-    /** A mark for whatever the resident was asked about last, or words right after that question; empty: they are about something else. */
-    private Mono<MessageContext.TurnResult> feedback(
-            MessageContext messageContext,
-            Input.Words input,
-            ReplyMatcher.Decision decision,
-            ReplyMatcher.Situation situation) {
-        ReplyIntent kind = ReplyIntent.of(input.text());
-        boolean mark = kind == ReplyIntent.MARK;
-        boolean word = kind == ReplyIntent.THANKS
-                || (kind == ReplyIntent.WORDS
-                        && !situation.newMatter()
-                        && !QUESTION.matcher(input.text()).find());
-        boolean comment = word
-                && features.asksForFeedback(messageContext.lastNotice())
-                && !messageContext.isInDialog()
-                && decision instanceof ReplyMatcher.Decision.Pass;
-        if (!mark && !comment) {
-            return Mono.empty();
-        }
-        return features.feedbackRequests(messageContext.resident().id())
-                .flatMapIterable(requests -> requests)
-                .filter(request -> mark
-                        ? !request.isRated() && isLater(request.askedAt(), decision, situation)
-                        : isFresh(request.askedAt(), situation))
-                .concatMap(request -> chatCommandHandler.reply(
-                        messageContext,
-                        mark
-                                ? request.rate(Rating.read(input.text()).orElseThrow(), messageContext)
-                                : request.comment(input.text(), messageContext)))
-                .next();
-    }
-
-    private static boolean isFresh(Instant asked, ReplyMatcher.Situation situation) {
-        return asked.isAfter(situation.now().minus(FEEDBACK_FRESH))
-                && situation.matters().stream()
-                        .noneMatch(recentTicket -> recentTicket.toldAt().isAfter(asked));
-    }
-
-    /** Whether nothing else was asked since. */
-    private static boolean isLater(Instant asked, ReplyMatcher.Decision decision, ReplyMatcher.Situation situation) {
-        boolean inDialog = situation.asked() != null && situation.asked().isAfter(asked);
-        Instant surveyed =
-                decision instanceof ReplyMatcher.Decision.To to ? to.matter().surveyAt() : null;
-        return !inDialog && (surveyed == null || asked.isAfter(surveyed));
+        return decided(messageContext, input, decision);
     }
 
     private Mono<MessageContext.TurnResult> decided(
@@ -459,6 +440,15 @@ class MessageRouter {
     }
 
     private Mono<MessageContext.TurnResult> picture(MessageContext messageContext) {
+        return tickets(messageContext)
+                .flatMap(all -> chatCommandHandler.picture(
+                        messageContext,
+                        latest(all.stream().filter(RecentTicket::isOpen).map(RecentTicket::toldAt))))
+                .map(ChatCommandHandler.Handled::result)
+                .switchIfEmpty(Mono.defer(() -> ticketPicture(messageContext)));
+    }
+
+    private Mono<MessageContext.TurnResult> ticketPicture(MessageContext messageContext) {
         Input input = new Input.Picture(String.valueOf(messageContext.media()));
         if (messageContext.isInDialog()) {
             return unlessTakenOver(messageContext, () -> dialogs.take(messageContext, input));
@@ -468,10 +458,9 @@ class MessageRouter {
 
     /** A picture outside any dialog shows what somebody works on, or else the matter that the resident and the account just spoke of. */
     private Mono<MessageContext.TurnResult> strayPicture(MessageContext messageContext) {
-        return chatCommandHandler
-                .pictured(messageContext)
-                .switchIfEmpty(Mono.defer(() -> assigneeCommandParser.see(messageContext))
-                        .flatMap(event -> dialogs.take(messageContext, event)))
+        return assigneeCommandParser
+                .see(messageContext)
+                .flatMap(event -> dialogs.take(messageContext, event))
                 .switchIfEmpty(Mono.defer(() -> residentsPicture(messageContext)));
     }
 

@@ -13,6 +13,7 @@ import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.learning.StaffCorrections;
+import org.bandeng.notification.NoticeSource;
 import org.bandeng.understanding.LearnedExamples;
 import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.ProblemsException;
@@ -25,7 +26,7 @@ import org.springframework.stereotype.Component;
 
 /** The dialogs that residents meet now; a new release takes the place of the old one as a whole. */
 @Component
-public class PublishedDialogs implements SmartInitializingSingleton {
+public class PublishedDialogs implements NoticeSource, SmartInitializingSingleton {
 
     private static final Logger LOG = LoggerFactory.getLogger(PublishedDialogs.class);
 
@@ -145,6 +146,7 @@ public class PublishedDialogs implements SmartInitializingSingleton {
         }
     }
 
+    @Override
     public NotificationTexts notices() {
         return release().notices();
     }

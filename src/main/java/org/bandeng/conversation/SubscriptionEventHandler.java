@@ -89,6 +89,7 @@ class SubscriptionEventHandler {
         if (place.isEmpty()) {
             return chatCommandHandler
                     .scanned(messageContext, scene)
+                    .map(ChatCommandHandler.Handled::result)
                     .switchIfEmpty(Mono.defer(() -> dialogs.on(event, messageContext)));
         }
         boolean sameHome = place.get().id().equals(messageContext.resident().home());

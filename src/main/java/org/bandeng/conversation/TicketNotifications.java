@@ -174,7 +174,8 @@ class TicketNotifications implements TicketListener {
 
     /** Whoever has no WeChat is rung up, and not for every step. */
     private static boolean isToBeTold(Resident resident, String notice) {
-        return !resident.openId().isCaller() || RUNG_UP_FOR.contains(notice);
+        return !resident.openId().isCaller()
+                || RUNG_UP_FOR.contains(notice) && !resident.openId().isOffice();
     }
 
     /** Who has answered is not asked again; who has just given the mark that took it up again knows. */

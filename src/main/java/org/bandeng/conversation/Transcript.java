@@ -72,7 +72,7 @@ public class Transcript {
                                 d.status, d.channel, d.problem, m.created_at
                             from message m left join delivery d on d.message_id = m.id left join media e on e.id = m.media_id
                             where m.resident_id = :resident and m.kind <> 'report' and (:work or m.notice not like 'work-%')
-                              and m.kind <> 'sealed' and m.notice not like 'agreement-%' and m.notice not like 'care-%'
+                              and m.kind <> 'sealed'
                               and not exists (
                                   select 1 from message q where q.id = m.reply_to and q.kind = 'sealed')
                             order by m.id desc limit :limit) latest
@@ -107,17 +107,6 @@ public class Transcript {
                 .filter(id -> id.matches("[0-9]{1,18}"))
                 .map(Long::valueOf)
                 .toList();
-    }
-
-    /** One of the facts that filled the last notification which a resident was sent; empty: it had none of that name. */
-    public Mono<String> lastFact(ResidentId resident, String name) {
-        return database.sql("""
-                        select facts ->> :name from message where id = (
-                            select max(id) from message where resident_id = :resident and direction = 'out') and facts ->> :name is not null""")
-                .bind("name", name)
-                .bind("resident", resident.value())
-                .mapValue(String.class)
-                .one();
     }
 
     /** Whether a person wrote to a resident after the last thing that they sent. */
@@ -212,7 +201,7 @@ public class Transcript {
                         update message set ticket_id = :ticket
                         where resident_id = :resident and ticket_id is null
                           and direction = 'in'
-                          and (id = :message or media_id is not null and created_at > :since)""")
+                          and (id = :message or media_id is not null and kind <> 'sealed' and created_at > :since)""")
                 .bind("ticket", ticket.value())
                 .bind("resident", resident.value())
                 .bind("message", messageId)
@@ -292,5 +281,12 @@ public class Transcript {
 
     private static String orEmpty(@Nullable String text) {
         return text == null ? "" : text;
+    }
+
+    /** Erases the confidential replies to staff that contain a name. */
+    public Mono<Void> eraseConfidential(String name) {
+        return database.sql("""
+                update message m set content = '' from message q where q.id = m.reply_to and q.kind = 'sealed'
+                    and position(:name in m.content) > 0 and m.resident_id in (select resident_id from staff)""").bind("name", name).then();
     }
 }

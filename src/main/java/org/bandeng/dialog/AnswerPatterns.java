@@ -59,7 +59,7 @@ public final class AnswerPatterns {
     private AnswerPatterns() {}
 
     /** The bare words: full-width made narrow, lower case, no blanks, punctuation or emoji. */
-    static String plain(String words) {
+    public static String plain(String words) {
         // By hand rather than by a regular expression: this runs many times a turn.
         String narrow = Normalizer.normalize(words, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
         StringBuilder plain = new StringBuilder(narrow.length());

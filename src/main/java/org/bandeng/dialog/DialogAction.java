@@ -79,21 +79,6 @@ public sealed interface DialogAction {
     record Work(String deed, String ticket, String note, String to, int days, String pictures)
             implements DialogAction {}
 
-    /**
-     * Does something about what is deliberated. Outcome: {@code bench.result}, which is {@code ok}, {@code already} (their home did
-     * it before), {@code changed} (it takes the place of an earlier vote), {@code home} (it is not known where they live),
-     * {@code room} (nor in which room), {@code closed} (there is no vote now), {@code unclear} (it is no vote), {@code outside} (it does not concern where they live),
-     * {@code over} (it cannot be done any more) or {@code none} (there is no such topic); {@code topic.*}; of {@code forums} and
-     * {@code topics} {@code topics.count} and {@code topics}, a line each, which are offered.
-     *
-     * @param deed one of {@code find}, {@code forums}, {@code topics}, {@code raise}, {@code support}, {@code vote},
-     *     {@code withdraw}, {@code rate}, {@code remark}, {@code inspect}
-     * @param topic its number; empty: none
-     * @param choice a forum's id, or a mark; empty: none
-     * @param words what is to be deliberated, or what somebody votes; of {@code raise} and {@code vote}
-     */
-    record Bench(String deed, String topic, String choice, String words, String pictures) implements DialogAction {}
-
     /** Looks for an answer in the file of questions. Outcome: {@code answer} (empty: none) and {@code answer.source}. */
     record FindAnswer(String question) implements DialogAction {}
 

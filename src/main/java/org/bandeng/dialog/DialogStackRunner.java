@@ -19,9 +19,6 @@ final class DialogStackRunner {
     private static final int MAX_ASIDES = 3;
     private static final int MAX_DEPTH = 6;
 
-    /** How people begin to speak of something else. */
-    private static final List<String> LOW_MARKS = List.of("1", "2");
-
     private static final Pattern BY_THE_WAY =
             Pattern.compile("对了|还有(?!没)|另外|顺便|顺带|再(?:报|说|反映|问)一|还要(?:报|反映|说)|还想(?:报|反映|问)|也(?:被|坏|不|没|在|漏|堵|停|掉|断)");
 
@@ -323,8 +320,8 @@ final class DialogStackRunner {
     /** Whether somebody is saying why they are not content with a ticket: 还是不亮 and 还有味道 are no new reports. */
     private static boolean isComplaint(DialogFrame state) {
         Answer low = state.answers().get("low");
-        Answer mark = state.answers().get("bench.score");
-        return low != null && low.value().equals("true") || mark != null && LOW_MARKS.contains(mark.value());
+
+        return low != null && low.value().equals("true");
     }
 
     private void putAside(Input.Words words, Script other) {

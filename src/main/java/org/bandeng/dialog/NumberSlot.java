@@ -3,6 +3,7 @@ package org.bandeng.dialog;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.bandeng.chinese.ChineseNumerals;
 
 /**
  * A whole number.

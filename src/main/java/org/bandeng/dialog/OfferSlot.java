@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /**
  * One of the things that an event or a step offers: the resident's tickets, the matters that their words may be
- * about, forums and topics.
+ * about.
  *
  * @param none what is chosen for none of them, {@link #NONE} being the answer; empty: it must be one of them
  */
@@ -21,14 +21,6 @@ record OfferSlot(String name, String label, int longest, String none) implements
 
     static OfferSlot matter() {
         return new OfferSlot("matter", "哪一件事", 20, "都不是");
-    }
-
-    static OfferSlot forum() {
-        return new OfferSlot("forum", "哪个会", 40, "");
-    }
-
-    static OfferSlot topic() {
-        return new OfferSlot("topic", "议题", 60, "");
     }
 
     @Override

@@ -61,8 +61,7 @@ public sealed interface SlotType
             case "location" -> new LocationSlot();
             case "rating" -> new RatingSlot();
             case "ticket" -> OfferSlot.ticket();
-            case "forum" -> OfferSlot.forum();
-            case "topic" -> OfferSlot.topic();
+
             default -> text(false);
         };
     }

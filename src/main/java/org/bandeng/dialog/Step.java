@@ -154,24 +154,6 @@ public sealed interface Step {
         }
     }
 
-    /**
-     * Does something about what is deliberated.
-     *
-     * @param slot of the topic; empty: none
-     * @param choice the slot of a forum or of a mark; empty: none
-     */
-    record Bench(String deed, String slot, String choice, Template note) implements Step {
-        @Override
-        public Flow runIn(ScriptRunner scriptRunner) {
-            return scriptRunner.effect(new DialogAction.Bench(
-                    deed,
-                    scriptRunner.answer(slot).value(),
-                    scriptRunner.answer(choice).value(),
-                    scriptRunner.fillWhole(note),
-                    scriptRunner.pictures()));
-        }
-    }
-
     /** Ends whatever other script was under way. */
     record Cancel() implements Step {
         @Override

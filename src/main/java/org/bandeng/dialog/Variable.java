@@ -63,37 +63,7 @@ public record Variable(String name, ValueType type, String from, int longest, Li
                 "lacks",
                 "photo part words mention",
                 "为什么没办成：photo 没有现场照片、part 别的单位那一份没办完、words 没有能选的原因或者一句话、mention 说给居民的话里有 @；别的是空的");
-        oneOf(
-                "bench",
-                "bench.result",
-                "ok already changed home-changed home room outside moved over closed unclear none",
-                "议事的结果：ok 办成了、already 这一户已经附议过、changed 改了原来投的票、home-changed 改了家里别人投的票、home 还不知道住哪里、room 还不知道几室、outside 不关这一户的事、moved 已经替别的户投过、over 现在不能这样了、closed 没有在表决、unclear 没听懂投哪个、none 没有这个议题");
-        given("bench", "topic.number", ValueType.TEXT, 6, "议题的编号");
-        given("bench", "topic.title", ValueType.TEXT, 40, "议题");
-        given("bench", "topic.forum", ValueType.TEXT, 12, "交给哪个会");
-        given("bench", "topic.line", ValueType.TEXT, 200, "这个议题的一行说明：到哪一步了");
-        given("bench", "topic.supports", ValueType.NUMBER, 4, "有几户附议");
-        given("bench", "topic.missing", ValueType.NUMBER, 4, "还差几户附议");
-        given("bench", "ballot.options", ValueType.TEXT, 400, "表决的选项，一行一个，前面有数字");
-        given("bench", "ballot.how", ValueType.TEXT, 60, "怎么投");
-        given("bench", "ballot.until", ValueType.TEXT, 20, "到什么时候截止");
-        given("bench", "ballot.kind", ValueType.TEXT, 12, "一户一票还是一人一票，记名还是不记名");
-        given("bench", "ballot.choice", ValueType.TEXT, 300, "投了什么");
-        given("bench", "ballot.receipt", ValueType.TEXT, 8, "凭证");
-        given("bench", "bench.reply", ValueType.TEXT, 600, "inspect 以后怎么答，在 notices.yaml 的 line-watched- 里");
-        given("bench", "topics", ValueType.TEXT, LONGEST_LIST, "正在议的事，或者可以选的会，一行一个");
-        given("bench", "topics.count", ValueType.NUMBER, 2, "有几个");
-        oneOf(
-                "on: bench",
-                "bench.deed",
-                "list support withdraw rate remark",
-                "想做什么：list 看正在议的事、support 附议、withdraw 撤回、rate 给结果打分、remark 说说结果怎么样");
-        given("on: bench", "bench.said", ValueType.TEXT, 300, "后面说的话，没说就是空的；on: ballot、on: propose 也有");
-        given("on: bench", "bench.topic", ValueType.TEXT, 6, "说到的议题编号，没说就是空的；on: ballot 也有");
-        oneOf("on: bench", "bench.score", "1 2 3 4 5", "点的分数，没点就是空的");
-        given("on: watch", "works.number", ValueType.TEXT, 6, "哪个工程");
-        given("on: watch", "works.check", ValueType.TEXT, 3, "看的是哪一项");
-        oneOf("on: watch", "watch.found", "good bad", "监督的人看到的：good 没问题、bad 有问题");
+
         given("on: invited", "staff.name", ValueType.TEXT, 20, "邀请码是给谁的，邀请码不对就是空的");
         given("on: invited", "bound", ValueType.FLAG, 2, "以前已经绑定过了");
         oneOf(

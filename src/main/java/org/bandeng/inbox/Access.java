@@ -3,15 +3,12 @@ package org.bandeng.inbox;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bandeng.community.PlaceId;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.Scopes;
-import org.bandeng.deliberation.Topics;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ticket.Tickets;
 import org.bandeng.web.StaffUser;
-import org.jspecify.annotations.Nullable;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
@@ -22,13 +19,11 @@ class Access {
 
     private final Scopes scopes;
     private final Tickets tickets;
-    private final Topics topics;
     private final DatabaseClient database;
 
-    Access(Scopes scopes, Tickets tickets, Topics topics, DatabaseClient database) {
+    Access(Scopes scopes, Tickets tickets, DatabaseClient database) {
         this.scopes = scopes;
         this.tickets = tickets;
-        this.topics = topics;
         this.database = database;
     }
 
@@ -51,42 +46,18 @@ class Access {
         return sight(user).flatMap(ticketVisibility -> sees(ticketVisibility, resident));
     }
 
-    /** Whether there is such a topic, and it is about a place that they see; what is about the whole community everybody sees. */
-    Mono<Boolean> seesTopic(StaffUser user, long number) {
-        return Mono.zip(topics.numbered(number), sight(user))
-                .map(both -> both.getT1().place() == null
-                        || both.getT2().scope().contains(both.getT1().place()))
-                .defaultIfEmpty(false);
-    }
-
-    /** Whether what is about a place is theirs to convene; about the whole community it is for who sees all of it. */
-    Mono<Boolean> convenes(StaffUser user, @Nullable PlaceId place) {
-        return sight(user)
-                .map(ticketVisibility -> ticketVisibility.scope().isEverywhere()
-                        || place != null && ticketVisibility.scope().contains(place));
-    }
-
-    /** Whether they see whoever sent a picture, voice or video, or what it belongs to. */
+    /** Whether they see whoever sent a picture, voice or video. What was sent in confidence is shown by its feature alone. */
     Mono<Boolean> seesMedium(StaffUser user, long medium) {
-        return database.sql("select resident_id from media where id = :id")
+        return database.sql("""
+                select resident_id from media e where id = :id
+                and resident_id not in (select id from resident where id = e.resident_id and starts_with(open_id, 'caller-office-') and name = '')
+                and not exists (
+                    select 1 from message m where m.resident_id = e.resident_id and m.media_id = e.id and m.kind = 'sealed')""")
                 .bind("id", medium)
                 .mapValue(Long.class)
                 .one()
                 .flatMap(resident -> seesResident(user, new ResidentId(resident)))
-                .filter(sees -> sees)
-                .switchIfEmpty(Mono.defer(() -> isOfOccasion(user, medium)));
-    }
-
-    /** Whether it belongs to the minutes of something that they see. */
-    private Mono<Boolean> isOfOccasion(StaffUser user, long medium) {
-        return sight(user).flatMap(ticketVisibility -> database.sql("""
-                                select exists (select 1 from occasion_photo p join occasion o on o.id = p.occasion_id
-                                    where p.media_id = :id and (:everywhere or o.place_id is null or o.place_id = any(:seen)))""")
-                .bind("id", medium)
-                .bind("everywhere", ticketVisibility.scope().isEverywhere())
-                .bind("seen", ticketVisibility.scope().ids())
-                .mapValue(Boolean.class)
-                .one());
+                .defaultIfEmpty(false);
     }
 
     /** Those of them that they see, looked up at once. */

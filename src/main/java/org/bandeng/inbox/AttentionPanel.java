@@ -14,6 +14,7 @@ import org.bandeng.ticket.TicketTask;
 import org.bandeng.ticket.TicketTasks;
 import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ticket.Tickets;
+import org.bandeng.ui.Times;
 import org.bandeng.web.StaffUser;
 import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;

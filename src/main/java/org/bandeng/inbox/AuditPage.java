@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import org.bandeng.community.StaffAccounts;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
+import org.bandeng.ui.Times;
 import org.bandeng.web.AuditLog;
 import org.bandeng.web.StaffUser;
 import org.springframework.context.MessageSource;

@@ -17,6 +17,7 @@ import org.bandeng.notification.MessageQuota;
 import org.bandeng.ticket.Mentions;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.Tickets;
+import org.bandeng.ui.Times;
 import org.bandeng.web.StaffUser;
 import org.bandeng.web.Uploads;
 import org.jspecify.annotations.Nullable;

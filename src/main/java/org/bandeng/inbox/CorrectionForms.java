@@ -10,6 +10,7 @@ import org.bandeng.ticket.IllegalTicketActionException;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketChangedException;
 import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ui.Times;
 import org.bandeng.web.StaffUser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;

@@ -4,6 +4,7 @@ import java.time.Duration;
 import org.bandeng.community.StaffAccounts;
 import org.bandeng.community.StaffMember;
 import org.bandeng.data.Rows;
+import org.bandeng.ui.Times;
 import org.bandeng.web.AuditLog;
 import org.bandeng.web.StaffUser;
 import org.springframework.stereotype.Component;

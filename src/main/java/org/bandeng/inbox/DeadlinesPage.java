@@ -20,6 +20,7 @@ import org.bandeng.conversation.TicketFormatter;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketFilter;
 import org.bandeng.ticket.TicketQueries;
+import org.bandeng.ui.Times;
 import org.bandeng.web.StaffUser;
 import org.springframework.http.ResponseEntity;
 import org.springframework.security.core.annotation.AuthenticationPrincipal;

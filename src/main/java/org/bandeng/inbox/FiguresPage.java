@@ -27,6 +27,7 @@ import org.bandeng.figures.Summary;
 import org.bandeng.figures.TicketStatistics;
 import org.bandeng.figures.TicketTimes;
 import org.bandeng.ticket.TicketVisibility;
+import org.bandeng.ui.Times;
 import org.bandeng.web.StaffUser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.core.annotation.AuthenticationPrincipal;

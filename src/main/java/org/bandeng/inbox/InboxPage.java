@@ -22,6 +22,7 @@ import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketQueries;
 import org.bandeng.ticket.TicketStatus;
 import org.bandeng.ticket.TicketVisibility;
+import org.bandeng.ui.Times;
 import org.bandeng.web.StaffUser;
 import org.springframework.security.core.annotation.AuthenticationPrincipal;
 import org.springframework.stereotype.Controller;

@@ -9,6 +9,7 @@ import org.bandeng.community.Places;
 import org.bandeng.issue.Issue;
 import org.bandeng.issue.Issues;
 import org.bandeng.ticket.Ticket;
+import org.bandeng.ui.Times;
 import org.bandeng.understanding.PersonalData;
 import org.bandeng.web.StaffUser;
 import org.springframework.security.core.annotation.AuthenticationPrincipal;

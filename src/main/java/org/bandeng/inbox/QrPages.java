@@ -8,6 +8,7 @@ import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.Places;
+import org.bandeng.ui.QrPicture;
 import org.bandeng.web.StaffUser;
 import org.bandeng.wechat.PlaceQrCodes;
 import org.bandeng.wechat.WeChatProperties;

@@ -2,6 +2,7 @@ package org.bandeng.inbox;
 
 import org.bandeng.community.Resident;
 import org.bandeng.notification.QuotaStatus;
+import org.bandeng.ui.Times;
 
 /**
  * How a resident can be reached now, for who is about to write.

@@ -16,6 +16,7 @@ import org.bandeng.dialog.Script;
 import org.bandeng.privacy.Retention;
 import org.bandeng.ticket.Level;
 import org.bandeng.ticket.Routing;
+import org.bandeng.ui.Times;
 import org.bandeng.web.AuditLog;
 import org.bandeng.web.StaffUser;
 import org.springframework.context.MessageSource;

@@ -1,6 +1,7 @@
 package org.bandeng.inbox;
 
 import org.bandeng.community.StaffAccounts;
+import org.bandeng.ui.QrPicture;
 import org.bandeng.web.AuditLog;
 import org.bandeng.web.Reauthentication;
 import org.bandeng.web.RequiredSecondFactor;

@@ -15,6 +15,7 @@ import org.bandeng.conversation.PublishedDialogs;
 import org.bandeng.conversation.Transcript;
 import org.bandeng.ticket.Level;
 import org.bandeng.ticket.Routing;
+import org.bandeng.ui.Times;
 import org.bandeng.web.FirstAccount;
 import org.bandeng.web.PublicAddress;
 import org.bandeng.web.StaffUser;

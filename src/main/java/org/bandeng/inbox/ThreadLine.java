@@ -5,6 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bandeng.conversation.Transcript;
 import org.bandeng.text.Markup;
+import org.bandeng.ui.Times;
 import org.springframework.web.util.UriUtils;
 
 /**

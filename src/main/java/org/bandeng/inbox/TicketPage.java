@@ -27,8 +27,9 @@ import org.bandeng.ticket.TicketTask;
 import org.bandeng.ticket.TicketTasks;
 import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ticket.Tickets;
+import org.bandeng.ui.TicketPanel;
+import org.bandeng.ui.Times;
 import org.bandeng.web.StaffUser;
-import org.bandeng.works.WorksRegister;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.security.core.annotation.AuthenticationPrincipal;
@@ -63,8 +64,8 @@ class TicketPage {
     private final TicketTasks tasks;
     private final PhoneContacts phoneContacts;
     private final TicketViewers ticketViewers;
-    private final WorksRegister works;
     private final Times times;
+    private final List<TicketPanel> panels;
 
     TicketPage(
             Tickets tickets,
@@ -84,8 +85,8 @@ class TicketPage {
             TicketTasks tasks,
             PhoneContacts phoneContacts,
             TicketViewers ticketViewers,
-            WorksRegister works,
-            Times times) {
+            Times times,
+            List<TicketPanel> panels) {
         this.tickets = tickets;
         this.access = access;
         this.desk = desk;
@@ -103,8 +104,8 @@ class TicketPage {
         this.tasks = tasks;
         this.phoneContacts = phoneContacts;
         this.ticketViewers = ticketViewers;
-        this.works = works;
         this.times = times;
+        this.panels = panels;
     }
 
     /**
@@ -178,8 +179,7 @@ class TicketPage {
                                         .filter(member -> !member.id().equals(user.id()))
                                         .map(StaffMember::name)
                                         .distinct()
-                                        .collectList(),
-                                works.of(ticket.id()).map(Optional::of).defaultIfEmpty(Optional.empty())))
+                                        .collectList()))
                 .map(all -> {
                     Map<StaffId, String> names = all.getT3();
                     List<Survey> rated = all.getT2();
@@ -207,7 +207,11 @@ class TicketPage {
                     model.addAttribute("around", all.getT8().getT1());
                     model.addAttribute("place", all.getT8().getT2());
                     model.addAttribute("callable", all.getT8().getT3());
-                    model.addAttribute("works", all.getT8().getT4().orElse(null));
+                    model.addAttribute(
+                            "panels",
+                            Flux.fromIterable(panels)
+                                    .filter(panel -> user.isHandler())
+                                    .concatMap(panel -> panel.of(ticket)));
                     model.addAttribute("names", names);
                     model.addAttribute("actions", actions(user, ticket, all.getT6()));
                     model.addAttribute("phone", phone(user, ticket, all.getT8().getT1()));

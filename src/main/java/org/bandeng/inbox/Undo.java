@@ -17,6 +17,7 @@ import org.bandeng.ticket.TicketCommand;
 import org.bandeng.ticket.TicketEvent;
 import org.bandeng.ticket.TicketRelations;
 import org.bandeng.ticket.Tickets;
+import org.bandeng.ui.Times;
 import org.bandeng.web.StaffUser;
 import org.springframework.http.HttpStatus;
 import org.springframework.security.core.annotation.AuthenticationPrincipal;

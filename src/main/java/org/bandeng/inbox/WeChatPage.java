@@ -2,6 +2,7 @@ package org.bandeng.inbox;
 
 import java.util.Map;
 import org.bandeng.notification.Outbox;
+import org.bandeng.ui.Times;
 import org.bandeng.web.PublicAddress;
 import org.bandeng.web.StaffUser;
 import org.bandeng.wechat.AccountEvents;

@@ -2,29 +2,23 @@
 @ApplicationModule(
         allowedDependencies = {
             "community",
-            "data",
-            "ticket",
-            "survey",
             "conversation",
-            "agreement",
-            "talent",
-            "works",
-            "canvass",
-            "care",
-            "deliberation",
-            "occasion",
+            "data",
             "dialog",
             "figures",
             "issue",
             "learning",
-            "understanding",
-            "notification",
             "live",
             "media",
+            "notification",
             "privacy",
+            "survey",
+            "text",
+            "ticket",
+            "ui",
+            "understanding",
             "web",
-            "wechat",
-            "text"
+            "wechat"
         })
 @NullMarked
 package org.bandeng.inbox;

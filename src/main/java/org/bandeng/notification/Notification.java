@@ -1,13 +1,20 @@
 package org.bandeng.notification;
 
+import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * What the program tells residents unasked, the same for each of them.
- *
- * @param notice its name in the notices
- * @param facts what a template message may speak of
- * @param text the words
- * @param choices answers to tap, caption by id, in the order shown
- */
-public record Notification(String notice, Map<String, String> facts, String text, Map<String, String> choices) {}
+/** A {@link Notice} in the words that are sent. */
+public record Notification(Notice notice, String text) {
+
+    /** The answers to tap: caption by id, in the order shown. */
+    Map<String, String> choices() {
+        Map<String, String> choices = new LinkedHashMap<>();
+        ChatQuestion question = notice.question();
+        if (question != null) {
+            question.options()
+                    .forEach(option -> choices.put(
+                            question.command() + ":" + question.subject() + ":" + option.value(), option.caption()));
+        }
+        return choices;
+    }
+}

@@ -80,8 +80,8 @@ public class Outbox {
                             select id, 'out', :author, :staff, :kind, :text, :choices, :notice, :facts::jsonb, :aiMade, :media, :ticket,
                                 :event, :replyTo, :now from known
                             returning id, resident_id)
-                        insert into delivery (message_id, resident_id, status, due_at, important)
-                        select id, resident_id, 'pending', :due, :important from written returning message_id""")
+                        insert into delivery (message_id, resident_id, status, due_at, important, reserve)
+                        select id, resident_id, 'pending', :due, :important, :reserve from written returning message_id""")
                 .bind("resident", message.resident().value())
                 .bind("author", message.author().name().toLowerCase(Locale.ROOT))
                 .bind("staff", bigint(staff == null ? null : staff.value()))
@@ -96,6 +96,7 @@ public class Outbox {
                 .bind("event", bigint(options.eventId()))
                 .bind("replyTo", bigint(options.replyTo()))
                 .bind("important", options.important())
+                .bind("reserve", message.reserve())
                 .bind("now", now)
                 .bind("due", now.plus(message.delay()))
                 .mapValue(Long.class)
@@ -107,21 +108,29 @@ public class Outbox {
      * Writes a notification for each of the residents who can be written to, in one statement; call it in the transaction of what
      * it tells.
      */
-    public Mono<Void> putAll(List<ResidentId> residents, Notification notification) {
+    Mono<Void> putAll(List<ResidentId> residents, Notification notification) {
+        Notice notice = notification.notice();
+        ChatQuestion question = notice.question();
+        String kind = notification.choices().isEmpty() ? "text" : "menu";
         return database.sql("""
                         with known as (select id from resident where id = any(:residents) and %s for key share),
                         written as (
-                            insert into message (resident_id, direction, author, kind, content, choices, notice, facts, created_at)
-                            select id, 'out', 'system', :kind, :text, :choices, :notice, :facts::jsonb, :now from known
+                            insert into message (resident_id, direction, author, kind, content, choices, notice, facts, created_at,
+                            question, question_until)
+                            select id, 'out', 'system', :kind, :text, :choices, :notice, :facts::jsonb, :now,
+                            :question::jsonb, case when :question::text is not null then :until end from known
                             returning id, resident_id)
-                        insert into delivery (message_id, resident_id, status, due_at)
-                        select id, resident_id, 'pending', :now from written""".formatted(Residents.IN_WECHAT))
+                        insert into delivery (message_id, resident_id, status, due_at, reserve)
+                        select id, resident_id, 'pending', :now, :reserve from written""".formatted(Residents.IN_WECHAT))
                 .bind("residents", residents.stream().map(ResidentId::value).toArray(Long[]::new))
-                .bind("kind", notification.choices().isEmpty() ? "text" : "menu")
+                .bind("kind", notice.confidential() ? "sealed" : kind)
+                .bind("question", text(question == null ? null : json.writeValueAsString(question)))
+                .bind("until", clock.instant().plus(question == null ? Duration.ZERO : question.lifetime()))
+                .bind("reserve", notice.reserve())
                 .bind("text", notification.text())
                 .bind("choices", text(OutgoingMessage.stored(notification.choices())))
-                .bind("notice", notification.notice())
-                .bind("facts", json.writeValueAsString(notification.facts()))
+                .bind("notice", notice.name())
+                .bind("facts", json.writeValueAsString(notice.facts()))
                 .bind("now", Instant.now(clock))
                 .fetch()
                 .rowsUpdated()
@@ -233,8 +242,8 @@ public class Outbox {
                         claimed as (
                             update delivery d set status = 'sending', attempts = attempts + 1, claimed_until = :until
                             from due where d.message_id = due.message_id
-                            returning d.message_id, d.resident_id, d.attempts, d.important, d.template_id)
-                        select c.message_id, c.resident_id, c.attempts, c.important, c.template_id, r.open_id, m.content,
+                            returning d.message_id, d.resident_id, d.attempts, d.important, d.reserve, d.template_id)
+                        select c.message_id, c.resident_id, c.attempts, c.important, c.reserve, c.template_id, r.open_id, m.content,
                             m.choices, m.notice, m.facts::text as facts, m.media_id, m.ai_made
                         from claimed c join resident r on r.id = c.resident_id join message m on m.id = c.message_id""")
                 .bind("now", now)
@@ -258,7 +267,8 @@ public class Outbox {
                 row.get("ai_made", Boolean.class),
                 row.get("important", Boolean.class),
                 template == null ? "" : template,
-                row.get("attempts", Integer.class));
+                row.get("attempts", Integer.class),
+                row.get("reserve", Integer.class));
     }
 
     /**

@@ -173,7 +173,9 @@ public class OutboxRelay implements SmartLifecycle {
                 pendingMessage.media() == null ? templates.waysFor(pendingMessage.notice()) : List.of();
         return messageQuota
                 .of(pendingMessage.resident())
-                .map(reachable -> new Open(reachable.open(declared), Standing.of("held", reachable.whyClosed())));
+                .map(reachable -> new Open(
+                        reachable.open(declared, pendingMessage.reserve()),
+                        Standing.of("held", reachable.whyClosed())));
     }
 
     private Mono<Standing> tryWays(PendingMessage pendingMessage, List<DeliveryRoute> ways, Standing otherwise) {

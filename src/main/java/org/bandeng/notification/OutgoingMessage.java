@@ -15,9 +15,21 @@ import org.jspecify.annotations.Nullable;
  * @param text the words; empty for a picture
  * @param options what else there is to it
  * @param delay how long the webhook may still take it along as its answer before it is pushed
+ * @param reserve how many customer-service messages it must leave for more urgent ones
  */
 public record OutgoingMessage(
-        ResidentId resident, Author author, @Nullable StaffId staff, String text, Options options, Duration delay) {
+        ResidentId resident,
+        Author author,
+        @Nullable StaffId staff,
+        String text,
+        Options options,
+        Duration delay,
+        int reserve) {
+
+    /** The same; it leaves the last message that WeChat allows for an alarm. */
+    public OutgoingMessage keepingReserve() {
+        return new OutgoingMessage(resident, author, staff, text, options, delay, 1);
+    }
 
     /** Who speaks to the resident. */
     public enum Author {
@@ -64,7 +76,7 @@ public record OutgoingMessage(
             ResidentId resident, String text, Map<String, String> choices, long replyTo, Duration delay) {
         Long answers = replyTo == 0 ? null : replyTo;
         Options options = new Options("", Map.of(), choices, null, null, null, answers, false, false);
-        return new OutgoingMessage(resident, Author.BOT, null, text, options, delay);
+        return new OutgoingMessage(resident, Author.BOT, null, text, options, delay, 0);
     }
 
     /**
@@ -82,25 +94,25 @@ public record OutgoingMessage(
             long eventId,
             boolean important) {
         Options options = new Options(notice, facts, choices, null, ticketId, eventId, null, important, false);
-        return new OutgoingMessage(resident, Author.SYSTEM, null, text, options, Duration.ZERO);
+        return new OutgoingMessage(resident, Author.SYSTEM, null, text, options, Duration.ZERO, 0);
     }
 
     /** A picture that belongs to what a ticket's event means for somebody. */
     public static OutgoingMessage pictureOfEvent(
             ResidentId resident, String notice, long picture, long ticketId, long eventId) {
         Options options = new Options(notice, Map.of(), Map.of(), picture, ticketId, eventId, null, false, false);
-        return new OutgoingMessage(resident, Author.SYSTEM, null, "", options, Duration.ZERO);
+        return new OutgoingMessage(resident, Author.SYSTEM, null, "", options, Duration.ZERO, 0);
     }
 
     /** What a member of the staff writes or shows. */
     public static OutgoingMessage fromStaff(ResidentId resident, StaffId staff, String text, Options options) {
-        return new OutgoingMessage(resident, Author.STAFF, staff, text, options, Duration.ZERO);
+        return new OutgoingMessage(resident, Author.STAFF, staff, text, options, Duration.ZERO, 0);
     }
 
     /** What the program tells by itself. */
     public static OutgoingMessage ofSystem(ResidentId resident, String notice, String text) {
         Options options = new Options(notice, Map.of(), Map.of(), null, null, null, null, false, false);
-        return new OutgoingMessage(resident, Author.SYSTEM, null, text, options, Duration.ZERO);
+        return new OutgoingMessage(resident, Author.SYSTEM, null, text, options, Duration.ZERO, 0);
     }
 
     String kind() {

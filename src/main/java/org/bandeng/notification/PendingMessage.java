@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param important whether somebody must go there if it cannot be delivered
  * @param templateId a try with this template may have been taken, so only that may be repeated; empty: any way
  * @param attempt from 1
+ * @param reserve how many customer-service messages it must leave for more urgent ones
  */
 public record PendingMessage(
         long messageId,
@@ -29,12 +30,13 @@ public record PendingMessage(
         boolean aiMade,
         boolean important,
         String templateId,
-        int attempt) {
+        int attempt,
+        int reserve) {
 
     /** Words that are in no outbox. */
     static PendingMessage unrecorded(OpenId openId, String text) {
         return new PendingMessage(
-                0, new ResidentId(0), openId, "", Map.of(), text, Map.of(), null, false, false, "", 1);
+                0, new ResidentId(0), openId, "", Map.of(), text, Map.of(), null, false, false, "", 1, 0);
     }
 
     static Map<String, String> choices(@Nullable String stored) {

@@ -50,11 +50,16 @@ public record QuotaStatus(
      * @param declared the ways that its templates offer
      */
     public List<DeliveryRoute> open(List<DeliveryRoute> declared) {
+        return open(declared, 0);
+    }
+
+    /** The same for a notice that must leave some customer-service messages unused. */
+    List<DeliveryRoute> open(List<DeliveryRoute> declared, int reserve) {
         if (!followed) {
             return List.of();
         }
         List<DeliveryRoute> open = new ArrayList<>();
-        if (serviceLeft > 0) {
+        if (serviceLeft > reserve) {
             open.add(DeliveryRoute.SERVICE);
         }
         declared.stream().filter(this::isOpen).forEach(open::add);
@@ -71,6 +76,9 @@ public record QuotaStatus(
     String whyClosed() {
         if (!followed) {
             return "the resident does not follow the account";
+        }
+        if (serviceLeft > 0) {
+            return "the last customer-service message is kept for urgent notices, and no template fits";
         }
         return serviceUntil == null
                 ? "no customer-service window is open, and no template fits"

@@ -1,5 +1,5 @@
 /** What must reach a resident: written in the transaction of what it tells, sent in order, never twice, never dropped in silence. */
-@ApplicationModule(allowedDependencies = {"community", "data", "live"})
+@ApplicationModule(allowedDependencies = {"community", "data", "dialog", "live"})
 @NullMarked
 package org.bandeng.notification;
 

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.flywaydb.core.Flyway;
@@ -96,6 +97,7 @@ public final class BackupCommands {
 
     private static Flyway flyway(Environment environment) {
         return Flyway.configure()
+                .placeholders(Map.of("zone", environment.getProperty("bandeng.zone", "Asia/Shanghai")))
                 .dataSource(
                         environment.getRequiredProperty("spring.flyway.url"),
                         environment.getProperty("spring.flyway.user"),

@@ -1,13 +1,13 @@
 package org.bandeng.ops;
 
 import java.time.Duration;
-import org.bandeng.care.CareList;
 import org.bandeng.community.CommunityProperties;
 import org.bandeng.community.DirectoryImport;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.StaffAccounts;
 import org.bandeng.embedded.Embedded;
 import org.bandeng.portal.SignedTokens;
+import org.bandeng.visit.VisitRepository;
 import org.bandeng.web.FirstAccount;
 import org.bandeng.wechat.WeChatProperties;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -26,7 +26,7 @@ class StartupTasks implements SmartInitializingSingleton {
     private final FirstAccount firstAccount;
     private final SignedTokens signedTokens;
     private final PhoneContacts phoneContacts;
-    private final CareList care;
+    private final VisitRepository visits;
     private final Embedded embedded;
 
     StartupTasks(
@@ -37,7 +37,7 @@ class StartupTasks implements SmartInitializingSingleton {
             FirstAccount firstAccount,
             SignedTokens signedTokens,
             PhoneContacts phoneContacts,
-            CareList care,
+            VisitRepository visits,
             Embedded embedded) {
         this.directory = directory;
         this.community = community;
@@ -46,7 +46,7 @@ class StartupTasks implements SmartInitializingSingleton {
         this.firstAccount = firstAccount;
         this.signedTokens = signedTokens;
         this.phoneContacts = phoneContacts;
-        this.care = care;
+        this.visits = visits;
         this.embedded = embedded;
     }
 
@@ -62,7 +62,7 @@ class StartupTasks implements SmartInitializingSingleton {
                 .then(firstAccount.ensure())
                 .then(signedTokens.ready())
                 .then(phoneContacts.ready())
-                .then(care.ready())
+                .then(visits.ready())
                 .block(PATIENCE);
     }
 }

@@ -3,8 +3,8 @@ package org.bandeng.portal;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.bandeng.community.OpenId;
 import org.bandeng.web.PublicAddress;
 import org.bandeng.wechat.WeChatLogin;
@@ -22,7 +22,7 @@ import reactor.core.publisher.Mono;
 
 /** Lets WeChat say whose phone it is, and remembers that in a sealed cookie. */
 @Controller
-class LoginByWeChat {
+public class LoginByWeChat {
 
     private static final Logger LOG = LoggerFactory.getLogger(LoginByWeChat.class);
 
@@ -30,7 +30,7 @@ class LoginByWeChat {
     private static final String STATE = "bandeng-state";
     private static final String PURPOSE = "resident";
     private static final String FORM = "form";
-    private static final Set<String> PAGES = Set.of("me", "report");
+    private static final Pattern PAGES = Pattern.compile("[a-z]{1,20}(?:/[0-9]{1,18})?");
     private static final Duration STATE_LIFE = Duration.ofMinutes(10);
 
     /** How often a phone is sent to WeChat in one visit. */
@@ -49,26 +49,26 @@ class LoginByWeChat {
     }
 
     /** Whose phone it is, if WeChat has said so before. */
-    Optional<OpenId> whose(ServerWebExchange exchange) {
+    public Optional<OpenId> whose(ServerWebExchange exchange) {
         return cookie(exchange, RESIDENT)
                 .flatMap(token -> signedTokens.open(PURPOSE, token))
                 .map(OpenId::new);
     }
 
     /** What stands in a form of whoever's phone it is, so that no other site can send one for them; empty if nobody has logged in. */
-    String formToken(ServerWebExchange exchange) {
+    public String formToken(ServerWebExchange exchange) {
         return whose(exchange)
                 .map(openId -> signedTokens.seal(FORM, openId.value(), properties.loginLife()))
                 .orElse("");
     }
 
     /** Whether a form comes from a page that whoever's phone it is has opened. */
-    boolean isOwnForm(ServerWebExchange exchange, String token) {
+    public boolean isOwnForm(ServerWebExchange exchange, String token) {
         return signedTokens.open(FORM, token).map(OpenId::new).equals(whose(exchange));
     }
 
     /** Sends the phone to WeChat, to come back to the page that it wanted. */
-    String ask(ServerWebExchange exchange, int tries) {
+    public String ask(ServerWebExchange exchange, int tries) {
         Optional<String> here = address.get();
         if (here.isEmpty()) {
             LOG.warn("A resident wanted to log in, but bandeng.public-url is not set");
@@ -118,10 +118,9 @@ class LoginByWeChat {
     private static String wanted(ServerWebExchange exchange) {
         String path = exchange.getRequest().getPath().value();
         boolean back = path.endsWith("/oauth");
-        String page = back
-                ? cookie(exchange, STATE).orElse("").replaceFirst(".*\\.", "")
-                : path.substring(path.lastIndexOf('/') + 1);
-        return PAGES.contains(page) ? page : "me";
+        String page =
+                back ? cookie(exchange, STATE).orElse("").replaceFirst(".*\\.", "") : path.substring("/r/".length());
+        return PAGES.matcher(page).matches() && !page.equals("oauth") ? page : "me";
     }
 
     private static Optional<String> cookie(ServerWebExchange exchange, String name) {

@@ -51,6 +51,7 @@ class TicketPages {
     private final Pictures pictures;
     private final ChangeFeed live;
     private final TransactionalOperator transaction;
+    private final ParticipationService participation;
 
     TicketPages(
             Links links,
@@ -64,7 +65,8 @@ class TicketPages {
             Media media,
             Pictures pictures,
             ChangeFeed live,
-            TransactionalOperator transaction) {
+            TransactionalOperator transaction,
+            ParticipationService participation) {
         this.links = links;
         this.login = login;
         this.sheets = sheets;
@@ -77,6 +79,7 @@ class TicketPages {
         this.pictures = pictures;
         this.live = live;
         this.transaction = transaction;
+        this.participation = participation;
     }
 
     /** All matters of whoever's phone it is. */
@@ -85,6 +88,7 @@ class TicketPages {
         return Mono.justOrEmpty(login.whose(exchange))
                 .flatMap(openId -> residents
                         .named(openId)
+                        .doOnNext(resident -> model.addAttribute("participation", participation.of(resident.id())))
                         .flatMapMany(resident -> tickets.of(resident.id(), LISTED))
                         .map(ticket -> sheets.line(ticket, links.token(ticket)))
                         .collectList())

@@ -3,7 +3,7 @@
         allowedDependencies = {
             "community",
             "conversation",
-            "deliberation",
+            "data",
             "dialog",
             "live",
             "media",

@@ -9,6 +9,7 @@ import org.bandeng.community.PlaceId;
 import org.bandeng.community.Places;
 import org.bandeng.community.ResidentId;
 import org.bandeng.data.DueJob;
+import org.bandeng.data.PersonalDataStore;
 import org.bandeng.data.Rows;
 import org.bandeng.media.Media;
 import org.slf4j.Logger;
@@ -44,22 +45,6 @@ public class Erasure {
             "delete from service_window where resident_id = :id",
             "delete from template_consent where resident_id = :id",
             "delete from reply_draft where resident_id = :id",
-            "delete from topic_mark where resident_id = :id",
-            "delete from topic_told where resident_id = :id",
-            "delete from attendance where resident_id = :id",
-            "delete from talent_call where resident_id = :id",
-            "delete from talent where resident_id = :id",
-            "update canvass_answer set words = '', resident_id = null, household = case when household like 'r:%' then 'erased-' || gen_random_uuid() else household end where resident_id = :id",
-            "delete from occasion_photo where media_id in (select id from media where resident_id = :id)",
-            "delete from works_watcher where resident_id = :id",
-            "update works_finding set words = '', media_id = null where resident_id = :id",
-            "delete from roster_member where resident_id = :id",
-            "update agreement_entry set words = '' where party_id in (select id from agreement_party where resident_id = :id)",
-            "update agreement_party set resident_id = null, name = '已注销' where resident_id = :id",
-            "update topic_support set resident_id = null, household = case when household like 'r:%' then 'erased-' || gen_random_uuid() else household end where resident_id = :id",
-            "update ballot_slip set voter = null where voter in (select voter from ballot_entry where resident_id = :id and voter like 'r:%') and ballot_id in (select ballot_id from ballot_entry where resident_id = :id)",
-            "update ballot_entry set resident_id = null where resident_id = :id",
-            "update topic set resident_id = null, words = '' where resident_id = :id",
             "update staff set resident_id = null where resident_id = :id",
             "update survey set comment = null where resident_id = :id");
 
@@ -68,13 +53,21 @@ public class Erasure {
     private final Media media;
     private final TransactionalOperator transaction;
     private final Clock clock;
+    private final List<PersonalDataStore> stores;
 
-    Erasure(DatabaseClient database, Places places, Media media, TransactionalOperator transaction, Clock clock) {
+    Erasure(
+            DatabaseClient database,
+            Places places,
+            Media media,
+            TransactionalOperator transaction,
+            Clock clock,
+            List<PersonalDataStore> stores) {
         this.database = database;
         this.places = places;
         this.media = media;
         this.transaction = transaction;
         this.clock = clock;
+        this.stores = stores;
     }
 
     /** Forgets whoever is due, and the words of tickets of the forgotten that are done by now. */
@@ -117,6 +110,7 @@ public class Erasure {
     private Mono<Void> rowsOf(ResidentId resident) {
         return Flux.fromIterable(HELD)
                 .concatMap(sql -> database.sql(sql).bind("id", resident.value()).then())
+                .thenMany(Flux.fromIterable(stores).concatMap(store -> store.erase(resident.value())))
                 .then(media.deleteAllOf(resident));
     }
 

@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.bandeng.data.PersonalDataStore;
 import org.bandeng.media.Media;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,8 +37,6 @@ public class Retention {
             "delete from delivery where message_id = any(:ids)",
             "delete from doorstep_task where message_id = any(:ids)",
             "delete from unreadable where message_id = any(:ids)",
-            "delete from occasion_photo where media_id in (select media_id from message where id = any(:ids))",
-            "update works_finding set media_id = null where media_id in (select media_id from message where id = any(:ids))",
             "update message set reply_to = null where reply_to = any(:ids)");
 
     private final DatabaseClient database;
@@ -45,18 +44,21 @@ public class Retention {
     private final TransactionalOperator transaction;
     private final Clock clock;
     private final Duration conversations;
+    private final List<PersonalDataStore> stores;
 
     Retention(
             DatabaseClient database,
             Media media,
             TransactionalOperator transaction,
             Clock clock,
-            @Value("${bandeng.retention.conversations}") Duration conversations) {
+            @Value("${bandeng.retention.conversations}") Duration conversations,
+            List<PersonalDataStore> stores) {
         this.database = database;
         this.media = media;
         this.transaction = transaction;
         this.clock = clock;
         this.conversations = conversations;
+        this.stores = stores;
     }
 
     /** For how long conversations are kept; zero: for ever. */
@@ -83,7 +85,9 @@ public class Retention {
                         .filter(forgotten -> forgotten > 0)
                         .doOnNext(forgotten -> LOG.info("{} old messages are forgotten", forgotten))
                         .then(Mono.defer(this::unreadable))
-                        .then(Mono.defer(this::guests))
+                        .then(Flux.fromIterable(stores)
+                                .concatMap(store -> store.expire(clock.instant().minus(conversations)))
+                                .then())
                         .onErrorResume(problem -> {
                             LOG.warn("Old messages could not be forgotten yet, trying again", problem);
                             return Mono.empty();
@@ -93,13 +97,6 @@ public class Retention {
     /** What could not be read belongs to nobody. */
     private Mono<Void> unreadable() {
         return database.sql("delete from unreadable where message_id is null and received_at < :before")
-                .bind("before", Instant.now(clock).minus(conversations))
-                .then();
-    }
-
-    /** Who was written down by name at a meeting cannot say themselves that they want to be forgotten. */
-    private Mono<Void> guests() {
-        return database.sql("delete from guest where at < :before")
                 .bind("before", Instant.now(clock).minus(conversations))
                 .then();
     }

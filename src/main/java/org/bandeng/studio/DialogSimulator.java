@@ -194,9 +194,6 @@ final class DialogSimulator {
         if (dialogAction instanceof DialogAction.Work) {
             values.putAll(Map.of("done", "true", "lacks", ""));
         }
-        if (dialogAction instanceof DialogAction.Bench bench) {
-            values.putAll(topic(bench));
-        }
         if (dialogAction instanceof DialogAction.Join
                 || dialogAction instanceof DialogAction.FindTicket
                 || dialogAction instanceof DialogAction.Work) {
@@ -206,30 +203,8 @@ final class DialogSimulator {
         return new Input.Outcome(values, isList(dialogAction) ? offered : List.of());
     }
 
-    private static Map<String, String> topic(DialogAction.Bench bench) {
-        Map<String, String> values = new HashMap<>(Map.of(
-                "ballot.options", "1. 改",
-                "ballot.how", "点一个",
-                "ballot.until", "明天18:00",
-                "ballot.kind", "一户一票，不记名",
-                "ballot.choice", bench.words(),
-                "ballot.receipt", "K7FM9Q"));
-        values.putAll(Map.of(
-                "bench.result", "ok",
-                "topic.number", bench.topic().isEmpty() ? "12" : bench.topic(),
-                "topic.title", bench.words(),
-                "topic.forum", "邻里议事会",
-                "topic.line", "议题 12",
-                "topic.supports", "1",
-                "topic.missing", "9",
-                "topics", "",
-                "topics.count", "0"));
-        return values;
-    }
-
     private static boolean isList(DialogAction dialogAction) {
         return dialogAction instanceof DialogAction.FindTickets
-                || dialogAction instanceof DialogAction.Bench
                 || dialogAction instanceof DialogAction.Work work && work.deed().equals("list");
     }
 
@@ -267,9 +242,6 @@ final class DialogSimulator {
         }
         if (dialogAction instanceof DialogAction.Work work) {
             return "%s %s %s".formatted(name, work.deed(), work.note()).strip();
-        }
-        if (dialogAction instanceof DialogAction.Bench bench) {
-            return "%s %s %s".formatted(name, bench.deed(), bench.words()).strip();
         }
         if (dialogAction instanceof DialogAction.Remark remark) {
             return (name + " " + remark.words()).strip();

@@ -1,5 +1,6 @@
 package org.bandeng.ticket;
 
+import java.time.Duration;
 import java.time.Instant;
 import org.bandeng.community.StaffId;
 import org.jspecify.annotations.Nullable;
@@ -43,5 +44,11 @@ public record Assignment(
 
     Assignment due(@Nullable Instant remind, @Nullable Instant due, @Nullable Instant resolve) {
         return new Assignment(level, office, assignee, remind, due, resolve);
+    }
+
+    /** The same, due at an agreed time. The reminder comes whole days earlier, halfway there. */
+    Assignment plannedFor(Instant due, Instant now) {
+        long days = Duration.between(now, due).toDays() / 2;
+        return due(days == 0 ? null : due.minus(Duration.ofDays(days)), due, due);
     }
 }

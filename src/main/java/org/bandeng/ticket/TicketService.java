@@ -383,7 +383,31 @@ public class TicketService {
                         now()));
     }
 
+    Mono<Ticket> openPlanned(NewTicket ticket, Actor actor, StaffId assignee, Instant due) {
+        Assignment planned =
+                new Assignment(Level.COMMUNITY, community.office(), assignee, null, null, null).plannedFor(due, now());
+        return transaction.transactional(store.insert(ticket, planned, now())
+                .delayUntil(opened -> store.plan(opened.id(), due))
+                .delayUntil(opened -> note(opened, TicketCommand.of(TicketAction.OPEN, actor, ticket.summary())))
+                .flatMap(opened -> write(
+                        opened,
+                        TicketCommand.of(TicketAction.DISPATCH, Actor.SYSTEM, planned.office())
+                                .promising(planned))));
+    }
+
+    /** A planned ticket keeps its day when somebody else gets it. */
     Mono<Ticket> apply(Ticket ticket, TicketCommand ticketCommand) {
+        Assignment assignment = ticketCommand.assignment();
+        return assignment == null || ticket.version() == 1
+                ? write(ticket, ticketCommand)
+                : store.plannedFor(ticket.id())
+                        .filter(now()::isBefore)
+                        .map(due -> ticketCommand.promising(assignment.plannedFor(due, now())))
+                        .defaultIfEmpty(ticketCommand)
+                        .flatMap(command -> write(ticket, command));
+    }
+
+    private Mono<Ticket> write(Ticket ticket, TicketCommand ticketCommand) {
         return Mono.fromCallable(() -> lifecycle().after(ticket, ticketCommand, now()))
                 .flatMap(next -> store.update(next)
                         .switchIfEmpty(Mono.error(() -> new TicketChangedException(next.number())))

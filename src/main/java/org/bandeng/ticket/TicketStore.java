@@ -175,4 +175,19 @@ class TicketStore {
                 .mapValue(Long.class)
                 .one();
     }
+
+    Mono<Void> plan(TicketId ticket, Instant due) {
+        return database.sql("update ticket set planned_for = :due where id = :id")
+                .bind("due", due)
+                .bind("id", ticket.value())
+                .then();
+    }
+
+    /** The agreed time of a planned ticket; empty for a report. */
+    Mono<Instant> plannedFor(TicketId ticket) {
+        return database.sql("select planned_for from ticket where id = :id and planned_for is not null")
+                .bind("id", ticket.value())
+                .mapValue(Instant.class)
+                .one();
+    }
 }

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
+import org.bandeng.data.Rows;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
@@ -203,5 +204,10 @@ public class Tickets {
                         .mapValue(Long.class)
                         .one()
                         .map(count -> Math.max(1, count));
+    }
+
+    /** The reporter of a ticket and the neighbours who follow it. */
+    public Flux<ResidentId> reportersOf(Ticket ticket) {
+        return followersOf(ticket.id()).transform(Rows::readAll).startWith(ticket.resident());
     }
 }

@@ -76,7 +76,7 @@ class SecurityConfiguration {
 
     /** Who hands tickets out: for who rings up, and for what the bot learns. */
     private static final String[] DISPATCHERS = {
-        "/inbox/report", "/inbox/lessons/**", "/inbox/answers/**", "/inbox/faq", "/inbox/bulk/**", "/inbox/care/**"
+        "/inbox/report", "/inbox/lessons/**", "/inbox/answers/**", "/inbox/faq", "/inbox/bulk/**", "/inbox/visits/**"
     };
 
     private static final String[] DISPATCHERS_FORMS = {
@@ -87,12 +87,8 @@ class SecurityConfiguration {
         "/inbox/tickets/*/place",
         "/inbox/tickets/*/priority",
         "/inbox/topics/**",
-        "/inbox/occasions/**",
-        "/inbox/agreements",
-        "/inbox/rosters/**",
-        "/inbox/talents/**",
-        "/inbox/works/**",
-        "/inbox/canvasses/**"
+        "/inbox/activities/**",
+        "/inbox/volunteers/**"
     };
 
     /** What everybody changes for themselves. */
@@ -100,15 +96,7 @@ class SecurityConfiguration {
 
     /** What residents say and show, whoever they are, and what they do together: names stand everywhere in it. */
     private static final String[] CONVERSATIONS = {
-        "/inbox/residents/**",
-        "/inbox/media/**",
-        "/inbox/topics/**",
-        "/inbox/occasions/**",
-        "/inbox/agreements/**",
-        "/inbox/rosters/**",
-        "/inbox/talents/**",
-        "/inbox/works/**",
-        "/inbox/canvasses/**"
+        "/inbox/residents/**", "/inbox/media/**", "/inbox/topics/**", "/inbox/activities/**", "/inbox/volunteers/**"
     };
 
     /**

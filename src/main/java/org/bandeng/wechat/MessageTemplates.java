@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.bandeng.conversation.DialogProperties;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.Template;
+import org.bandeng.dialog.yaml.NoticeFiles;
 import org.bandeng.notification.Channel;
 import org.bandeng.notification.DeliveryRoute;
 import org.bandeng.notification.NoticeTemplates;
@@ -22,6 +23,8 @@ import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.ProblemsException;
 import org.bandeng.yaml.YamlFile;
 import org.bandeng.yaml.YamlMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.stereotype.Component;
 
@@ -35,6 +38,7 @@ public class MessageTemplates implements NoticeTemplates {
     /** Ids that stand for templates which only the sandbox has. */
     private static final String SANDBOX_ID = "sandbox-";
 
+    private static final Logger LOG = LoggerFactory.getLogger(MessageTemplates.class);
     private static final String FILE = "templates.yaml";
     private static final Map<String, Channel> CHANNELS =
             Map.of("template", Channel.TEMPLATE, "subscribe", Channel.SUBSCRIBE);
@@ -96,7 +100,7 @@ public class MessageTemplates implements NoticeTemplates {
      */
     TemplateMessage fill(PendingMessage pendingMessage, DeliveryRoute deliveryRoute) {
         Declared declared = usable().stream()
-                .filter(each -> each.way().equals(deliveryRoute))
+                .filter(each -> each.way().equals(deliveryRoute) && each.notices.contains(pendingMessage.notice()))
                 .findFirst()
                 .orElseThrow(() -> new TemplateField.UnfitException("is gone: the template is no longer declared"));
         Map<String, String> data = new LinkedHashMap<>();
@@ -134,13 +138,25 @@ public class MessageTemplates implements NoticeTemplates {
         if (!CHANNELS.containsKey(channel)) {
             each.problemAt("channel", "\"channel\" is template or subscribe, not \"%s\"".formatted(channel));
         }
-        List<String> notices = each.texts("for");
+        List<String> notices = each.texts("for").stream()
+                // Visits were called care. Their alarms must go on arriving after an update.
+                .map(notice -> notice.replace("care-visit", "care-asked")
+                        .replace("care-silent", "care-call")
+                        .replaceFirst("^care-", "visit-"))
+                .toList();
+        if (notices.stream().anyMatch(NoticeFiles::isRetired)) {
+            LOG.warn(
+                    "The template \"{}\" in {} is ignored: it is for notices that no longer exist. See docs/deliberation.md",
+                    name,
+                    FILE);
+            return Optional.empty();
+        }
         notices.stream()
-                .filter(notice -> !NotificationTexts.NAMES.contains(notice))
+                .filter(notice -> !NoticeFiles.names().contains(notice))
                 .forEach(notice -> each.problemAt(
                         "for",
                         "there is no notice \"%s\"; did you mean \"%s\"?"
-                                .formatted(notice, Nearest.to(notice, NotificationTexts.NAMES))));
+                                .formatted(notice, Nearest.to(notice, NoticeFiles.names()))));
         List<TemplateField> fields = new ArrayList<>();
         Optional<YamlMap> listed = each.map("fields");
         if (listed.isEmpty()) {

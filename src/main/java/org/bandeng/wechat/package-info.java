@@ -2,14 +2,15 @@
 @ApplicationModule(
         allowedDependencies = {
             "community",
-            "data",
             "conversation",
+            "data",
             "dialog",
-            "yaml",
+            "dialog :: yaml",
             "live",
             "media",
             "notification",
-            "web"
+            "web",
+            "yaml"
         })
 @NullMarked
 package org.bandeng.wechat;

@@ -4,32 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.deque.html.axecore.results.Rule;
-import java.time.DayOfWeek;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.bandeng.canvass.Canvass;
-import org.bandeng.canvass.CanvassDesk;
-import org.bandeng.care.CareDesk;
-import org.bandeng.care.CarePerson;
-import org.bandeng.community.Place;
-import org.bandeng.community.PlaceId;
-import org.bandeng.community.Places;
 import org.bandeng.community.Scopes;
 import org.bandeng.community.StaffAccounts;
-import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
-import org.bandeng.occasion.Occasion;
-import org.bandeng.occasion.OccasionDesk;
 import org.bandeng.support.Browser;
 import org.bandeng.support.Cable;
+import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.House;
 import org.bandeng.support.Staff;
@@ -37,8 +23,8 @@ import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
-import org.bandeng.works.Works;
-import org.bandeng.works.WorksDesk;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Dimension;
@@ -59,7 +45,6 @@ class PagesIT {
     private final TestResident auntLi = TestResident.of(program);
     private TicketNumber number;
     private long resident;
-    private Object topic;
 
     @BeforeEach
     void aMorningInTheOffice() {
@@ -71,17 +56,13 @@ class PagesIT {
         wangFang.writes(number, "师傅半小时内到。");
         TestResident.of(program).reports("5号楼1单元电梯总是抖");
         TestResident.of(program).says("人工");
-        program.rows("""
-                insert into topic (number, version, forum, title, words, status, needed, opened_at, updated_at)
-                values (nextval('topic_serial'), 1, 'street-council', '夜市这条路怎么修', '坑太多', 'submitted', 30, now(), now())
-                returning id""");
-        topic = program.value("select max(number) from topic");
+
         resident = (long) program.value("select id from resident where open_id = '" + auntLi.openId() + "'");
         program.rows(
                 "insert into canned_answer (title, content) values ('已安排', '您好，编号 {ticket.number} 已经安排师傅。') on conflict do nothing returning id");
     }
 
-    private Map<String, String> pages() {
+    private Map<String, String> pages() throws Exception {
         Map<String, String> pages = new LinkedHashMap<>();
         pages.put("inbox", "/inbox");
         pages.put("inbox-filter", "/inbox?view=open&status=accepted");
@@ -106,86 +87,31 @@ class PagesIT {
         pages.put("audit", "/inbox/audit");
         pages.put("rules", "/inbox/rules");
         pages.put("topics", "/inbox/topics");
-        pages.put("topic", "/inbox/topics/" + topic);
-        theBench(pages);
+        Clerk clerk = new Clerk(program);
+        clerk.logIn("admin", Staff.PASSWORD);
+        Document topics = Jsoup.parse(clerk.get("/inbox/topics").body());
+        pages.put(
+                "topic",
+                clerk.fillIn(
+                        topics,
+                        "/inbox/topics",
+                        "title=夜市这条路怎么修",
+                        "place=5号楼",
+                        "tickets=" + number,
+                        "options=铺沥青\n先补坑",
+                        "audience=MEETING"));
+        pages.put("closed-topic", clerk.fillIn(topics, "/inbox/topics/closed", "title=装修震裂了墙", "parties=楼上\n楼下"));
+        pages.put("activities", "/inbox/activities");
+        pages.put(
+                "activity",
+                "/inbox/activities/"
+                        + program.value(
+                                "insert into activity (kind, title, venue, starts_at, ends_at, slots) values ('duty', '会客厅', '一楼', now(), now(), '{周三}') returning id"));
+        pages.put("volunteers", "/inbox/volunteers");
+        pages.put("visits", "/inbox/visits");
         pages.put("account", "/inbox/account");
         pages.put("second-factor", "/inbox/account/second-factor");
         return pages;
-    }
-
-    /** What people come together for, with something on each page. */
-    private void theBench(Map<String, String> pages) {
-        StaffId admin = program.bean(StaffAccounts.class)
-                .named("admin")
-                .map(account -> account.member().id())
-                .block();
-        PlaceId building = program.bean(Places.class).directory().block().places().stream()
-                .filter(place -> place.fullName().equals("幸福里5号楼"))
-                .map(Place::id)
-                .findFirst()
-                .orElseThrow();
-        Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
-        Occasion meeting = program.bean(OccasionDesk.class)
-                .plan(
-                        new OccasionDesk.Plan(
-                                Occasion.Kind.MEETING,
-                                "夜市怎么管",
-                                "street-council",
-                                0,
-                                0,
-                                building,
-                                "社区二楼",
-                                tomorrow,
-                                tomorrow.plus(Duration.ofHours(2)),
-                                0,
-                                List.of(new Occasion.Slot("家电维修", 10)),
-                                false),
-                        admin)
-                .block();
-        LocalDate today = LocalDate.now();
-        Works works = program.bean(WorksDesk.class)
-                .announce(
-                        new WorksDesk.Plan(
-                                "屋面防水",
-                                building,
-                                "5号楼屋顶",
-                                "市政工程队",
-                                "13800000000",
-                                today,
-                                today.plusDays(30),
-                                "周一至周五 8:00-12:00",
-                                List.of("lighting"),
-                                "公共维修资金 12 万元",
-                                true,
-                                List.of(new WorksDesk.Step("拆旧防水", today.plusDays(5)))),
-                        admin)
-                .block();
-        program.bean(WorksDesk.class).hang(works.number(), number, true).block();
-        program.bean(WorksDesk.class)
-                .check(works.number(), new WorksDesk.Step("碎渣清干净没有", today.plusDays(3)))
-                .block();
-        Canvass canvass = program.bean(CanvassDesk.class)
-                .open(
-                        new CanvassDesk.Plan(
-                                Canvass.Kind.DEMAND, "充电桩装在哪里", List.of("南门", "北门"), building, tomorrow, 0),
-                        admin)
-                .block();
-        program.bean(CareDesk.class)
-                .enter(
-                        new CarePerson.Who("孙奶奶", "5号楼1单元301", "13900001111", "女儿", "耳背"),
-                        "本人当面同意",
-                        new CareDesk.Watch(admin, admin, DayOfWeek.WEDNESDAY, LocalTime.of(9, 30)))
-                .block();
-        pages.put("occasions", "/inbox/occasions");
-        pages.put("occasion", "/inbox/occasions/" + meeting.number());
-        pages.put("rosters", "/inbox/rosters");
-        pages.put("talents", "/inbox/talents");
-        pages.put("agreements", "/inbox/agreements");
-        pages.put("works", "/inbox/works");
-        pages.put("works-page", "/inbox/works/" + works.number());
-        pages.put("canvasses", "/inbox/canvasses");
-        pages.put("canvass", "/inbox/canvasses/" + canvass.number());
-        pages.put("care", "/inbox/care");
     }
 
     @Test
@@ -272,22 +198,15 @@ class PagesIT {
     @Test
     void whatWasTypedIsThereAgainAfterAProblem() throws Exception {
         try (Browser desk = Browser.open(PC)) {
-            desk.go(program.address() + "/inbox/works").logIn("admin");
-            desk.find("main.list");
-            desk.script("""
-                    document.getElementById('works-new').open = true;
-                    document.getElementById('works-title').value = '换水管';
-                    document.getElementById('works-place').value = '月亮上';
-                    document.getElementById('works-venue').value = '楼下';
-                    document.getElementById('works-who').value = '市政';
-                    document.getElementById('works-starts').value = '2030-01-01';
-                    document.getElementById('works-ends').value = '2030-02-01';
-                    document.querySelector('#works-new form').requestSubmit();""");
-            desk.awaitWords("[role=alert]", "地点要从提示里选");
-            assertThat(desk.script("return document.getElementById('works-title').value"))
+            desk.go(program.address() + "/inbox/topics").logIn("admin");
+            desk.click("#new > summary");
+            desk.fill("#new [name=title]", "换水管");
+            desk.fill("#new [name=place]", "月亮上");
+            desk.script("document.querySelector('#new form').requestSubmit()");
+
+            desk.awaitWords("#new [role=alert]", "从提示里选");
+            assertThat(desk.script("return document.querySelector('#new [name=title]').value"))
                     .isEqualTo("换水管");
-            assertThat(desk.script("return document.getElementById('works-ends').value"))
-                    .isEqualTo("2030-02-01");
         }
     }
 

@@ -165,7 +165,7 @@ class DeliveryPromiseIT {
                     chance.nextBoolean(),
                     false);
             return outbox.put(new OutgoingMessage(
-                            resident, OutgoingMessage.Author.SYSTEM, null, "words", options, Duration.ZERO))
+                            resident, OutgoingMessage.Author.SYSTEM, null, "words", options, Duration.ZERO, 0))
                     .block();
         }
 

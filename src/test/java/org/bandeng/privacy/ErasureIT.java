@@ -72,76 +72,28 @@ class ErasureIT {
     }
 
     /** Where a row may still point to who is forgotten: the pseudonym of a report, without their words. */
-    private static final List<String> KEPT =
-            List.of("ticket.resident_id", "survey.resident_id", "works_finding.resident_id");
+    private static final List<String> KEPT = List.of("ticket.resident_id", "survey.resident_id");
 
     @Test
     void whoTookPartInWhatConcernsAllLeavesOnlyTheirVoiceInTheCount() {
         auntLi.sendsPicture("media-of-the-works");
         long resident = id();
-        long staff = wangFang.id().value();
-        long topic = made(
-                "insert into topic (number, version, forum, title, words, status, needed, resident_id, opened_at, updated_at) "
-                        + "values (nextval('topic_serial'), 1, 'bench', '改充电桩', '我家老人', 'voting', 3, %d, now(), now())",
-                resident);
-        long event = made(
-                "insert into topic_event (topic_id, version, action, status, actor, supports, at) values (%d, 1, 'raise', 'collecting', 'resident', 0, now())",
-                topic);
-        made(
-                "insert into topic_support (topic_id, household, resident_id, at) values (%d, 'r:%d', %d, now())",
-                topic, resident, resident);
-        made("insert into topic_told (event_id, resident_id) values (%d, %d)", event, resident);
-        made("insert into topic_mark (topic_id, resident_id, score, at) values (%d, %d, 5, now())", topic, resident);
-        long ballot = made(
-                "insert into ballot (topic_id, kind, voters, secret, quorum, pass, electorate, opened_at, closes_at) "
-                        + "values (%d, 'single', 'resident', false, 0, 50, 10, now(), now() + interval '1 day')",
-                topic);
-        made(
-                "insert into ballot_entry (ballot_id, voter, resident_id, source, at) values (%d, 'r:%d', %d, 'chat', now())",
-                ballot, resident, resident);
-        made(
-                "insert into ballot_slip (ballot_id, voter, receipt, choice) values (%d, 'r:%d', 'R%d', '1')",
-                ballot, resident, resident);
-        long occasion = made(
-                "insert into occasion (number, kind, title, venue, starts_at, ends_at, status, code, created_at) "
-                        + "values (nextval('occasion_serial'), 'meeting', '议一议', '门口', now() + interval '9 days', now() + interval '10 days', 'planned', "
-                        + "lpad((%d %% 10000)::text, 4, '0'), now())",
-                resident);
-        made(
-                "insert into attendance (occasion_id, resident_id, status, words, at) values (%d, %d, 'signed_up', '带两件棉衣', now())",
-                occasion, resident);
-        made(
-                "insert into occasion_photo (occasion_id, media_id) select %d, id from media where resident_id = %d",
-                occasion, resident);
-        long roster = made(
-                "insert into roster (name, venue, tasks, starts, ends, days, created_at) values ('厅 %d', '门口', '开门', '08:00', '18:00', '{1}', now())",
-                resident);
-        made("insert into roster_member (roster_id, resident_id, joined_at) values (%d, %d, now())", roster, resident);
-        made("insert into talent (resident_id, skills, status, at) values (%d, '修家电', 'confirmed', now())", resident);
-        long agreement = made(
-                "insert into agreement (number, kind, title, status, opened_by, opened_at, updated_at) values (%d + 100000, 'mediation', '墙裂了', 'open', %d, now(), now())",
-                resident, staff);
-        long party = made(
-                "insert into agreement_party (agreement_id, side, role, name, resident_id, invitation) values (%d, 'a', '申请人', '李女士', %d, 'code-%d')",
-                agreement, resident, resident);
-        made(
-                "insert into agreement_entry (agreement_id, kind, party_id, words, at) values (%d, 'statement', %d, '我家的墙', now())",
-                agreement, party);
-        long works = made(
-                "insert into works (number, title, place_id, venue, contractor, starts_on, ends_on, categories, status, announced_at) "
-                        + "select nextval('works_serial'), '修路', min(id), '门口', '队', current_date, current_date, '{noise}', 'announced', now() from place where %d > 0",
-                resident);
-        made("insert into works_watcher (works_id, resident_id, at) values (%d, %d, now())", works, resident);
-        made("insert into works_check (works_id, position, what, due_on) values (%d, 1, '看路', current_date)", works);
-        made(
-                "insert into works_finding (works_id, position, resident_id, good, words, media_id, at) select %d, 1, resident_id, true, '看过了', id, now() from media where resident_id = %d",
-                works, resident);
-        long canvass = made(
-                "insert into canvass (number, kind, question, options, until, status, opened_at) values (nextval('canvass_serial'), 'pulse', '干净吗 %d', '{好,不好}', now(), 'closed', now())",
-                resident);
-        made(
-                "insert into canvass_answer (canvass_id, household, resident_id, option, words, at) values (%d, 'r:%d', %d, 1, '还行', now())",
-                canvass, resident, resident);
+        Object poll = program.value("""
+                with t as (insert into topic (forum, title, description, status, updated_at) values ('bench', '改充电桩', '我家老人', 'proposed', now()) returning id),
+                p as (insert into poll (topic_id, question, options, multiple, audience, named, electorate, quorum, majority, closes_at)
+                    select id, '改吗', '{改,不改}', false, 'sample', false, 1, 0, 51, now() from t returning id),
+                b as (insert into poll_ballot (poll_id, options, source) select id, '{1}', 'chat' from p returning *),
+                a as (insert into activity (kind, status, title, venue, starts_at, ends_at, supervisor_id) values ('duty', 'done', '厅', '门口', now(), now(), ME) returning id),
+                voted as (insert into poll_voter select poll_id, 'r:ME', ME, id, now() from b),
+                drawn as (insert into poll_sample select id, ME, now() from p),
+                proposed as (insert into topic_participant (topic_id, role, resident_id, name, at) select id, 'proposer', ME, '李女士', now() from t),
+                said as (insert into topic_entry (topic_id, kind, resident_id, content, at) select id, 'for', ME, '我家老人', now() from t),
+                shown as (insert into topic_entry (topic_id, kind, content, media_id, at) select t.id, 'minutes', '', m.id, now() from t, media m where resident_id = ME),
+                signed as (insert into activity_sign_up (activity_id, resident_id, name, at) select id, ME, '李女士', now() from a),
+                shift as (insert into activity_shift (activity_id, day, resident_id, name, status) select id, current_date, ME, '李女士', 'planned' from a),
+                offered as (insert into volunteer values (ME, '李女士', '修家电', true)),
+                helped as (insert into volunteer_assignment (resident_id, title, status, at) values (ME, '指导', 'advised', now()))
+                select id from p""".replace("ME", String.valueOf(resident)));
 
         auntLi.event("user_authorization_revoke", "");
 
@@ -159,32 +111,14 @@ class ErasureIT {
                         .isEmpty())
                 .toList();
         assertThat(pointing).as("rows that still point to them").isEmpty();
-        assertThat(program.value("select count(*) from ballot_slip where ballot_id = " + ballot + " and choice = '1'"))
+        assertThat(program.rows("select 1 from poll_ballot where poll_id = " + poll))
                 .as("the vote counts")
-                .isEqualTo(1L);
-        assertThat(program.value("select count(*) from canvass_answer where canvass_id = " + canvass
-                        + " and option = 1 and words = ''"))
-                .as("the answer counts, without the words")
-                .isEqualTo(1L);
-        assertThat(program.rows(
-                        "select 1 from ballot_slip where voter = 'r:%1$d' union all select 1 from topic_support where household = 'r:%1$d'"
-                                .formatted(resident)))
-                .isEmpty();
-        assertThat(program.rows("select 1 from works_finding where words <> '' and works_id = " + works))
-                .isEmpty();
-        assertThat(program.value("select name from agreement_party where id = " + party))
-                .isEqualTo("已注销");
-    }
-
-    /** Writes a row; its id, if it has one. */
-    private long made(String sql, Object... values) {
-        boolean numbered = sql.contains("insert into topic (")
-                || sql.matches(
-                        "insert into (topic_event|ballot|occasion|roster|agreement|agreement_party|works|canvass) \\(.*");
-        return program.rows(sql.formatted(values) + " returning " + (numbered ? "id" : "1::bigint as id")).stream()
-                .map(row -> (long) row.get("id"))
-                .findFirst()
-                .orElse(0L);
+                .hasSize(1);
+        for (String table : List.of("topic", "topic_entry", "topic_participant", "activity_shift", "poll_voter")) {
+            assertThat(program.rows("select 1 from %s x where x::text ~ '李女士|我家老人|r:%d,'".formatted(table, resident)))
+                    .as(table)
+                    .isEmpty();
+        }
     }
 
     @Test

@@ -9,15 +9,18 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bandeng.conversation.DialogPublisher;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
+import org.jsoup.nodes.FormElement;
 
 /** Somebody at the pages of the inbox, with a browser that shows no pictures. */
 public final class Clerk {
@@ -42,6 +45,41 @@ public final class Clerk {
                 .collect(Collectors.toMap(field -> field.attr("name"), field -> field.attr("value")));
         fields.putAll(typed);
         return post(action, fields);
+    }
+
+    /**
+     * Fills in the form that offers all these fields and sends it with its defaults. Returns where the answer leads.
+     *
+     * @param typed NAME=VALUE
+     */
+    public String fillIn(Document page, String action, String... typed) throws Exception {
+        List<String[]> fields = Stream.of(typed).map(each -> each.split("=", 2)).toList();
+        FormElement form = page.select("form[action='%s']".formatted(action)).forms().stream()
+                .filter(each -> fields.stream().allMatch(field -> offers(each, field[0], field[1])))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("No form " + action + " offers " + List.of(typed)));
+        Stream<String[]> defaults = form.formData().stream()
+                .filter(each -> form.select("button[name=" + each.key() + "]").isEmpty()
+                        && fields.stream().noneMatch(field -> field[0].equals(each.key())))
+                .map(each -> new String[] {each.key(), each.value()});
+        HttpResponse<String> answer = postForm(
+                action,
+                Stream.concat(defaults, fields.stream())
+                        .map(field -> field[0] + "=" + URLEncoder.encode(field[1], StandardCharsets.UTF_8))
+                        .collect(Collectors.joining("&")));
+        return answer.headers()
+                .firstValue("location")
+                .orElseThrow(() -> new AssertionError(action + " answers " + answer.statusCode()));
+    }
+
+    private static boolean offers(Element form, String name, String value) {
+        return form.select("[name=" + name + "]").stream()
+                .anyMatch(field -> field.is("select")
+                        ? field.children().stream()
+                                .anyMatch(option -> option.val().equals(value)
+                                        || option.text().equals(value))
+                        : !field.is("[type=hidden], [type=radio], [type=checkbox][value], button")
+                                || field.val().equals(value));
     }
 
     /** Takes back all that staff taught the bot, as other stories are told in the same house. */

@@ -16,21 +16,15 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.time.DayOfWeek;
 import java.time.Instant;
-import java.time.LocalTime;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import javax.crypto.spec.SecretKeySpec;
-import org.bandeng.care.CareDesk;
-import org.bandeng.care.CareList;
-import org.bandeng.care.CarePerson;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffAccounts;
-import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.media.MediaSource;
 import org.bandeng.media.MediaStore;
@@ -294,26 +288,6 @@ class SecurityStandardIT {
                             max(position(convert_to('%s', 'UTF8') in phone)) as readable
                         from resident where id in (%d, %d)""".formatted(PHONE, one.value(), other.value())))
                 .containsExactly(Map.of("nonces", 2L, "readable", 0));
-    }
-
-    @Test
-    void theCareListIsUnreadableInItsTable() {
-        StaffId wangFang = Staff.wangFang(program).id();
-        CareDesk desk = program.bean(CareDesk.class);
-        long person = desk.enter(
-                        new CarePerson.Who("吴大妈", "5号楼", PHONE, "", "糖尿病"),
-                        "本人同意",
-                        new CareDesk.Watch(wangFang, wangFang, DayOfWeek.MONDAY, LocalTime.NOON))
-                .block();
-        CarePerson known = program.bean(CareList.class).find(person, wangFang).block();
-        Map<String, Object> kept = program.rows("""
-                        select position(convert_to('%s', 'UTF8') in sealed) as phone,
-                            position(convert_to('糖尿病', 'UTF8') in sealed) as illness
-                        from care_person where id = %d""".formatted(PHONE, person)).get(0);
-        desk.forget(person, wangFang).block();
-
-        assertThat(known.who().note()).isEqualTo("糖尿病");
-        assertThat(kept).isEqualTo(Map.of("phone", 0, "illness", 0));
     }
 
     @Test

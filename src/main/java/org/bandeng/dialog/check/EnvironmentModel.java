@@ -26,9 +26,6 @@ final class EnvironmentModel {
     /** What comes of the first words, and not from outside. */
     private static final List<String> OF_THE_WORDS = List.of("request", "note", "located");
 
-    /** What is offered by these does not come one by one. */
-    private static final Set<String> LISTS = Set.of("forums", "topics");
-
     private final BranchingVariables branching;
     private boolean complete = true;
 
@@ -99,16 +96,7 @@ final class EnvironmentModel {
         boolean reply = event.equals("which-ticket") && variable.name().equals("reply");
         boolean danger = event.equals("emergency-reply") && variable.name().equals("alarm");
         boolean home = event.equals("subscribe") && variable.name().equals("home");
-        boolean vote =
-                event.equals("ballot") && List.of("bench.said", "bench.topic").contains(variable.name());
-        boolean topic = event.equals("propose") && variable.name().equals("bench.said");
-        return ticket
-                || reply
-                || danger
-                || home
-                || vote
-                || topic
-                || variable.from().equals("on: " + event);
+        return ticket || reply || danger || home || variable.from().equals("on: " + event);
     }
 
     /** What may come of an effect. */
@@ -119,9 +107,7 @@ final class EnvironmentModel {
         if (dialogAction instanceof DialogAction.Work work && work.deed().equals("list")) {
             return found();
         }
-        if (dialogAction instanceof DialogAction.Bench bench && LISTS.contains(bench.deed())) {
-            return listed();
-        }
+
         List<Map<String, String>> outcomes = new ArrayList<>(combined(givenBy(dialogAction).stream()
                 .map(each -> Variable.of(each).orElseThrow())
                 .map(variable -> Map.of(variable.name(), branching.values(variable, words(variable.longest()))))
@@ -153,18 +139,6 @@ final class EnvironmentModel {
                         "tickets.count", count,
                         "tickets.open", String.valueOf(atMost),
                         "tickets", words(Variable.LONGEST_LIST));
-                outcomes.add(new Input.Outcome(values, count.equals("0") ? List.of() : offered()));
-            }
-        }
-        return outcomes;
-    }
-
-    private List<Input.Outcome> listed() {
-        List<Input.Outcome> outcomes = new ArrayList<>();
-        for (String result : branching.values(Variable.of("bench.result").orElseThrow(), "")) {
-            for (String count : branching.values(Variable.of("topics.count").orElseThrow(), "")) {
-                Map<String, String> values =
-                        Map.of("bench.result", result, "topics.count", count, "topics", words(Variable.LONGEST_LIST));
                 outcomes.add(new Input.Outcome(values, count.equals("0") ? List.of() : offered()));
             }
         }
@@ -210,23 +184,7 @@ final class EnvironmentModel {
             work.add("lacks");
             return work;
         }
-        if (dialogAction instanceof DialogAction.Bench) {
-            return List.of(
-                    "bench.result",
-                    "bench.reply",
-                    "topic.number",
-                    "topic.title",
-                    "topic.forum",
-                    "topic.line",
-                    "topic.supports",
-                    "topic.missing",
-                    "ballot.options",
-                    "ballot.how",
-                    "ballot.until",
-                    "ballot.kind",
-                    "ballot.choice",
-                    "ballot.receipt");
-        }
+
         if (dialogAction instanceof DialogAction.FindAnswer) {
             return List.of("answer", "answer.source");
         }

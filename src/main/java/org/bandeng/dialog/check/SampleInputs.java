@@ -122,7 +122,7 @@ final class SampleInputs {
             }
             case "location" ->
                 inputs.add(new Input.Position(EnvironmentModel.words(40), "112.9,28.2", PlaceMatch.NOWHERE));
-            case "ticket", "forum", "topic" -> {
+            case "ticket" -> {
                 words.add("1");
                 words.add(String.valueOf(state.offered().size()));
             }

@@ -56,12 +56,10 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
     /** What a script is made of. */
     private record Source(String file, String text, Map<String, Map<String, ValueType>> called) {}
 
-    private static final String NOTICES = "notices.yaml";
     private static final String PHRASES = "phrases.yaml";
 
     /** Files of the folder that are no scripts. */
     private static final Set<String> OTHERS = Set.of(
-            NOTICES,
             PHRASES,
             "templates.yaml",
             "menu.yaml",
@@ -123,7 +121,7 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
 
     /** Whether a file of the folder has a script. */
     public static boolean isScript(String name) {
-        return !OTHERS.contains(name);
+        return !OTHERS.contains(name) && !NoticeFiles.contains(name);
     }
 
     /** Whether the checker reads a file: a script, or what the bot says in every script. */
@@ -173,10 +171,10 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
 
     private static DialogFiles of(String folder, Map<String, String> texts, List<Problem> problems) {
         Map<String, String> sources = texts.entrySet().stream()
-                .filter(each -> !OTHERS.contains(each.getKey()))
+                .filter(each -> isScript(each.getKey()))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (a, b) -> a, TreeMap::new));
         Map<String, Script> scripts = scripts(folder, sources, problems);
-        NotificationTexts notificationTexts = notices(folder, texts.get(NOTICES), problems);
+        NotificationTexts notificationTexts = NoticeFiles.read(folder, texts, problems);
         StandardReplies standardReplies = phrases(folder, texts.get(PHRASES), problems);
         if (problems.isEmpty()) {
             checkTogether(folder, scripts, problems);
@@ -285,24 +283,6 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
                         Question::slot, question -> question.kind().type(), (a, b) -> a));
     }
 
-    private static NotificationTexts notices(
-            String folder, @org.jspecify.annotations.Nullable String text, List<Problem> problems) {
-        String name = folder + "/" + NOTICES;
-        Map<String, Template> wording = new HashMap<>();
-        if (text == null) {
-            problems.add(new Problem(name, 1, 1, "this file is missing; it says what is pushed to residents"));
-            return new NotificationTexts(wording);
-        }
-        YamlFile file = new YamlFile(name);
-        file.read(text).ifPresent(top -> {
-            top.allowOnly(NotificationTexts.NAMES);
-            NotificationTexts.NAMES.forEach(
-                    each -> wording.put(each, checked(top, each, top.text(each), NotificationTexts.GIVEN, "a notice")));
-        });
-        problems.addAll(file.problems());
-        return new NotificationTexts(wording);
-    }
-
     private static StandardReplies phrases(
             String folder, @org.jspecify.annotations.Nullable String text, List<Problem> problems) {
         String name = folder + "/" + PHRASES;
@@ -345,7 +325,7 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
         }
     }
 
-    private static Template checked(YamlMap map, String key, String text, Set<String> given, String what) {
+    static Template checked(YamlMap map, String key, String text, Set<String> given, String what) {
         Template template = new Template(text);
         template.names().stream()
                 .filter(used -> !given.contains(used))

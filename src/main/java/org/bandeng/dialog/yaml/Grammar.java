@@ -49,19 +49,8 @@ final class Grammar {
         }
     }
 
-    static final List<String> ACCEPTS = List.of(
-            "text",
-            "yes-no",
-            "number",
-            "phone",
-            "time",
-            "place",
-            "image",
-            "location",
-            "rating",
-            "ticket",
-            "forum",
-            "topic");
+    static final List<String> ACCEPTS =
+            List.of("text", "yes-no", "number", "phone", "time", "place", "image", "location", "rating", "ticket");
     static final List<String> DEEDS = List.of("open", "add", "locate", "urge", "reopen", "withdraw", "find");
 
     static final List<String> WORK = List.of(
@@ -78,10 +67,6 @@ final class Grammar {
             "photo",
             "resolve",
             "explain");
-
-    /** What residents do about what is deliberated. */
-    static final List<String> BENCH =
-            List.of("find", "forums", "topics", "raise", "support", "vote", "withdraw", "rate", "remark", "inspect");
 
     /** Deeds for which something must be said. */
     static final List<String> SAYING =
@@ -109,11 +94,7 @@ final class Grammar {
             "progress",
             "address",
             "invited",
-            "work",
-            "bench",
-            "ballot",
-            "propose",
-            "watch");
+            "work");
 
     /** Also what other scripts answer where there is none for it. */
     static final List<String> EVENTS =
@@ -191,18 +172,6 @@ final class Grammar {
                     key("to", Shape.TEXT, "hand-over：转给谁，名字"),
                     key("days", Shape.SLOT, "wait-：等几天，问到的数字"),
                     key("number", Shape.SLOT, "哪张工单；不写就是刚说到的那张")),
-            form(
-                    words(
-                            "bench",
-                            Shape.WORD,
-                            BENCH,
-                            "议事：find 找一个议题、forums 有哪些会可选、topics 正在议的事、raise 提一个议题、support 附议、vote 投票、withdraw 撤回、rate 给落实的结果打分、remark 说说结果怎么样、inspect 监督施工的人看完了"),
-                    key("number", Shape.SLOT, "find、support、vote、withdraw、rate、remark：哪个议题；inspect：哪个工程"),
-                    key(
-                            "choice",
-                            Shape.SLOT,
-                            "raise：交给哪个会（accept: forum 问到的）；rate：几分（accept: rating 问到的）；inspect：看的是哪一项"),
-                    key("note", Shape.TEXT, "raise：想议的事；vote：投什么；remark：说了什么；inspect：有什么问题，没有就不写")),
             form(
                     needed("offer to join", Shape.TEXTS, "邻居已经报过同一件事时，问要不要一起关注"),
                     key("note", Shape.TEXT, "要关注时记进工单的话"),

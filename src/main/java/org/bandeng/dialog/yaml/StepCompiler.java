@@ -115,7 +115,7 @@ final class StepCompiler {
             case "set" -> set(map);
             case "ticket" -> ticket(map);
             case "work" -> work(map);
-            case "bench" -> bench(map);
+
             case "offer to join" -> offerToJoin(map);
             case "look up" -> perform(map, Step.Action.FIND_ANSWER, slotOr(map, "question", "request"), "look up");
             case "hand over" -> perform(map, Step.Action.HAND_OVER, "", kind);
@@ -411,35 +411,6 @@ final class StepCompiler {
         deeds.add(deed.equals("list") ? "ticket: find" : "ticket");
     }
 
-    private void bench(YamlMap map) {
-        String deed = map.text("bench");
-        boolean one = List.of("find", "support", "vote", "withdraw", "rate", "remark", "inspect")
-                .contains(deed);
-        if (one != map.has("number")) {
-            map.problemAt(
-                    "bench",
-                    "\"bench: find\", \"support\", \"vote\", \"withdraw\", \"rate\", \"remark\" and \"inspect\" say which one with \"number\"");
-        }
-        if (deed.equals("raise") && !(map.has("note") && map.has("choice"))) {
-            map.problemAt(
-                    "bench", "\"bench: raise\" needs a \"note\", what it is about, and a \"choice\", which forum");
-        }
-        if (List.of("vote", "remark").contains(deed) && !map.has("note")) {
-            map.problemAt("bench", "\"bench: %s\" needs a \"note\": what somebody says".formatted(deed));
-        }
-        String choice = "";
-        if (deed.equals("raise") && map.has("choice")) {
-            choice = answerOf(map, "choice", "forum");
-        } else if (List.of("rate", "inspect").contains(deed)) {
-            choice = known(map, "choice");
-        } else if (map.has("choice")) {
-            map.problemAt("choice", "\"choice\" belongs to \"bench: raise\", \"rate\" and \"inspect\"");
-        }
-        String slot = map.has("number") ? known(map, "number") : "";
-        step(map, new Step.Bench(deed, slot, choice, noteOf(map)));
-        deeds.add("bench");
-    }
-
     private String days(YamlMap map, String deed) {
         if (deed.startsWith("wait-") != map.has("days")) {
             map.problemAt("work", "\"days\" says how long it waits, and belongs to \"work: wait-…\"");
@@ -586,9 +557,7 @@ final class StepCompiler {
         if (from.startsWith("on: ")) {
             return events.contains(from.substring(4))
                     || from.equals("on: emergency") && events.contains("emergency-reply")
-                    || from.equals("on: scanned") && events.contains("subscribe")
-                    || from.equals("on: bench")
-                            && List.of("ballot", "propose").stream().anyMatch(events::contains);
+                    || from.equals("on: scanned") && events.contains("subscribe");
         }
         return from.equals("always")
                 || deeds.contains(from)

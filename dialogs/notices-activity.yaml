@@ -1,0 +1,95 @@
+# 活动、轮值、施工里说的话。一行里的空都没有内容，这一行就不发。
+# 都能用的空：{number} 编号、{title} 名称、{summary} 说明、{time} 时间、{place} 地点。
+# -options 结尾的是可以点的答案，一行一个，顺序不能改；/ 后面是居民可能打的别的说法。
+activity-invitation: |-
+  {title}：{time}，{place}。
+  {summary}
+  您来吗？来就说一声“我参加”。
+activity-sign-up-options: |-
+  我参加/报名/我来/我去/算我一个/加我一个/我捐
+  不参加/不去/不来/去不了/没空/没时间
+activity-slots: |-
+  {title}：{time}，{place}。
+  {summary}
+  {options}
+  想要哪一项，回个数字或者直接说。
+activity-signed-up: |-
+  报上了：{title} {text}
+  {time}，{place}。去不了就跟我说一声。
+  也记下了：{note}
+activity-waiting: "{title} {text} 已经满了，您排在候补第 {count} 位，有空位我告诉您。"
+activity-moved-up: 有人让出了名额，您排上了：{title} {text}，{time}，{place}。去不了就跟我说一声。
+activity-declined: 好的，没关系。
+activity-over: “{title}”现在不能报名了。回复“活动”看还有哪些。
+activity-reminder: 提醒您：{title}，{time}，{place}。您能来吗？
+activity-reminder-options: |-
+  能来/能去/好/好的/收到/知道了/准时到/一定到
+  去不了/来不了/没空
+activity-see-you: 好的，到时见。到了跟我说一声“我到了”。
+activity-cancel: |-
+  您哪一个去不了？回个数字就行。
+  {options}
+activity-signed-off: “{title}”的报名取消了，谢谢您告诉我。又能来了就回复“活动”。
+activity-signed-in: 签到了，欢迎您来{title}。
+activity-not-now: 这个活动现在不在签到的时间。
+activity-rating: 谢谢您来{title}。这次怎么样？回复 1 到 5 的数字，5 是非常满意。
+activity-rated: "{count} 分，记下了，谢谢您。"
+activity-list: |-
+  您想看哪一个？回个数字就行。
+  {options}
+activity-none: 您家附近现在没有这样的安排。有别的事，直接跟我说就行。
+activity-none-without-home: 还不知道您住在哪里。告诉我“我住3号楼2单元501”，再问一次，我看看附近有没有。
+activity-progress: “{title}”（{time}）有新消息：{note}
+activity-done: “{title}”结束了：{note}
+activity-cancelled: “{title}”（{time}）取消了，很抱歉。原因：{note}
+
+duty-invitation: |-
+  “{title}”请邻居们轮流照看：{time}，{place}。
+  {summary}
+  {options}
+  您每周哪天方便？直接说就行，哪次有事可以换班。
+duty-joined: |-
+  谢谢您！“{title}”每{text} {time} 是您的班，前一天我提醒您。有事去不了就跟我说，我找人替。
+  值班表上先写“{name}”。怎么称呼您？
+duty-name: 好的，值班表上写“{name}”。
+duty-reminder: |-
+  提醒您值班：{title}，{time}，{place}。
+  {summary}
+  您能去吗？去不了我就找人替。
+duty-reminder-options: |-
+  能去/好/好的/收到/知道了/没问题/准时到/我去/签到/我到了
+  去不了/换班/请假/没空/有事/取消/取消报名
+duty-confirmed: 好的，{time}“{title}”由您值班，在{place}。辛苦您。
+duty-given-up: 好的，{time}的班我去问问别的邻居，有人接了告诉您。以后每周的班不变；不想再值了就说“退出轮值”。
+duty-swap: “{title}”{time}还没有人值班，在{place}。您能替一次吗？
+duty-swap-options: |-
+  我来/我来替/我去/我替她/我替他/我接/接班/好/好的/能/没问题/我有空
+  不方便/去不了/没空/不行/有事
+duty-replaced: “{title}”{time}的班由{name}接了。
+duty-vacant: “{title}”{time}没有人值班，正在问别的邻居。
+duty-still-vacant: “{title}”{time}还是没有人值班，请您安排人去{place}开门。
+duty-unconfirmed: “{title}”{time}是{name}的班，提醒了还没有回话，请您留意{place}有没有人开门。
+duty-roster: |-
+  “{title}”值班表（{time}）：
+  {list}
+  {due}还没有人，您能替就说“我来”。
+  哪天去不了，说上日子，例如“下周三去不了”。
+duty-nobody: 还没有人
+duty-left: 好的，您退出轮值了。谢谢您这段时间的照看。
+
+works-announced: |-
+  施工提醒：{title}，在{place}，{time}。
+  {summary}
+  可能有噪音的时间：{text}。
+  影响到您了，直接跟我说就行。
+works-linked: |-
+  编号 {ticket.number} 可能和“{title}”（{time}）有关，我记到一起了，有进展就告诉您。
+  说好的施工时间是{text}。
+works-complaint: |-
+  有居民反映“{title}”（{place}）：{text}
+  反映的时候不在说好的施工时间（{note}）里。
+  请施工方注意。
+works-inspection-title: 监督施工
+works-inspection: 请到{place}看看“{title}”做得怎么样，拍一张照片。
+
+mine-signed-up: 报名：{title}

@@ -1,0 +1,192 @@
+# 议题里说的话。一行里的空都没有内容，这一行就不发。
+# 都能用的空：{number} 编号、{title} 题目、{name} 哪个会、{time} {place} 开会的时间地点、{summary} 决定、{note} 结果、{page} 网页。
+# -options 结尾的是可以点的答案，一行一个，顺序不能改；/ 后面是居民可能打的别的说法。
+
+# 每个议题最多通知三次：问什么、定了什么、办得怎么样。
+topic-meeting: |-
+  {name}请您来商量：{title}
+  {time}，{place}。到了跟我说一声“我到了”。
+  <a href="{page}">来不了，点这里说说您的意见</a>
+poll-single: |-
+  {name}想听您的意见：{text}
+  {options}
+  回个数字，或者直接说都行。{note}，{due}截止。
+  {time}在{place}开会，欢迎您来。
+  <a href="{page}">点这里看大家怎么说</a>
+poll-multiple: |-
+  {name}想听您的意见：{text}
+  {options}
+  赞成哪几项就说哪几项，例如“都同意”“1和2”。{note}，{due}截止。
+  {time}在{place}开会，欢迎您来。
+  <a href="{page}">点这里看大家怎么说</a>
+poll-by-home: 一户一票，
+poll-by-person: 一人一票，
+poll-named: 记名，会公布门牌
+poll-secret: 不记名
+topic-decided: |-
+  “{title}”议定了：
+  {summary}
+  {list}
+  <a href="{page}">点这里看办到哪一步</a>
+topic-carried-out: |-
+  “{title}”有结果了：{note}
+  办得怎么样？回复 1 到 5 的数字，5 是非常满意。
+  <a href="{page}">点这里看经过</a>
+topic-done: |-
+  “{title}”有结果了。{note}
+  <a href="{page}">点这里看经过</a>
+topic-dropped: “{title}”这次不议了。原因：{note}
+topic-declined: 您提的“{title}”这次没有上会。原因：{note}
+topic-adviser: |-
+  {name}在商量“{title}”，想请您来指导。
+  {time}，{place}。
+  <a href="{page}">点这里看情况、说说您的意见</a>
+topic-measure-line: "{text}（{name}负责，{due}前）"
+topic-measure-title: 议定的事
+topic-measure-summary: "{text}。这是议题 {number}“{title}”定下的，{due}前办好。"
+
+# 居民提议、查看、评价
+topic-what: 您想跟大家商量什么事？用一两句话说就行。
+topic-proposed: 您的提议记下了：{title}（议题 {number}）。社区先看一看，再请邻居们商量。回复“议题”随时能看到哪一步。
+topic-open: |-
+  {name}正在商量：{title}
+  {time}在{place}开会，欢迎您来。
+  {list}
+  赞成还是反对，为什么？您直接说，我放进讨论里，不写名字。
+  <a href="{page}">点这里看大家怎么说</a>
+topic-list: |-
+  您想看哪一件？回个数字就行。
+  {options}
+topic-none: 现在没有正在商量的事。想提一件就跟我说，例如：我提议把空花廊改成充电桩。
+topic-unknown: 没有找到这个议题。回复“议题”看正在商量的事。
+topic-commented: 放进“{title}”的讨论里了，不写名字，谢谢您。要是您说的是别的事，回复“别的事”。
+topic-feedback-noted: 记在“{title}”下面了，召集人看得到，谢谢您直说。要是您说的是别的事，回复“别的事”。
+topic-not-meant-options: 别的事/是别的事/这是别的事/另外的事/报修/我要报修
+topic-not-meant: 好的，这句话另外办。
+topic-rated: “{title}”，{count} 分，记下了，谢谢您。
+topic-rated-low: “{title}”，{count} 分，记下了。对不起，没让您满意。哪里没办好？您说说，召集人看得到。
+topic-responsibility: 按支部、业委会、物业说好的分工，“{text}”归{name}管。出了问题直接跟我说在哪里、怎么了，我转给他们。
+
+# 投票以后
+poll-counted: |-
+  “{title}”，您选的是：{text}。截止前想改，回复“改票”。
+  您说的“{note}”放进讨论里了，不写名字。
+poll-counted-multiple: |-
+  “{title}”，您赞成的是：{text}。还想加一项、减一项，接着说就行。
+  您说的“{note}”放进讨论里了，不写名字。
+poll-abstained: “{title}”，记下了，您哪一项都没有赞成。截止前想改，回复“改票”。
+poll-closed: |-
+  “{title}”已经截止了，这一票没有算进去。
+  <a href="{page}">点这里看结果</a>
+poll-address-needed: 还差一步：您住几号楼几单元几室？例如 3号楼2单元501。说了我就把这一票记上。
+poll-not-asked: 这次问的不是您这里的住户，或者没有抽到您，这一票没有算进去。谢谢您愿意参加。
+poll-home-has-voted: 您这个门牌已经投过票了，一户一票，原来那一票不变。想改，请投票的家人回复“改票”；不是您家投的，回复“人工”，工作人员核实以后给您改。
+poll-full: 收到的票数已经和总户数一样多了，您这一票还没有算进去。请回复“人工”，工作人员会核对。
+poll-none: 现在没有要您投票的事。回复“议题”看大家在商量什么。
+poll-none-without-home: 还不知道您住在哪里。告诉我“我住3号楼2单元501”，再回复“投票”，我看看有没有您那里的事。
+poll-ended: |-
+  您召集的“{title}”投票截止了：
+  {list}
+  <a href="{page}">点这里写决定或者公布结果</a>
+
+# 开会，对主持人说的
+meeting-where: 今天没有排您主持的会。要现在开一场，请说在您负责的哪栋楼、商量什么，例如：在5号楼开板凳会，商量空花廊怎么用。
+meeting-started: |-
+  开会了：{title}（议题 {number}）。从现在起，您发的每句话、每张照片都记进纪要。
+  · 来的人给我发“我到了”；没有微信的，您发“到会的有张阿姨、老周”。
+  · 举手：“赞成8，反对1”。
+  · 定了事：“决定装六个充电桩，赵师傅负责，下周五前”。
+  · 有人报修，记下以后发“立单”；记错了发“删掉上一条”。
+  完了发“散会”。
+meeting-started-closed: 开始了：{title}。从现在起，您发的每句话、每张照片都记进笔录，只有参加的同事看得到。完了发“散会”。
+meeting-noted: 记进纪要了。
+meeting-photo: 照片存进纪要了。
+meeting-danger: 记进纪要了。要是现在正有危险，请马上打 119、110 或 120，再回复“是急事”，我登记成紧急工单。
+meeting-deleted: 删掉了上一条。
+meeting-no-line: 上一条没有内容，或者已经立过单了。请先把事情发给我。
+meeting-ticket: 立了工单，编号 {number}，归{name}。
+meeting-signed-in: 签到了，“{title}”现在到了 {count} 位。
+meeting-not-now: 这场会现在不在签到的时间。回复“议题”看什么时候开。
+meeting-resolved: |-
+  定下的事：
+  {list}
+  散会的时候派单。人或者日子不对，发“删掉上一条”再说一遍。
+meeting-hands: |-
+  举手的数算进票里了：
+  {list}
+  数错了再发一次，以最后一次为准。
+meeting-hands-how: 记进纪要了，还没有算进票里。请把各项的数写在一条里，例如：{text}。
+meeting-hands-how-multiple: 记进纪要了，还没有算进票里。请写各项赞成的数和一共几户，例如：{text}，一共 8。
+meeting-too-many-hands: 记进纪要了，但是没有算进票里：加上已经投的，比总户数还多。请只数还没投过票的，一户一只手。
+meeting-ended: 散会了，“{title}”到会 {count} 位，纪要存好了。这次没有派单。
+meeting-decided: |-
+  散会了，“{title}”到会 {count} 位。定下的事都派了单：
+  {summary}
+meeting-awaits-poll: 散会了，“{title}”到会 {count} 位。表决还没有截止，定下的事先不派单，都留在议题页面的“决定”里。
+meeting-timed-out: “{title}”开了四个小时，我先当作散会了，您后面发的话不再记进纪要。会上定下的事还没有派单，要派就发“开会”，再发“散会”。
+
+# 调解、协商，只对参加的人说
+negotiation-open: |-
+  您以“{text}”的身份参加{name}：{title}
+  {time}在{place}见面。
+  {list}
+  有什么情况、什么方案，直接跟我说。只有主持的人看得到，给对方看之前我会先问您。回复“协商”看到哪一步。
+negotiation-member: 您参加了{name}：{title}。有什么诉求请直接说，主持人看得到，不显示是谁说的。以后还想说，先回复“协商”。
+negotiation-adviser: |-
+  请您指导的{name}：{title}。有什么意见请直接说，主持人看得到。
+  <a href="{page}">点这里看各方的方案</a>
+negotiation-invited: 社区想请您指导一次{name}。回复“协商”查看。
+negotiation-meeting: "{name}“{title}”约在{time}，{place}，请您来。"
+negotiation-code-used: 这个码已经用过了，或者协商已经结束。请找给您码的工作人员。
+negotiation-stated: 记在“{title}”里了，只有主持的人看得到。要是您说的是别的事，比如报修，回复“别的事”。
+negotiation-photo: 照片存到“{title}”里了，只有主持的人看得到。
+negotiation-share: |-
+  记在“{title}”里了。要作为您的方案给对方看吗？
+  {options}
+negotiation-share-options: |-
+  给对方看/可以/好/好的/行/要/是/给他看/给她看/告诉他/告诉她/发给对方/转给对方
+  不给，只让主持人知道/不给/不要/不用/先不/别给他看/别告诉他
+  我说的是别的事/别的事/报修
+negotiation-offer-line: "{name}（第 {count} 轮）：{text}"
+negotiation-offered: |-
+  好的。现在各方的方案：
+  {list}
+  各方都确认了才算数。回复“协商”看有没有新的方案。
+negotiation-noted: 好的，记下了。
+negotiation-terms: |-
+  “{title}”谈下来的内容，请您一字一句看清楚：
+  {summary}
+  就照这样，请回复“同意”；还有要改的，回复“不同意”，接着谈。
+negotiation-terms-options: |-
+  同意/确认/我确认/就这样/就这么办
+  不同意/不行/不接受
+negotiation-confirmed: 您确认了。等各方都确认，我告诉您。
+negotiation-complete: 您确认了，谢谢您。
+negotiation-refused: 好的，这份内容不算数，接着谈。哪里要改，您直接说，主持人看得到。
+negotiation-outdated: 这份内容已经改过，或者不用再确认了。回复“协商”看最新的。
+negotiation-agreed: |-
+  “{title}”各方都确认了：
+  {summary}
+  请各方照这个做。
+negotiation-failed: “{title}”这次没有谈成：{note}。想了解别的办法，请回复“人工”。
+negotiation-follow-up: “{title}”谈成一个月了，说好的都做到了吗？
+negotiation-follow-up-options: |-
+  做到了/都做到了/给了/钱给了/钱收到了/是的
+  没做到/还没有/没有/还没给/钱还没给
+negotiation-broken: 记下了，主持人看得到。哪一条没做到，您接着说。
+negotiation-attention: |-
+  您主持的议题 {number} 有新情况，请看一看。
+  <a href="{page}">点这里打开</a>
+negotiation-entry-confirmed: 在微信里确认了协议。
+negotiation-entry-refused: 不同意协议。
+negotiation-entry-conditional: 同意，但是有条件，没有算作确认：
+negotiation-entry-kept: 回访：都做到了。
+negotiation-entry-broken: 回访：没有做到。
+
+# 我的记录
+mine-proposer: 提议：{title}
+mine-commented: 发言：{title}
+mine-voted: 投票：{title}
+mine-attendee: 参加：{title}
+mine-rater: 评价：{title}
+mine-negotiated: 协商：{title}

@@ -1,0 +1,68 @@
+package org.bandeng.activity;
+
+import java.time.Clock;
+import java.time.LocalDateTime;
+import java.util.stream.IntStream;
+import org.bandeng.chinese.ChineseDates;
+import org.bandeng.notification.ChatQuestion;
+import org.bandeng.notification.Notice;
+import org.springframework.stereotype.Component;
+
+/** Words the notices of activities. */
+@Component
+public class ActivityNotices {
+
+    /** The chat command that signs up. */
+    public static final String SIGN_UP = "activity-sign-up";
+
+    private final Clock clock;
+
+    ActivityNotices(Clock clock) {
+        this.clock = clock;
+    }
+
+    /** A notice with the blanks that every activity has. */
+    public Notice notice(String name, Activity activity) {
+        return Notice.of(name)
+                .with("number", activity.id())
+                .with("title", activity.title())
+                .with("summary", activity.description())
+                .with("place", activity.venue())
+                .with("time", time(activity));
+    }
+    /** A notice about one day of a duty list. */
+    public Notice notice(String name, Activity activity, Shift shift) {
+        return notice(name, activity)
+                .with("time", ChineseDates.format(shift.day()) + time(activity))
+                .with("name", shift.name());
+    }
+    /** The announcement, with the question that signs up. */
+    public Notice invitation(Activity activity) {
+        ChatQuestion question = ChatQuestion.choice(SIGN_UP, activity.id()).withContext(activity.title());
+        if (activity.kind() == Activity.Kind.WORKS) {
+            return notice("works-announced", activity).with("text", activity.noiseHours());
+        }
+        if (activity.slot(1).isEmpty()) {
+            return notice("activity-invitation", activity).asking(question);
+        }
+        return notice(activity.kind() == Activity.Kind.DUTY ? "duty-invitation" : "activity-slots", activity)
+                .asking(question.withOptions(
+                        IntStream.rangeClosed(1, activity.slots().size())
+                                .mapToObj(slot -> ChatQuestion.Option.of(slot, activity.slot(slot)))
+                                .toList()));
+    }
+    /** When it is, as people say it. */
+    public String time(Activity activity) {
+        LocalDateTime start = LocalDateTime.ofInstant(activity.startsAt(), clock.getZone());
+        LocalDateTime end = LocalDateTime.ofInstant(activity.endsAt(), clock.getZone());
+        return switch (activity.kind()) {
+            case DUTY -> start.toLocalTime() + "–" + end.toLocalTime();
+            case WORKS -> ChineseDates.format(start.toLocalDate()) + "–" + ChineseDates.format(end.toLocalDate());
+            default ->
+                ChineseDates.format(start) + "–"
+                        + (start.toLocalDate().equals(end.toLocalDate())
+                                ? end.toLocalTime()
+                                : ChineseDates.format(end));
+        };
+    }
+}

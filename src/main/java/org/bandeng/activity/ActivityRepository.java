@@ -1,0 +1,186 @@
+package org.bandeng.activity;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.time.LocalDate;
+import org.bandeng.community.ParticipationSource;
+import org.bandeng.community.ResidentId;
+import org.bandeng.community.Scope;
+import org.bandeng.data.PersonalDataStore;
+import org.bandeng.data.Sql;
+import org.bandeng.ticket.TicketNumber;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Repository;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Stores activities with their sign-ups, shifts and complaints. */
+@Repository
+public class ActivityRepository implements PersonalDataStore, ParticipationSource {
+
+    private final Sql sql;
+    private final Clock clock;
+
+    ActivityRepository(Sql sql, Clock clock) {
+        this.sql = sql;
+        this.clock = clock;
+    }
+
+    public Mono<Activity> find(long id) {
+        return sql.queryFirst(Activity.class, "select * from activity where id = $1", id);
+    }
+    /** Locks an activity; empty if it is over. */
+    Mono<Activity> lock(long id) {
+        return sql.queryFirst(
+                Activity.class, "select * from activity where id = $1 and status = 'open' for no key update", id);
+    }
+    /** Returns the activities of a scope and of the whole community, open ones first. */
+    public Flux<Activity> visibleTo(Scope scope) {
+        return sql.query(
+                Activity.class,
+                "select * from activity where $1 or place_id is null or place_id = any($2) order by status <> 'open', starts_at desc limit 300",
+                scope.isEverywhere(),
+                scope.ids());
+    }
+    /** Returns what is not over, the earliest first. */
+    public Flux<Activity> open() {
+        return sql.query(Activity.class, "select * from activity where status = 'open' order by starts_at, id");
+    }
+
+    Mono<Activity> insert(Activity draft, Instant startsAt, Instant endsAt) {
+        return sql.queryFirst(
+                Activity.class,
+                """
+                insert into activity (kind, title, description, place_id, venue, starts_at, ends_at, organizer_id, slots, capacities, monthly,
+                    topic_id, noise_hours, contractor_id, supervisor_id)
+                values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10::int[], $11, $12, $13, $14, $15) returning *""",
+                draft.kind(),
+                draft.title(),
+                draft.description(),
+                draft.placeId(),
+                draft.venue(),
+                startsAt,
+                endsAt,
+                draft.organizerId(),
+                draft.slots(),
+                draft.capacities(),
+                draft.monthly(),
+                draft.topicId(),
+                draft.noiseHours(),
+                draft.contractorId(),
+                draft.supervisorId());
+    }
+
+    Mono<Activity> update(long id, Activity.Status status, Instant endsAt, String note) {
+        return sql.queryFirst(
+                Activity.class,
+                "update activity set status = $2, ends_at = $3, progress = btrim(progress || chr(10) || $4, chr(10)) where id = $1 returning *",
+                id,
+                status,
+                endsAt,
+                note);
+    }
+
+    public Mono<Void> countItems(long id, int in, int out) {
+        return sql.execute("update activity set items_in = $2, items_out = $3 where id = $1", id, in, out);
+    }
+    /** Returns the sign-ups by slot, in the order in which they came. Those beyond the capacity wait. */
+    public Flux<SignUp> signUps(long activity) {
+        return sql.query(SignUp.class, """
+                select s.*, greatest(0, row_number() over (partition by slot order by s.id) - nullif(capacities[slot], 0)) as waiting
+                from activity_sign_up s join activity a on a.id = activity_id where a.id = $1 order by slot, s.id""", activity);
+    }
+
+    public Flux<SignUp> signUps(long activity, ResidentId resident) {
+        return signUps(activity).filter(each -> resident.equals(each.residentId()));
+    }
+
+    Mono<Long> addSignUp(long activity, @Nullable ResidentId resident, String name, int slot, String note) {
+        return sql.queryFirst(Long.class, """
+                insert into activity_sign_up (activity_id, resident_id, name, slot, note, at)
+                values ($1, $2, coalesce((select max(name) from activity_sign_up where activity_id = $1 and resident_id = $2), $3), $4, $5, $6)
+                on conflict (resident_id, activity_id, slot) do update set note = coalesce(nullif($5, ''), activity_sign_up.note) returning id""", activity, resident, name, slot, note, clock.instant());
+    }
+
+    Mono<Void> deleteSignUp(SignUp signUp) {
+        return sql.execute("delete from activity_sign_up where id = $1", signUp.id());
+    }
+
+    public Mono<Void> rename(long activity, ResidentId resident, String name) {
+        return sql.execute("""
+                with shifts as (update activity_shift set name = $3 where activity_id = $1 and resident_id = $2)
+                update activity_sign_up set name = $3 where activity_id = $1 and resident_id = $2""", activity, resident, name);
+    }
+    /** Notes that somebody came, and their mark unless it is 0. */
+    public Mono<Void> attend(SignUp signUp, int score) {
+        return sql.execute(
+                "update activity_sign_up set attended = true, score = coalesce(nullif($2, 0), score) where id = $1",
+                signUp.id(),
+                score);
+    }
+
+    Flux<Shift> shifts(long activity, LocalDate from) {
+        return sql.query(
+                Shift.class, "select * from activity_shift where activity_id = $1 and day >= $2", activity, from);
+    }
+
+    public Mono<Shift> lockShift(long id) {
+        return sql.queryFirst(Shift.class, "select * from activity_shift where id = $1 for update", id);
+    }
+    /** Stores who has the day of a shift. */
+    public Mono<Shift> save(Shift shift, @Nullable ResidentId resident, String name, Shift.Status status) {
+        return sql.queryFirst(Shift.class, """
+                insert into activity_shift (activity_id, day, resident_id, name, status) values ($1, $2, $3, $4, $5)
+                on conflict (activity_id, day) do update set resident_id = $3, name = $4, status = $5 returning *""", shift.activityId(), shift.day(), resident, name, status);
+    }
+    /** Links a ticket to works; empty if it was linked to them before. */
+    Mono<TicketNumber> link(long activity, TicketNumber ticket) {
+        return sql.queryFirst(
+                TicketNumber.class,
+                "insert into activity_ticket values ($1, $2) on conflict do nothing returning ticket_number",
+                activity,
+                ticket);
+    }
+
+    public Mono<Void> unlink(long activity, long ticketNumber) {
+        return sql.execute(
+                "delete from activity_ticket where activity_id = $1 and ticket_number = $2", activity, ticketNumber);
+    }
+
+    public Flux<TicketNumber> tickets(long activity) {
+        return sql.query(
+                TicketNumber.class,
+                "select ticket_number from activity_ticket where activity_id = $1 order by 1",
+                activity);
+    }
+
+    public Flux<Activity> ofTicket(TicketNumber ticket) {
+        return sql.query(
+                Activity.class,
+                "select a.* from activity a join activity_ticket on id = activity_id where ticket_number = $1",
+                ticket);
+    }
+
+    @Override
+    public Flux<Participation> participationOf(ResidentId resident) {
+        return sql.query(Participation.class, """
+                select case when attended then 'attendee' else 'signed-up' end as action, btrim(title || ' ' || slots[slot]) as title, '' as path, at
+                from activity_sign_up join activity a on a.id = activity_id where resident_id = $1""", resident);
+    }
+
+    @Override
+    public Mono<Void> erase(long resident) {
+        return sql.execute("""
+                with shifts as (update activity_shift set resident_id = null, name = '', status = 'vacant' where resident_id = $1),
+                works as (update activity set supervisor_id = null where supervisor_id = $1)
+                delete from activity_sign_up where resident_id = $1""", resident);
+    }
+
+    @Override
+    public Mono<Void> expire(Instant before) {
+        return sql.execute("""
+                with shifts as (delete from activity_shift where day < $1)
+                update activity_sign_up set name = '', note = '' where name <> '' and at < $1
+                    and activity_id in (select id from activity where status <> 'open')""", before);
+    }
+}

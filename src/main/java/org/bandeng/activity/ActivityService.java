@@ -1,0 +1,216 @@
+package org.bandeng.activity;
+
+import static org.bandeng.data.ValidationException.require;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.time.temporal.TemporalAdjusters;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongFunction;
+import org.bandeng.community.ResidentId;
+import org.bandeng.community.StaffId;
+import org.bandeng.data.JobHandler;
+import org.bandeng.data.JobScheduler;
+import org.bandeng.data.ValidationException;
+import org.bandeng.notification.ChatQuestion;
+import org.bandeng.notification.Notice;
+import org.bandeng.notification.NotificationService;
+import org.bandeng.ticket.PlannedTicketService;
+import org.bandeng.ticket.Tickets;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.annotation.Transactional;
+import reactor.core.publisher.Mono;
+
+/** Announces activities, takes sign-ups, reminds, and ends them. */
+@Service
+public class ActivityService implements JobHandler {
+
+    /** The job, the notice and the chat command that remind of an event. */
+    public static final String REMINDER = "activity-reminder";
+
+    private static final String END = "activity-end";
+
+    private final ActivityRepository activities;
+    private final ActivityNotices notices;
+    private final NotificationService notifications;
+    private final PlannedTicketService plannedTickets;
+    private final Tickets tickets;
+    private final JobScheduler scheduler;
+    private final Clock clock;
+
+    ActivityService(
+            ActivityRepository activities,
+            ActivityNotices notices,
+            NotificationService notifications,
+            PlannedTicketService plannedTickets,
+            Tickets tickets,
+            JobScheduler scheduler,
+            Clock clock) {
+        this.activities = activities;
+        this.notices = notices;
+        this.notifications = notifications;
+        this.plannedTickets = plannedTickets;
+        this.tickets = tickets;
+        this.scheduler = scheduler;
+        this.clock = clock;
+    }
+
+    /** Stores an activity and tells everybody who lives at its place. */
+    @Transactional
+    public Mono<Activity> announce(Activity draft) {
+        require(
+                draft.endsAt().isAfter(draft.startsAt())
+                        && (draft.kind() == Activity.Kind.DUTY || draft.endsAt().isAfter(clock.instant())),
+                "period",
+                "end");
+        return activities.insert(draft, draft.startsAt(), draft.endsAt()).delayUntil(this::start);
+    }
+
+    private Mono<Void> start(Activity activity) {
+        Instant dayBefore = activity.startsAt().minus(Duration.ofDays(1));
+        return notifications
+                .broadcast(activity.placeId(), List.of(), notices.invitation(activity))
+                .then(
+                        switch (activity.kind()) {
+                            case DUTY -> scheduler.schedule(DutyService.REMINDER, activity.id(), clock.instant());
+                            case WORKS ->
+                                scheduler.schedule(WorksService.INSPECTION, activity.id(), activity.startsAt());
+                            default ->
+                                scheduler
+                                        .schedule(END, activity.id(), activity.endsAt())
+                                        .then(
+                                                dayBefore.isAfter(clock.instant())
+                                                        ? scheduler.schedule(REMINDER, activity.id(), dayBefore)
+                                                        : Mono.empty());
+                        });
+    }
+    /** Signs somebody up, or puts them on the waiting list; empty if the activity is over or has no such slot. */
+    @Transactional
+    public Mono<SignUp> signUp(long id, @Nullable ResidentId resident, String name, int slot, String note) {
+        return activities
+                .lock(id)
+                .filter(activity -> activity.kind() != Activity.Kind.WORKS
+                        && slot >= 1
+                        && slot <= activity.slots().size())
+                .flatMap(activity -> activities.addSignUp(id, resident, name, slot, note))
+                .flatMap(added -> activities
+                        .signUps(id)
+                        .filter(each -> each.id() == added)
+                        .next());
+    }
+    /** Cancels a sign-up. The first on the waiting list gets the place and is told. */
+    @Transactional
+    public Mono<Void> cancel(long id, long signUp) {
+        return activities.lock(id).flatMap(activity -> activities
+                .signUps(id)
+                .filter(each -> each.id() == signUp)
+                .next()
+                .flatMap(own -> notifications
+                        .send(
+                                activities
+                                        .signUps(id)
+                                        .filter(next ->
+                                                own.waiting() == 0 && next.slot() == own.slot() && next.waiting() == 1)
+                                        .mapNotNull(SignUp::residentId),
+                                notices.notice("activity-moved-up", activity).with("text", activity.slot(own.slot())))
+                        .then(activities.deleteSignUp(own))));
+    }
+    /** Tells those who signed up or complained what is new. A new last day of works is told to everybody. */
+    @Transactional
+    public Mono<Void> progress(long id, String note, @Nullable Instant endsAt) {
+        return lock(id).flatMap(before ->
+                        activities.update(id, Activity.Status.OPEN, endsAt == null ? before.endsAt() : endsAt, note))
+                .flatMap(activity -> tell(
+                        activity, notices.notice("activity-progress", activity).with("note", note), endsAt != null));
+    }
+    /**
+     * Ends an activity by hand.
+     *
+     * @param solved those of its tickets that staff say are solved; no other ticket changes
+     */
+    @Transactional
+    public Mono<Void> end(long id, Activity.Status status, String note, List<Long> solved, StaffId staff) {
+        return activities
+                .tickets(id)
+                .filter(number -> solved.contains(number.value()))
+                .collectList()
+                .flatMap(numbers -> plannedTickets.resolve(numbers, staff, note))
+                .then(lock(id))
+                .flatMap(activity -> close(activity, status, note))
+                .flatMap(activity -> tell(
+                        activity,
+                        notices.notice(
+                                        status == Activity.Status.DONE ? "activity-done" : "activity-cancelled",
+                                        activity)
+                                .with("note", note),
+                        activity.kind() == Activity.Kind.WORKS));
+    }
+
+    private Mono<Activity> close(Activity activity, Activity.Status status, String note) {
+        return notifications
+                .withdraw(ActivityNotices.SIGN_UP, activity.id())
+                .then(notifications.withdraw(REMINDER, activity.id()))
+                .then(activities.update(activity.id(), status, activity.endsAt(), note));
+    }
+
+    private Mono<Void> tell(Activity activity, Notice notice, boolean everybody) {
+        return activities
+                .signUps(activity.id())
+                .mapNotNull(SignUp::residentId)
+                .concatWith(activities
+                        .tickets(activity.id())
+                        .concatMap(tickets::numbered)
+                        .concatMap(tickets::reportersOf))
+                .collectList()
+                .flatMap(involved -> everybody
+                        ? notifications.broadcast(activity.placeId(), involved, notice)
+                        : notifications.send(involved, notice));
+    }
+
+    private Mono<Activity> lock(long id) {
+        return activities.lock(id).switchIfEmpty(ValidationException.error("changed"));
+    }
+
+    @Override
+    public Map<String, LongFunction<Mono<Void>>> jobs() {
+        return Map.of(REMINDER, this::remind, END, this::finish);
+    }
+
+    private Mono<Void> remind(long id) {
+        return activities
+                .lock(id)
+                .filter(activity -> activity.endsAt().isAfter(clock.instant()))
+                .flatMap(activity -> notifications.send(
+                        activities
+                                .signUps(id)
+                                .filter(each -> each.waiting() == 0)
+                                .mapNotNull(SignUp::residentId),
+                        notices.notice(REMINDER, activity).asking(ChatQuestion.choice(REMINDER, id))));
+    }
+
+    private Mono<Void> finish(long id) {
+        return activities
+                .lock(id)
+                .flatMap(activity -> close(activity, Activity.Status.DONE, ""))
+                .delayUntil(activity -> notifications.send(
+                        activities.signUps(id).filter(SignUp::attended).mapNotNull(SignUp::residentId),
+                        notices.notice("activity-rating", activity)
+                                .asking(ChatQuestion.of(ChatQuestion.Type.RATING, "activity-rating", id))))
+                .filter(Activity::monthly)
+                .flatMap(this::repeat)
+                .flatMap(this::start);
+    }
+    /** The second Saturday stays the second Saturday; the fifth becomes the fourth. */
+    private Mono<Activity> repeat(Activity activity) {
+        ZonedDateTime start = activity.startsAt().atZone(clock.getZone());
+        Instant next = start.plusMonths(1)
+                .with(TemporalAdjusters.dayOfWeekInMonth(
+                        Math.min(4, (start.getDayOfMonth() + 6) / 7), start.getDayOfWeek()))
+                .toInstant();
+        return activities.insert(activity, next, next.plus(Duration.between(activity.startsAt(), activity.endsAt())));
+    }
+}

@@ -1,0 +1,207 @@
+package org.bandeng.activity.chat;
+
+import static org.bandeng.conversation.ChatCommand.Flag.SCANNED;
+import static org.bandeng.conversation.ChatCommand.typed;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.bandeng.activity.Activity;
+import org.bandeng.activity.ActivityNotices;
+import org.bandeng.activity.ActivityRepository;
+import org.bandeng.activity.ActivityService;
+import org.bandeng.conversation.ChatCommand;
+import org.bandeng.conversation.ChatCommand.Arguments;
+import org.bandeng.conversation.ChatFeature;
+import org.bandeng.conversation.MessageContext;
+import org.bandeng.dialog.AnswerPatterns;
+import org.bandeng.notification.ChatQuestion;
+import org.bandeng.notification.Notice;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Lets residents look up activities, sign up, cancel, sign in and rate. */
+@Component
+class ActivityCommands implements ChatFeature {
+
+    private static final String CANCEL = "activity-cancel";
+
+    private final ActivityService service;
+    private final ActivityRepository activities;
+    private final ActivityNotices notices;
+    private final DutyCommands duties;
+    private final Clock clock;
+
+    ActivityCommands(
+            ActivityService service,
+            ActivityRepository activities,
+            ActivityNotices notices,
+            DutyCommands duties,
+            Clock clock) {
+        this.service = service;
+        this.activities = activities;
+        this.notices = notices;
+        this.duties = duties;
+        this.clock = clock;
+    }
+
+    @Override
+    public List<ChatCommand> commands() {
+        return List.of(
+                typed(
+                        "(?:最近|这周|周末|社区|小区|都){0,3}(?:有(?:什么|啥|哪些|没有)?)?活动[啊呀呢吗]?|(?:我们?也?[想要]|怎么)?(?:报个?名|参加活动)",
+                        (arguments, context) -> list(context, activity -> activity.kind() != Activity.Kind.WORKS)),
+                typed(
+                        "轮值报名|我也?[想要来]?(?:报名|参加)(?:轮值|值班)",
+                        (arguments, context) -> list(context, activity -> activity.kind() == Activity.Kind.DUTY)),
+                typed(
+                        "施工(?:通知|信息)?|(?:附近|小区)?有(?:什么|哪些)施工|(?:施工|装修)要?(?:到)?(?:什么时候|啥时候|多久)(?:能|才)?(?:结束|完工?)?[啊呀呢]?",
+                        (arguments, context) -> list(context, activity -> activity.kind() == Activity.Kind.WORKS)),
+                ChatCommand.of("activity", (arguments, context) -> activities
+                        .find(arguments.option())
+                        .filter(activity -> activity.isOpen() && context.livesAt(activity.placeId()))
+                        .map(notices::invitation)),
+                ChatCommand.of(ActivityNotices.SIGN_UP, this::signUp),
+                ChatCommand.of(
+                        ActivityService.REMINDER,
+                        (arguments, context) -> arguments.option() == 1
+                                ? Mono.just(Notice.of("activity-see-you"))
+                                : activities
+                                        .find(arguments.number())
+                                        .flatMap(activity -> cancel(activity, "", context))),
+                typed(
+                        "(?<words>.{0,20}(?:[去来]不[了成]了?|不能去了?|不去了|参加不了了?|不参加了|值不了班?了?|取消报名|[换调]一?[个下]?班|请个?假)[吧啊吗]?(?:[,，\\s].{0,20})?)",
+                        this::cannotCome),
+                ChatCommand.of(CANCEL, (arguments, context) -> activities
+                        .find(arguments.option())
+                        .flatMap(activity -> cancel(activity, "", context))),
+                typed(
+                        "签个?到|我们?到了",
+                        (arguments, context) ->
+                                own(context).filter(this::isNow).next().flatMap(activity -> signIn(activity, context))),
+                ChatCommand.of(
+                        "activity-sign-in",
+                        (arguments, context) -> activities
+                                .find(arguments.number())
+                                .filter(this::isNow)
+                                .flatMap(activity -> signIn(activity, context))
+                                .defaultIfEmpty(Notice.of("activity-not-now")),
+                        SCANNED),
+                ChatCommand.of("activity-rating", (arguments, context) -> activities
+                        .signUps(arguments.number(), context.sender())
+                        .next()
+                        .filter(own -> own.attended() && arguments.option() >= 1 && arguments.option() <= 5)
+                        .flatMap(own -> activities
+                                .attend(own, arguments.option())
+                                .thenReturn(Notice.of("activity-rated").with("count", arguments.option())))));
+    }
+
+    private Mono<Notice> list(MessageContext context, Predicate<Activity> wanted) {
+        return activities
+                .open()
+                .filter(wanted.and(activity -> context.livesAt(activity.placeId())))
+                .take(9)
+                .collectList()
+                .filter(all -> !context.isInDialog())
+                .map(all -> switch (all.size()) {
+                    case 0 -> Notice.of(context.home() == null ? "activity-none-without-home" : "activity-none");
+                    case 1 -> notices.invitation(all.get(0));
+                    default -> Notice.of("activity-list").asking(choice("activity", all));
+                });
+    }
+
+    private static ChatQuestion choice(String command, List<Activity> all) {
+        return ChatQuestion.choice(command, 0)
+                .withOptions(all.stream()
+                        .map(each -> ChatQuestion.Option.of(each.id(), each.title()))
+                        .toList())
+                .asFollowUp();
+    }
+
+    private Mono<Notice> signUp(Arguments arguments, MessageContext context) {
+        return activities
+                .find(arguments.number())
+                .filter(activity -> context.livesAt(activity.placeId()))
+                .flatMap(activity -> {
+                    if (arguments.option() == 0 || activity.slot(1).isEmpty() && arguments.option() == 2) {
+                        return cancel(activity, "", context).defaultIfEmpty(Notice.of("activity-declined"));
+                    }
+                    return service.signUp(
+                                    activity.id(),
+                                    context.sender(),
+                                    context.homeName(),
+                                    arguments.option(),
+                                    arguments.comment())
+                            .flatMap(own -> {
+                                boolean duty = activity.kind() == Activity.Kind.DUTY;
+                                Notice reply = notices.notice(
+                                                own.waiting() > 0
+                                                        ? "activity-waiting"
+                                                        : duty ? "duty-joined" : "activity-signed-up",
+                                                activity)
+                                        .with("text", activity.slot(own.slot()))
+                                        .with("count", own.waiting())
+                                        .with("note", own.note());
+                                return duty && own.waiting() == 0
+                                        ? duties.joined(activity, own, reply)
+                                        : Mono.just(reply.asking(Objects.requireNonNull(notices.invitation(activity)
+                                                        .question())
+                                                .asFollowUp()));
+                            })
+                            .defaultIfEmpty(notices.notice("activity-over", activity));
+                });
+    }
+
+    private Flux<Activity> own(MessageContext context) {
+        return activities.open().filterWhen(activity -> activities
+                .signUps(activity.id(), context.sender())
+                .hasElements());
+    }
+    /** 师傅来不了 and 电梯坏了我去不了医院 are about something else. */
+    private Mono<Notice> cannotCome(Arguments arguments, MessageContext context) {
+        String words = arguments.words();
+        if (context.isInDialog()
+                || AnswerPatterns.namesTrouble(words)
+                || words.matches(".*(?:师傅|物业|你们|他们|[上下进出过回][去来]不|水|电|车).*")) {
+            return Mono.empty();
+        }
+        return own(context).collectList().flatMap(all -> {
+            List<Activity> named = all.stream()
+                    .filter(each -> words.contains(each.title())
+                            || each.kind() == Activity.Kind.DUTY && words.matches(".*[班值].*"))
+                    .toList();
+            List<Activity> meant = named.isEmpty() ? all : named;
+            return meant.size() > 1
+                    ? Mono.just(Notice.of(CANCEL).asking(choice(CANCEL, meant)))
+                    : Flux.fromIterable(meant).next().flatMap(activity -> cancel(activity, words, context));
+        });
+    }
+    /** Whatever the words, cancelling a duty looks for a stand-in. */
+    private Mono<Notice> cancel(Activity activity, String words, MessageContext context) {
+        return activity.kind() == Activity.Kind.DUTY
+                ? duties.cannotCome(activity, words, context)
+                : activities
+                        .signUps(activity.id(), context.sender())
+                        .concatMap(own -> service.cancel(activity.id(), own.id())
+                                .thenReturn(notices.notice("activity-signed-off", activity)))
+                        .takeLast(1)
+                        .next();
+    }
+
+    private boolean isNow(Activity activity) {
+        return activity.isOpen()
+                && activity.kind() != Activity.Kind.DUTY
+                && clock.instant().isAfter(activity.startsAt().minus(Duration.ofHours(2)));
+    }
+
+    private Mono<Notice> signIn(Activity activity, MessageContext context) {
+        return activities
+                .signUps(activity.id(), context.sender())
+                .next()
+                .switchIfEmpty(service.signUp(activity.id(), context.sender(), context.homeName(), 1, ""))
+                .flatMap(own -> activities.attend(own, 0).thenReturn(notices.notice("activity-signed-in", activity)));
+    }
+}

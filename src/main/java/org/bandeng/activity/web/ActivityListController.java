@@ -1,0 +1,174 @@
+package org.bandeng.activity.web;
+
+import static org.bandeng.data.ValidationException.require;
+
+import java.time.Clock;
+import java.time.DayOfWeek;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.bandeng.activity.Activity;
+import org.bandeng.activity.ActivityNotices;
+import org.bandeng.activity.ActivityRepository;
+import org.bandeng.activity.ActivityService;
+import org.bandeng.chinese.ChineseDates;
+import org.bandeng.community.BusinessCalendar;
+import org.bandeng.community.Place;
+import org.bandeng.community.ResidentId;
+import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffId;
+import org.bandeng.community.StaffMember;
+import org.bandeng.data.Rows;
+import org.bandeng.ticket.Ticket;
+import org.bandeng.topic.Topic;
+import org.bandeng.topic.TopicRepository;
+import org.bandeng.ui.Form;
+import org.bandeng.ui.TicketPanel;
+import org.bandeng.volunteer.VolunteerRepository;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Lists activities and announces new ones. */
+@Controller
+class ActivityListController implements TicketPanel {
+
+    /** 家电维修 10: a slot and its capacity. */
+    private static final Pattern SLOT = Pattern.compile("(.+?)(?:[\\s|,，]+([0-9]{1,4})[人位个名]?)?");
+
+    private final ActivityService service;
+    private final ActivityRepository activities;
+    private final ActivityNotices notices;
+    private final TopicRepository topics;
+    private final VolunteerRepository volunteers;
+    private final StaffAccounts staff;
+    private final Clock clock;
+
+    ActivityListController(
+            ActivityService service,
+            ActivityRepository activities,
+            ActivityNotices notices,
+            TopicRepository topics,
+            VolunteerRepository volunteers,
+            StaffAccounts staff,
+            Clock clock) {
+        this.service = service;
+        this.activities = activities;
+        this.notices = notices;
+        this.topics = topics;
+        this.volunteers = volunteers;
+        this.staff = staff;
+        this.clock = clock;
+    }
+
+    @GetMapping("/inbox/activities")
+    String list(Form form, Model model) {
+        model.addAttribute("user", form.user())
+                .addAttribute("activities", activities.visibleTo(form.scope()))
+                .addAttribute("notices", notices)
+                .addAttribute("topics", decided(form))
+                .addAttribute("volunteers", volunteers.confirmed(form.scope()))
+                .addAttribute("contractors", contractors());
+        return "activity/list";
+    }
+
+    @PostMapping("/inbox/activities")
+    Mono<String> announce(Form form) {
+        return offered(form, "topic", decided(form).map(Topic::id))
+                .then(offered(
+                        form, "supervisor", volunteers.confirmed(form.scope()).map(each -> each.residentId()
+                                .value())))
+                .then(offered(
+                        form, "contractor", contractors().map(each -> each.id().value())))
+                .then(Mono.fromSupplier(() -> draft(form)))
+                .flatMap(service::announce)
+                .map(activity -> "redirect:/inbox/activities/" + activity.id());
+    }
+
+    private static Mono<Boolean> offered(Form form, String field, Flux<Long> ids) {
+        return ids.any(id -> id == form.number(field))
+                .doOnNext(known -> require(known || !form.has(field), "invalid", field));
+    }
+
+    private Flux<Topic> decided(Form form) {
+        return topics.visibleTo(form.user().id(), form.scope(), 0)
+                .filter(topic -> topic.isPublic() && !topic.decision().isEmpty());
+    }
+
+    private Flux<StaffMember> contractors() {
+        return staff.present().filter(member -> member.weChat() != null).transform(Rows::readAll);
+    }
+
+    private Activity draft(Form form) {
+        Activity.Kind kind = form.parsed("kind", Activity.Kind::valueOf);
+        Place place = form.place("place");
+        Map<String, Integer> slots = slots(kind, form);
+        String hours = form.optional("noiseHours", 80);
+        require(place == null || place.kind() != Place.Kind.SPOT, "nobody-lives-there", "place");
+        require(!slots.isEmpty() && slots.size() <= 9, "slots", kind == Activity.Kind.DUTY ? "weekday" : "slots");
+        require(hours.isEmpty() || BusinessCalendar.ofDuty(hours).isPresent(), "hours", "noiseHours");
+        return new Activity(
+                0,
+                kind,
+                Activity.Status.OPEN,
+                form.text("title", 40),
+                form.optional("description", 300),
+                place == null ? null : place.id(),
+                form.text("venue", 40),
+                time(kind, form, "start", 8),
+                time(kind, form, "end", 21),
+                form.user().id(),
+                List.copyOf(slots.keySet()),
+                List.copyOf(slots.values()),
+                form.has("monthly"),
+                form.has("topic") ? Long.valueOf(form.number("topic")) : null,
+                hours,
+                form.has("contractor") ? new StaffId(form.number("contractor")) : null,
+                form.has("supervisor") ? new ResidentId(form.number("supervisor")) : null,
+                0,
+                0,
+                "");
+    }
+
+    private static Map<String, Integer> slots(Activity.Kind kind, Form form) {
+        Map<String, Integer> slots = new LinkedHashMap<>();
+        if (kind == Activity.Kind.DUTY) {
+            Stream.of(DayOfWeek.values())
+                    .filter(day -> form.numbers("weekday").contains((long) day.getValue()))
+                    .forEach(day -> slots.put(ChineseDates.format(day), 1));
+            return slots;
+        }
+        form.lines("slots", 200).stream()
+                .map(SLOT::matcher)
+                .filter(Matcher::matches)
+                .forEach(slot -> slots.put(
+                        slot.group(1),
+                        slot.group(2) == null ? form.number("capacity") : Integer.parseInt(slot.group(2))));
+        return slots.isEmpty() ? Map.of("", form.number("capacity")) : slots;
+    }
+    /** A duty list has times without days, and works have days without times. */
+    private Instant time(Activity.Kind kind, Form form, String field, int hour) {
+        LocalDateTime time =
+                switch (kind) {
+                    case DUTY -> LocalDate.now(clock).atTime(form.<LocalTime>parsed(field, LocalTime::parse));
+                    case WORKS -> form.parsed(field, LocalDate::parse).atTime(hour, 0);
+                    default -> form.parsed(field, LocalDateTime::parse);
+                };
+        return time.atZone(clock.getZone()).toInstant();
+    }
+
+    @Override
+    public Mono<Section> of(Ticket ticket) {
+        return activities.ofTicket(ticket.number()).collectList().map(works -> new Section("activity/parts", works));
+    }
+}

@@ -1,5 +1,0 @@
-/** What people do about it in the chat, and what they are told of it. */
-@NullMarked
-package org.bandeng.agreement.chat;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,75 @@
+package org.bandeng.data;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.reactive.TransactionalOperator;
+import reactor.core.publisher.Mono;
+
+/** Runs work at a given time, once, also across restarts and instances. A job that fails is retried a minute later. */
+@Component
+public class JobScheduler {
+
+    private static final Logger LOG = LoggerFactory.getLogger(JobScheduler.class);
+
+    private final Sql sql;
+    private final ObjectProvider<JobHandler> handlers;
+    private final TransactionalOperator transaction;
+    private final Clock clock;
+
+    JobScheduler(Sql sql, ObjectProvider<JobHandler> handlers, TransactionalOperator transaction, Clock clock) {
+        this.sql = sql;
+        this.handlers = handlers;
+        this.transaction = transaction;
+        this.clock = clock;
+    }
+
+    private record Job(String name, long subjectId, Instant dueAt) {}
+    /** Schedules a job in the caller's transaction. It replaces the job with the same name and subject. */
+    public Mono<Void> schedule(String name, long subjectId, Instant dueAt) {
+        return sql.execute("""
+                insert into job (name, subject_id, due_at) values ($1, $2, $3)
+                on conflict (name, subject_id) do update set due_at = excluded.due_at""", name, subjectId, dueAt);
+    }
+
+    @DueJob
+    Mono<Void> runDue() {
+        return Mono.defer(this::claim)
+                .delayUntil(this::run)
+                .hasElement()
+                .repeat()
+                .takeWhile(found -> found)
+                .then()
+                .doOnError(problem -> LOG.warn("The jobs could not be read, trying again", problem))
+                .onErrorComplete();
+    }
+
+    private Mono<Job> claim() {
+        return sql.queryFirst(Job.class, """
+                update job set due_at = $1 + interval '1 minute' where (name, subject_id) =
+                    (select name, subject_id from job where due_at <= $1 order by due_at limit 1 for update skip locked)
+                returning *""", clock.instant());
+    }
+
+    private Mono<Void> run(Job job) {
+        return sql.queryFirst(
+                        Job.class,
+                        "delete from job where name = $1 and subject_id = $2 and due_at = $3 returning *",
+                        job.name,
+                        job.subjectId,
+                        job.dueAt)
+                .flatMap(owned -> handlers.stream()
+                        .map(handler -> handler.jobs().get(job.name))
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElseThrow()
+                        .apply(job.subjectId))
+                .as(transaction::transactional)
+                .doOnError(problem -> LOG.warn("{} failed, trying again", job, problem))
+                .onErrorComplete();
+    }
+}

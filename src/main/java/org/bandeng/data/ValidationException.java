@@ -1,0 +1,34 @@
+package org.bandeng.data;
+
+import reactor.core.publisher.Mono;
+
+/** Input breaks a rule. Pages show the message {@code rejected.CODE}, and nothing was changed. */
+public final class ValidationException extends RuntimeException {
+
+    private final String code;
+    private final String field;
+    /** @param field the name of the form field to correct; empty: no single field */
+    public ValidationException(String code, String field) {
+        super(code + " " + field);
+        this.code = code;
+        this.field = field;
+    }
+    /** Throws unless the rule holds. */
+    public static void require(boolean rule, String code, String field) {
+        if (!rule) {
+            throw new ValidationException(code, field);
+        }
+    }
+    /** Fails with the code, for a rule that concerns no single field. */
+    public static <T> Mono<T> error(String code) {
+        return Mono.error(() -> new ValidationException(code, ""));
+    }
+
+    public String code() {
+        return code;
+    }
+
+    public String field() {
+        return field;
+    }
+}

@@ -1,0 +1,112 @@
+package org.bandeng.notification;
+
+import java.time.Clock;
+import java.time.LocalTime;
+import java.util.List;
+import org.bandeng.community.ResidentId;
+import org.bandeng.data.DueJob;
+import org.bandeng.data.Sql;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.reactive.TransactionalOperator;
+import reactor.core.publisher.Mono;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Sends broadcasts. Each transaction writes the messages of one batch of residents and notes the last of them, so a stop of the
+ * program sends nothing twice and leaves nobody out. What fails is retried after the others. What is new at night waits for the morning.
+ */
+@Component
+class BroadcastJob {
+
+    private static final Logger LOG = LoggerFactory.getLogger(BroadcastJob.class);
+
+    /** Few statements for thousands of residents, and no long transactions. */
+    private static final int BATCH_SIZE = 2000;
+
+    private final Sql sql;
+    private final Outbox outbox;
+    private final JsonMapper json;
+    private final TransactionalOperator transaction;
+    private final BroadcastHours hours;
+    private final Clock clock;
+
+    BroadcastJob(
+            Sql sql,
+            Outbox outbox,
+            JsonMapper json,
+            TransactionalOperator transaction,
+            BroadcastHours hours,
+            Clock clock) {
+        this.sql = sql;
+        this.outbox = outbox;
+        this.json = json;
+        this.transaction = transaction;
+        this.hours = hours;
+        this.clock = clock;
+    }
+
+    /** @param lastId the last resident whose message is written; 0: none yet */
+    private record Broadcast(long id, @Nullable Long placeId, List<Long> firstIds, String notification, long lastId) {}
+
+    @DueJob
+    Mono<Void> send() {
+        return Mono.defer(() -> hours.isDay(LocalTime.now(clock)) ? claim() : Mono.empty())
+                .delayUntil(broadcast -> sendBatch(broadcast)
+                        .as(transaction::transactional)
+                        .doOnError(
+                                problem -> LOG.warn("Broadcast {} failed, trying again later", broadcast.id, problem))
+                        .onErrorComplete())
+                .hasElement()
+                .repeat()
+                .takeWhile(found -> found)
+                .then()
+                .doOnError(problem -> LOG.warn("The broadcasts could not be read, trying again", problem))
+                .onErrorComplete();
+    }
+    /** Takes the first that is due. Until its batch is written, or a minute has passed, nobody else does. */
+    private Mono<Broadcast> claim() {
+        return sql.queryFirst(Broadcast.class, """
+                update broadcast set again_at = $1 + interval '1 minute'
+                where id = (select id from broadcast where again_at <= $1 order by id limit 1 for update skip locked)
+                returning *""", clock.instant());
+    }
+
+    private Mono<Void> sendBatch(Broadcast broadcast) {
+        List<ResidentId> first = broadcast.lastId == 0
+                ? broadcast.firstIds.stream().map(ResidentId::new).toList()
+                : List.of();
+        return nextBatch(broadcast)
+                .filterWhen(batch -> advance(broadcast, batch).hasElement())
+                .flatMapIterable(batch -> List.of(first, batch))
+                .filter(residents -> !residents.isEmpty())
+                .concatMap(residents ->
+                        outbox.putAll(residents, json.readValue(broadcast.notification, Notification.class)))
+                .then();
+    }
+
+    private Mono<List<ResidentId>> nextBatch(Broadcast broadcast) {
+        return sql.query(ResidentId.class, """
+                select id from resident where id > $1 and id <> all($2::bigint[]) and followed and erased_at is null
+                    and ($3::bigint is null or home_id in (select places_within($3)))
+                order by id limit $4""", broadcast.lastId, broadcast.firstIds, broadcast.placeId, BATCH_SIZE)
+                .collectList();
+    }
+    /** Empty if another instance has written the batch meanwhile, or the broadcast was withdrawn. */
+    private Mono<Long> advance(Broadcast broadcast, List<ResidentId> batch) {
+        return batch.size() < BATCH_SIZE
+                ? sql.queryFirst(
+                        Long.class,
+                        "delete from broadcast where id = $1 and last_id = $2 returning id",
+                        broadcast.id,
+                        broadcast.lastId)
+                : sql.queryFirst(
+                        Long.class,
+                        "update broadcast set last_id = $3, again_at = '-infinity' where id = $1 and last_id = $2 returning id",
+                        broadcast.id,
+                        broadcast.lastId,
+                        batch.get(BATCH_SIZE - 1));
+    }
+}

@@ -1,0 +1,148 @@
+package org.bandeng.notification;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.bandeng.community.PlaceId;
+import org.bandeng.community.ResidentId;
+import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffId;
+import org.bandeng.community.StaffMember;
+import org.bandeng.data.Sql;
+import org.bandeng.dialog.Rating;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Notifies one resident, or everybody who lives at a place. Call it in the transaction of what it tells. */
+@Service
+public class NotificationService {
+
+    private final NoticeSource texts;
+    private final Outbox outbox;
+    private final MessageQuota quota;
+    private final NoticeTemplates templates;
+    private final StaffAccounts staff;
+    private final Sql sql;
+    private final JsonMapper json;
+
+    NotificationService(
+            NoticeSource texts,
+            Outbox outbox,
+            MessageQuota quota,
+            NoticeTemplates templates,
+            StaffAccounts staff,
+            Sql sql,
+            JsonMapper json) {
+        this.texts = texts;
+        this.outbox = outbox;
+        this.quota = quota;
+        this.templates = templates;
+        this.staff = staff;
+        this.sql = sql;
+        this.json = json;
+    }
+
+    /** Notifies residents at once. Those without WeChat are left out. */
+    public Mono<Void> send(List<ResidentId> residents, Notice notice) {
+        return Mono.defer(() -> outbox.putAll(residents, render(notice)));
+    }
+    /** Notifies the residents that a query finds. */
+    public Mono<Void> send(Flux<ResidentId> residents, Notice notice) {
+        return residents.collectList().flatMap(all -> send(all, notice));
+    }
+    /** Notifies a colleague, and returns whether WeChat allows the message now. Its delivery can still fail. */
+    public Mono<Boolean> sendToStaff(@Nullable StaffId colleague, Notice notice) {
+        return weChatOf(colleague)
+                .delayUntil(resident -> send(List.of(resident), notice))
+                .flatMap(quota::of)
+                .map(status -> !status.open(templates.waysFor(notice.name()), notice.reserve())
+                        .isEmpty())
+                .defaultIfEmpty(false);
+    }
+    /** Whether a template takes the notice to a colleague who has not written for 48 hours. */
+    public Mono<Boolean> alwaysReaches(StaffId colleague, String notice) {
+        return weChatOf(colleague)
+                .flatMap(quota::of)
+                .flatMapIterable(status -> status.open(templates.waysFor(notice)))
+                .any(route -> route.channel() == Channel.TEMPLATE);
+    }
+
+    private Mono<ResidentId> weChatOf(@Nullable StaffId colleague) {
+        return Mono.justOrEmpty(colleague)
+                .filterWhen(staff::isHere)
+                .flatMap(staff::find)
+                .mapNotNull(StaffMember::weChat);
+    }
+    /**
+     * Notifies everybody who lives at a place, by day and in batches.
+     *
+     * @param place null: the whole community
+     * @param first are notified before the others, wherever they live
+     */
+    public Mono<Void> broadcast(@Nullable PlaceId place, List<ResidentId> first, Notice notice) {
+        return sql.execute(
+                "insert into broadcast (place_id, first_ids, notification) values ($1, $2::bigint[], $3::jsonb)",
+                place,
+                first,
+                json.writeValueAsString(render(notice)));
+    }
+    /** Takes back a question from those who have not received it yet. */
+    public Mono<Void> withdraw(String command, long subject) {
+        return sql.execute("""
+                with unsent as (delete from broadcast where notification #> '{notice,question}' @> $1::jsonb),
+                held as (delete from delivery d using message m
+                    where d.status = 'held' and m.id = d.message_id and m.question @> $1::jsonb returning m.id)
+                update message set kind = 'sealed', question = null, question_until = null where id in (select id from held)""", json.writeValueAsString(Map.of("command", command, "subject", subject)));
+    }
+    /** Erases all notifications whose name has that prefix and whose {@code number} is one of these. */
+    public Mono<Void> erase(String prefix, List<Long> numbers) {
+        return sql.execute("""
+                with erased as (update message set content = '', facts = '{}', question = null, question_until = null
+                    where starts_with(notice, $1) and facts ->> 'number' = any($2) returning id)
+                delete from delivery where status in ('pending', 'held') and message_id in (select id from erased)""", prefix, numbers);
+    }
+    /** Returns the words of a notice. */
+    public String text(Notice notice) {
+        return render(notice).text();
+    }
+    /** Puts a notice into words. The blank {@code options} lists the numbered options of its question. */
+    public Notification render(Notice notice) {
+        ChatQuestion question = notice.question();
+        Notice complete = notice;
+        if (question != null) {
+            List<ChatQuestion.Option> options = options(question);
+            complete = notice.asking(question.withOptions(options))
+                    .with(
+                            "options",
+                            IntStream.range(0, options.size())
+                                    .mapToObj(
+                                            i -> (i + 1) + ". " + options.get(i).caption())
+                                    .toList());
+        }
+        return new Notification(complete, texts.notices().sayFilledLines(complete.name(), complete.facts()));
+    }
+
+    private List<ChatQuestion.Option> options(ChatQuestion question) {
+        if (question.type() == ChatQuestion.Type.RATING) {
+            return Stream.of(5, 4, 3, 2, 1)
+                    .map(score -> ChatQuestion.Option.of(score, Rating.CAPTIONS.getOrDefault(score, "")))
+                    .toList();
+        }
+        if (question.type() != ChatQuestion.Type.SINGLE_CHOICE
+                || !question.options().isEmpty()) {
+            return question.options();
+        }
+        List<String> lines = texts.notices()
+                .say(question.command() + "-options", Map.of())
+                .lines()
+                .toList();
+        return IntStream.range(0, lines.size())
+                .mapToObj(i -> new ChatQuestion.Option(
+                        String.valueOf(i + 1), List.of(lines.get(i).split("/"))))
+                .toList();
+    }
+}

@@ -1,0 +1,157 @@
+package org.bandeng.poll;
+
+import java.time.Clock;
+import java.util.List;
+import java.util.UUID;
+import org.bandeng.community.ParticipationSource;
+import org.bandeng.community.ResidentId;
+import org.bandeng.data.PersonalDataStore;
+import org.bandeng.data.Sql;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Repository;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Stores polls, who has answered, and the ballots. Closing a poll removes the link from voter to ballot. */
+@Repository
+public class PollRepository implements PersonalDataStore, ParticipationSource {
+
+    private final Sql sql;
+    private final Clock clock;
+
+    PollRepository(Sql sql, Clock clock) {
+        this.sql = sql;
+        this.clock = clock;
+    }
+
+    /**
+     * A home or a person that has answered.
+     *
+     * @param ballotId null: the vote can no longer be changed
+     */
+    record Voter(
+            String household,
+            @Nullable ResidentId residentId,
+            @Nullable UUID ballotId,
+            List<Integer> options) {}
+
+    public Mono<Poll> find(long id) {
+        return sql.queryFirst(Poll.class, "select * from poll where id = $1", id);
+    }
+    /** Returns the polls of a topic, latest first. */
+    public Flux<Poll> ofTopic(long topic) {
+        return sql.query(Poll.class, "select * from poll where topic_id = $1 order by id desc", topic);
+    }
+    /** A topic has at most one open poll. */
+    public Mono<Poll> openOf(long topic) {
+        return ofTopic(topic).filter(poll -> !poll.closed()).next();
+    }
+    /** The order of the ballots does not tell who voted first. */
+    public Mono<Tally> tally(Poll poll) {
+        return sql.query(
+                        Tally.Ballot.class,
+                        "select * from poll_ballot where poll_id = $1 order by origin, options, id",
+                        poll.id())
+                .collectList()
+                .map(ballots -> new Tally(poll, ballots));
+    }
+    /** Returns the residents who were drawn for a sample. */
+    public Flux<ResidentId> sample(Poll poll) {
+        return sql.query(ResidentId.class, "select resident_id from poll_sample where poll_id = $1", poll.id());
+    }
+    /** Closes a poll; empty if it was closed before. */
+    public Mono<Poll> close(long id) {
+        return sql.queryFirst(Poll.class, "update poll set closed = true where id = $1 and not closed returning *", id)
+                .delayUntil(poll -> sql.execute("update poll_voter set ballot_id = null where poll_id = $1", id));
+    }
+
+    Mono<Poll> lock(long id) {
+        return sql.queryFirst(Poll.class, "select * from poll where id = $1 for no key update", id);
+    }
+
+    Mono<Poll> insert(long topic, Poll poll) {
+        return sql.queryFirst(
+                Poll.class,
+                """
+                insert into poll (topic_id, place_id, question, options, multiple, audience, named, electorate, quorum, majority, closes_at)
+                values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11) on conflict do nothing returning *""",
+                topic,
+                poll.placeId(),
+                poll.question(),
+                poll.options(),
+                poll.multiple(),
+                poll.audience(),
+                poll.named(),
+                poll.electorate(),
+                poll.quorum(),
+                poll.majority(),
+                poll.closesAt());
+    }
+
+    Flux<ResidentId> draw(Poll poll, int samplesAMonth) {
+        return sql.query(
+                ResidentId.class, """
+                insert into poll_sample select $1, r.id, $2 from resident r
+                where r.followed and r.erased_at is null and ($3::bigint is null or r.home_id in (select places_within($3)))
+                    and (select count(*) from poll_sample s where s.resident_id = r.id and s.at > $2 - interval '30 days') < $4
+                order by random() limit $5 returning resident_id""", poll.id(), clock.instant(), poll.placeId(), samplesAMonth, poll.electorate());
+    }
+    /** Finds the resident's own answer, else that of the home. */
+    Mono<Voter> voter(Poll poll, String household, @Nullable ResidentId resident) {
+        return sql.queryFirst(Voter.class, """
+                select v.*, coalesce(b.options, '{}') as options from poll_voter v left join poll_ballot b on b.id = v.ballot_id
+                where v.poll_id = $1 and (household = $2 or resident_id = $3) order by resident_id is distinct from $3""", poll.id(), household, resident);
+    }
+
+    Mono<Long> countBallots(Poll poll) {
+        return sql.queryFirst(Long.class, "select count(*) from poll_ballot where poll_id = $1", poll.id());
+    }
+
+    Mono<Void> addVote(Poll poll, String household, @Nullable ResidentId resident, Tally.Ballot ballot) {
+        return addBallot(poll, ballot)
+                .flatMap(id -> sql.execute(
+                        "insert into poll_voter values ($1, $2, $3, $4, $5)",
+                        poll.id(),
+                        household,
+                        resident,
+                        id,
+                        clock.instant()));
+    }
+
+    Mono<UUID> addBallot(Poll poll, Tally.Ballot ballot) {
+        return sql.queryFirst(
+                UUID.class,
+                "insert into poll_ballot (poll_id, options, source, origin) values ($1, $2::int[], $3, $4) returning id",
+                poll.id(),
+                ballot.options(),
+                ballot.source(),
+                ballot.origin());
+    }
+
+    Mono<Void> changeVote(Voter voter, List<Integer> options) {
+        return sql.execute("update poll_ballot set options = $2::int[] where id = $1", voter.ballotId, options);
+    }
+
+    Mono<Void> deleteVote(Voter voter) {
+        return sql.execute("delete from poll_ballot where id = $1", voter.ballotId);
+    }
+
+    Mono<Void> deleteHands(Poll poll) {
+        return sql.execute("delete from poll_ballot where poll_id = $1 and source = 'hand'", poll.id());
+    }
+
+    @Override
+    public Flux<Participation> participationOf(ResidentId resident) {
+        return sql.query(Participation.class, """
+                select 'voted' as action, question as title, '/r/topics/' || topic_id as path, at
+                from poll_voter join poll on id = poll_id where resident_id = $1""", resident);
+    }
+
+    @Override
+    public Mono<Void> erase(long resident) {
+        return sql.execute("""
+                with drawn as (delete from poll_sample where resident_id = $1)
+                update poll_voter set resident_id = null, household = case when household like 'r:%' then gen_random_uuid()::text else household end
+                where resident_id = $1""", resident);
+    }
+}

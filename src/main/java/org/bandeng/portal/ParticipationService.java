@@ -1,0 +1,75 @@
+package org.bandeng.portal;
+
+import java.util.Comparator;
+import java.util.List;
+import org.bandeng.community.ParticipationSource;
+import org.bandeng.community.ResidentId;
+import org.bandeng.conversation.ChatCommand;
+import org.bandeng.conversation.ChatFeature;
+import org.bandeng.data.Rows;
+import org.bandeng.notification.Notice;
+import org.bandeng.notification.NotificationService;
+import org.bandeng.ticket.Tickets;
+import org.bandeng.web.PublicAddress;
+import org.springframework.stereotype.Service;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Tells residents what they reported, proposed, voted on and did. */
+@Service
+class ParticipationService implements ChatFeature {
+
+    /** As many lines of each kind fit into one WeChat message. */
+    private static final int IN_CHAT = 7;
+
+    private final List<ParticipationSource> sources;
+    private final Tickets tickets;
+    private final NotificationService notifications;
+    private final PublicAddress address;
+
+    ParticipationService(
+            List<ParticipationSource> sources,
+            Tickets tickets,
+            NotificationService notifications,
+            PublicAddress address) {
+        this.sources = sources;
+        this.tickets = tickets;
+        this.notifications = notifications;
+        this.address = address;
+    }
+
+    /** @param path empty: there is no page */
+    record Line(String text, String path) {}
+    /** Everything but tickets, latest first. */
+    Flux<Line> of(ResidentId resident) {
+        return Flux.fromIterable(sources)
+                .concatMap(source -> source.participationOf(resident))
+                .sort(Comparator.comparing(ParticipationSource.Participation::at)
+                        .reversed())
+                .map(each -> new Line(text(each.action(), each.title()), each.path()))
+                .distinct();
+    }
+
+    @Override
+    public List<ChatCommand> commands() {
+        return List.of(ChatCommand.typed(
+                "(?:看看?|查查?|查一下)?(?:我的(?:记录|参与|报名|投票|提议|议题)|我都?(?:参加|参与|投|提|做|报名|报)[过了](?:哪些|些?什么|啥)(?:事|活动|票|名|建议)?)",
+                (arguments, context) -> list(context.resident().id()),
+                ChatCommand.Flag.CONFIDENTIAL));
+    }
+
+    private Mono<Notice> list(ResidentId resident) {
+        return tickets.concerning(resident, IN_CHAT)
+                .map(ticket -> text("reported", ticket.number() + " " + ticket.title()))
+                .transform(Rows::readAll)
+                .concatWith(of(resident).take(IN_CHAT).map(Line::text))
+                .collectList()
+                .map(lines -> Notice.of(lines.isEmpty() ? "mine-nothing" : "mine")
+                        .with("list", lines)
+                        .with("page", address.get().map(here -> here + "/r/me").orElse("")));
+    }
+
+    private String text(String action, String title) {
+        return notifications.text(Notice.of("mine-" + action).with("title", title));
+    }
+}

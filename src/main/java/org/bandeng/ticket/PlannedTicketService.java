@@ -1,0 +1,106 @@
+package org.bandeng.ticket;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.util.Collections;
+import java.util.List;
+import org.bandeng.community.PhoneContacts;
+import org.bandeng.community.PlaceId;
+import org.bandeng.community.Places;
+import org.bandeng.community.Scope;
+import org.bandeng.community.StaffId;
+import org.bandeng.data.ValidationException;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Opens tickets for work that has an agreed day, and resolves reports that other work has solved. */
+@Service
+public class PlannedTicketService {
+
+    private static final LocalTime END_OF_WORK = LocalTime.of(18, 0);
+
+    private final TicketService service;
+    private final Tickets tickets;
+    private final PhoneContacts contacts;
+    private final Places places;
+    private final Clock clock;
+
+    PlannedTicketService(TicketService service, Tickets tickets, PhoneContacts contacts, Places places, Clock clock) {
+        this.service = service;
+        this.tickets = tickets;
+        this.contacts = contacts;
+        this.places = places;
+        this.clock = clock;
+    }
+
+    /**
+     * Work that the office gives itself.
+     *
+     * @param origin where it was decided, such as a forum; shown as the reporter
+     * @param title stands where reports have their category
+     * @param place null: the whole community
+     */
+    public record Plan(
+            String origin,
+            String title,
+            String summary,
+            @Nullable PlaceId place,
+            StaffId assignee,
+            LocalDate dueOn) {}
+    /** Opens a ticket and notifies its assignee. It is not escalated before the evening of its day, whoever gets it. */
+    public Mono<Ticket> open(Plan plan, Actor actor) {
+        Instant due = Collections.max(List.of(
+                plan.dueOn.atTime(END_OF_WORK).atZone(clock.getZone()).toInstant(),
+                service.now().plus(Duration.ofHours(4))));
+        return places.directory()
+                .flatMap(directory -> contacts.addOffice(plan.origin)
+                        .map(office -> new NewTicket(
+                                office,
+                                "other",
+                                plan.title,
+                                plan.summary,
+                                "",
+                                plan.place,
+                                directory.nameOf(plan.place),
+                                false)))
+                .flatMap(ticket -> service.openPlanned(ticket, actor, plan.assignee, due));
+    }
+    /**
+     * Resolves the tickets that are still open; their reporters are asked whether it is true.
+     * Fails with a {@link ValidationException} if one needs a photo or has open parts.
+     */
+    public Mono<Void> resolve(List<TicketNumber> numbers, StaffId staff, String result) {
+        Actor actor = Actor.staff(staff);
+        return Flux.fromIterable(numbers)
+                .concatMap(tickets::numbered)
+                .filter(ticket -> ticket.status().isOpen())
+                .concatMap(ticket -> (ticket.allows(TicketAction.ACCEPT)
+                                ? service.change(
+                                        ticket.number(),
+                                        TicketCommand.of(TicketAction.ACCEPT, actor, "")
+                                                .inPrivate())
+                                : Mono.empty())
+                        .then(service.change(ticket.number(), TicketCommand.fixed(actor, result))))
+                .onErrorMap(
+                        problem -> problem instanceof PhotoMissingException
+                                || problem instanceof TasksOpenException
+                                || problem instanceof MentionException,
+                        problem -> new ValidationException("unresolvable", "solved"))
+                .then();
+    }
+    /** Finds tickets by typed numbers. Fails with a {@link ValidationException} if one is unknown, urgent or outside the scope. */
+    public Mono<List<Ticket>> findAll(List<Long> numbers, Scope scope) {
+        return Flux.fromIterable(numbers)
+                .concatMap(number -> Mono.justOrEmpty(TicketNumber.parse(number.toString()))
+                        .flatMap(tickets::numbered)
+                        .filter(ticket -> scope.contains(ticket.place())
+                                && !(ticket.urgent() && ticket.status().isOpen()))
+                        .switchIfEmpty(Mono.error(() -> new ValidationException("tickets", "tickets"))))
+                .collectList();
+    }
+}

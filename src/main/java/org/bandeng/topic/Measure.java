@@ -1,0 +1,48 @@
+package org.bandeng.topic;
+
+import java.time.LocalDate;
+import org.bandeng.community.StaffMember;
+import org.bandeng.ticket.Resolution;
+import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.TicketStatus;
+import org.bandeng.understanding.PersonalData;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A line of a decision with the ticket that carries it out.
+ *
+ * @param struck why it is no longer done; empty: it stands
+ */
+public record Measure(
+        long topicId,
+        String topicTitle,
+        String content,
+        String responsible,
+        LocalDate dueOn,
+        TicketNumber ticketNumber,
+        TicketStatus status,
+        @Nullable Resolution outcome,
+        String struck) {
+
+    /** What is to be done, by whom and by when. */
+    public record Draft(String content, StaffMember assignee, LocalDate dueOn) {}
+
+    public boolean isOpen() {
+        return status.isOpen() && struck.isEmpty();
+    }
+    /** Returns the message key's last part: open, late, done, explained or struck. */
+    public String state(LocalDate today) {
+        if (isOpen()) {
+            return today.isAfter(dueOn) ? "late" : "open";
+        }
+        if (outcome == null || !struck.isEmpty()) {
+            return "struck";
+        }
+        return outcome == Resolution.EXPLAINED ? "explained" : "done";
+    }
+
+    /** The content without names and numbers of people. */
+    public String publicContent() {
+        return PersonalData.masked(content);
+    }
+}

@@ -1,0 +1,82 @@
+package org.bandeng.topic;
+
+import java.time.LocalDate;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bandeng.chinese.ChineseDates;
+import org.bandeng.chinese.ChineseNumerals;
+import org.bandeng.community.StaffMember;
+import org.bandeng.understanding.PersonalData;
+
+/** Reads what the chair of a meeting writes. Pure. */
+public final class MeetingLines {
+
+    private static final int DEFAULT_DAYS = 14;
+    private static final Pattern DECIDES = Pattern.compile(
+            "(?:大家|我们|咱们|会议|会上|最后|一致|那|就|还|另外|这么|这样|商量)*(?:决定|议定|商定|决议|定下来|定了|说定|结论)[了是]?[:：,，\\s]*(?![不了权])(.{3,})",
+            Pattern.DOTALL);
+    private static final String COUNT = "([0-9]{1,4}|[零一二两三四五六七八九十]{1,3})\\s*(?:个人|[人户票个位])?";
+    private static final Pattern COUNT_FIRST = Pattern.compile("\\G" + COUNT + "([^0-9,，、;；。\\s]+)[,，、;；。\\s]*");
+    private static final Pattern COUNT_LAST =
+            Pattern.compile("\\G([^,，、;；。:：\\s]+?)的?有?[:：\\s]*" + COUNT + "(?:[,，、;；。\\s]+|$|(?=反对|弃权|不))");
+
+    private MeetingLines() {}
+    /** Returns the measures that a line decides; none if it is no decision. */
+    public static List<String> resolutions(String line) {
+        Matcher decides = DECIDES.matcher(line.strip());
+        return !decides.matches() || line.matches(".*[吗?？]")
+                ? List.of()
+                : Stream.of(decides.group(1).split("[;；\\n]"))
+                        .map(each -> each.strip().replaceFirst("^[1-9][.、)）]\\s*", ""))
+                        .filter(each -> !each.isEmpty())
+                        .toList();
+    }
+    /**
+     * Reads 装六个充电桩，赵师傅负责，下周五前. Without a name the chair is responsible, without a day within two weeks.
+     *
+     * @param people by name or role; the first that the line names is responsible
+     */
+    public static Measure.Draft measure(
+            String line, Map<String, StaffMember> people, StaffMember chair, LocalDate today) {
+        String name =
+                people.keySet().stream().filter(line::contains).findFirst().orElse("");
+        Optional<LocalDate> day = ChineseDates.find(line, today);
+        String content = Stream.of(line.split("[,，。\\s]+"))
+                .filter(clause -> !ChineseDates.DAY
+                        .matcher(clause.replace(name, ""))
+                        .replaceAll("")
+                        .matches("(?:由|请|让|交给|来|去|负责|牵头|办|做|弄|装|好|完成?|在|于)*"))
+                .collect(Collectors.joining("，"));
+        return new Measure.Draft(
+                content.isEmpty() ? line : content,
+                people.getOrDefault(name, chair),
+                day.orElse(today.plusDays(DEFAULT_DAYS)));
+    }
+    /** Reads 赞成8 反对1 and 8户同意，2户不同意 as words with their counts; none if the line says anything else. */
+    public static Map<String, Integer> hands(String line) {
+        String counts = line.strip().replaceFirst("^(?:现场|举手|表决|结果)*[:：,，\\s]*", "");
+        for (Pattern pattern : List.of(COUNT_LAST, COUNT_FIRST)) {
+            Map<String, Integer> hands = new LinkedHashMap<>();
+            Matcher next = pattern.matcher(counts);
+            int count = pattern.equals(COUNT_FIRST) ? 1 : 2;
+            while (next.find()) {
+                hands.put(next.group(3 - count), ChineseNumerals.parse(next.group(count)));
+                if (next.end() == counts.length()) {
+                    return hands;
+                }
+            }
+        }
+        return Map.of();
+    }
+    /** Makes a title of spoken words. It contains no names or telephone numbers that can be recognised. */
+    public static String title(String words) {
+        String title = PersonalData.without(words).strip();
+        return title.length() <= Topic.LONGEST_TITLE ? title : title.substring(0, Topic.LONGEST_TITLE - 1) + "…";
+    }
+}

@@ -1,0 +1,185 @@
+package org.bandeng.topic;
+
+import static org.bandeng.topic.Topic.Status.DECIDED;
+import static org.bandeng.topic.Topic.Status.OPEN;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import org.bandeng.community.AreaRoles;
+import org.bandeng.community.PhoneContacts;
+import org.bandeng.community.Place;
+import org.bandeng.community.PlaceId;
+import org.bandeng.community.Places;
+import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffId;
+import org.bandeng.community.StaffMember;
+import org.bandeng.conversation.PublishedDialogs;
+import org.bandeng.data.JobHandler;
+import org.bandeng.data.JobScheduler;
+import org.bandeng.data.Rows;
+import org.bandeng.dialog.Script;
+import org.bandeng.notification.ChatQuestion;
+import org.bandeng.notification.Notice;
+import org.bandeng.notification.NotificationService;
+import org.bandeng.ticket.Actor;
+import org.bandeng.ticket.NewTicket;
+import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketService;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.annotation.Transactional;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Opens and ends meetings. In between, the chair's messages are the minutes. */
+@Service
+public class MeetingService implements JobHandler {
+
+    /** The chat command that takes the minutes. */
+    public static final String MINUTES = "minutes";
+
+    private static final String END = "meeting-end";
+
+    /** A chair who forgets to end the meeting gets the ordinary chat back. */
+    private static final Duration LONGEST = Duration.ofHours(4);
+
+    private final TopicRepository topics;
+    private final ParticipantRepository participants;
+    private final TopicNotifications notices;
+    private final NotificationService notifications;
+    private final StaffAccounts staff;
+    private final AreaRoles roles;
+    private final Places places;
+    private final PhoneContacts contacts;
+    private final TicketService tickets;
+    private final PublishedDialogs dialogs;
+    private final JobScheduler scheduler;
+    private final Clock clock;
+
+    MeetingService(
+            TopicRepository topics,
+            ParticipantRepository participants,
+            TopicNotifications notices,
+            NotificationService notifications,
+            StaffAccounts staff,
+            AreaRoles roles,
+            Places places,
+            PhoneContacts contacts,
+            TicketService tickets,
+            PublishedDialogs dialogs,
+            JobScheduler scheduler,
+            Clock clock) {
+        this.topics = topics;
+        this.participants = participants;
+        this.notices = notices;
+        this.notifications = notifications;
+        this.staff = staff;
+        this.roles = roles;
+        this.places = places;
+        this.contacts = contacts;
+        this.tickets = tickets;
+        this.dialogs = dialogs;
+        this.scheduler = scheduler;
+        this.clock = clock;
+    }
+
+    /** Opens the meeting, ends any other of the same chair, and returns the notice that explains it to the chair. */
+    @Transactional
+    public Mono<Notice> start(long id, StaffId chair) {
+        return topics.meetingToday()
+                .filter(other -> chair.equals(other.chairId()))
+                .concatMap(other -> end(other.id()))
+                .then(topics.lock(id, OPEN, DECIDED))
+                .then(scheduler.schedule(END, id, clock.instant().plus(LONGEST)))
+                .then(topics.setChair(id, chair))
+                .map(topic -> notices.notice(topic.closed() ? "meeting-started-closed" : "meeting-started", topic)
+                        .asking(ChatQuestion.of(ChatQuestion.Type.DICTATION, MINUTES, id)));
+    }
+    /** Ends the meeting. Its resolutions wait in the decision form. */
+    public Mono<Topic> end(long id) {
+        return notifications.withdraw(MINUTES, id).then(topics.setChair(id, null));
+    }
+    /** Signs in people without WeChat; commas or blanks separate their names. */
+    public Mono<Void> signIn(long id, String names) {
+        return Flux.fromArray(names.split("[、,，。;；\\s]+"))
+                .filter(name -> !name.isEmpty())
+                .concatMap(name -> participants.add(id, Participant.Role.ATTENDEE, null, name))
+                .then();
+    }
+    /** Returns the measures that the minutes have resolved and that are not handed out yet. */
+    public Mono<List<Measure.Draft>> resolutions(Topic topic, StaffMember chair) {
+        return people(topic).flatMap(people -> topics.entries(topic.id(), TopicEntry.Kind.RESOLUTION)
+                .map(entry -> MeetingLines.measure(
+                        entry.content(), people, chair, LocalDate.ofInstant(entry.at(), clock.getZone())))
+                .collectList());
+    }
+    /** Returns everybody who can be given a measure and would hear of it. */
+    public Flux<StaffMember> assignees() {
+        return staff.present()
+                .filter(member -> member.canBeTold() && member.role() != StaffMember.Role.VIEWER)
+                .transform(Rows::readAll);
+    }
+    /** Names come first. A role stands for its nearest holder, and 物业 for 物业维修. */
+    private Mono<Map<String, StaffMember>> people(Topic topic) {
+        return assignees().collectList().flatMap(all -> roles.crew().zipWith(places.directory(), (crew, directory) -> {
+            Map<String, StaffMember> people = new LinkedHashMap<>();
+            all.forEach(member -> people.put(member.name(), member));
+            crew
+                    .around(
+                            Optional.ofNullable(topic.placeId())
+                                    .flatMap(directory::place)
+                                    .orElse(null),
+                            directory)
+                    .stream()
+                    .filter(member -> people.containsKey(member.name()))
+                    .flatMap(member -> crew.of(member.id()).stream())
+                    .forEach(role -> people.putIfAbsent(role.role().replaceFirst("(?<=..)维修$", ""), role.holder()));
+            return people;
+        }));
+    }
+    /** Makes a ticket of a line of the minutes; empty if it has one. The rules dispatch it like any report. */
+    @Transactional
+    public Mono<Ticket> report(Topic topic, TopicEntry line, Actor actor, boolean urgent) {
+        if (line.ticketNumber() != null || line.content().isEmpty()) {
+            return Mono.empty();
+        }
+        Script script = dialogs.release().categoriesOf(line.content()).stream()
+                .flatMap(name -> dialogs.scripts().named(name).stream())
+                .filter(Script::isMatter)
+                .findFirst()
+                .orElse(dialogs.scripts().matters().get(0));
+        return places.directory()
+                .flatMap(directory -> {
+                    List<Place> named = dialogs.release().placeIn(line.content(), directory).places().stream()
+                            .filter(each -> directory.contains(topic.placeId(), each.id()))
+                            .toList();
+                    PlaceId place = named.size() == 1 ? named.get(0).id() : topic.placeId();
+                    return contacts.addOffice(notices.forums().nameOf(topic.forum()))
+                            .map(office -> new NewTicket(
+                                    office,
+                                    script.name(),
+                                    script.title(),
+                                    line.content(),
+                                    line.content(),
+                                    place,
+                                    directory.nameOf(place),
+                                    urgent));
+                })
+                .flatMap(ticket -> tickets.open(ticket, actor))
+                .delayUntil(ticket -> topics.linkEntry(line.id(), ticket.number()));
+    }
+
+    @Override
+    public Map<String, LongFunction<Mono<Void>>> jobs() {
+        return Map.of(END, id -> topics.find(id)
+                .filter(topic -> topic.chairId() != null)
+                .flatMap(topic -> end(id).then(
+                                notifications.sendToStaff(topic.chairId(), notices.notice("meeting-timed-out", topic))))
+                .then());
+    }
+}

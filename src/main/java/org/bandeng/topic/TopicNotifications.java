@@ -1,0 +1,176 @@
+package org.bandeng.topic;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.bandeng.chinese.ChineseDates;
+import org.bandeng.community.PlaceDirectory;
+import org.bandeng.community.Resident;
+import org.bandeng.community.ResidentId;
+import org.bandeng.conversation.PublishedDialogs;
+import org.bandeng.notification.ChatQuestion;
+import org.bandeng.notification.Notice;
+import org.bandeng.notification.NotificationService;
+import org.bandeng.poll.Poll;
+import org.bandeng.poll.PollRepository;
+import org.bandeng.ticket.Tickets;
+import org.bandeng.understanding.PersonalData;
+import org.bandeng.web.PublicAddress;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Words the notices of topics, and sends residents at most three of each public topic. */
+@Component
+public class TopicNotifications {
+
+    /** The chat command that takes votes. */
+    public static final String VOTE = "poll";
+
+    private final NotificationService notifications;
+    private final TopicRepository topics;
+    private final ParticipantRepository participants;
+    private final PollRepository polls;
+    private final Tickets tickets;
+    private final PublishedDialogs dialogs;
+    private final PublicAddress address;
+    private final Clock clock;
+
+    TopicNotifications(
+            NotificationService notifications,
+            TopicRepository topics,
+            ParticipantRepository participants,
+            PollRepository polls,
+            Tickets tickets,
+            PublishedDialogs dialogs,
+            PublicAddress address,
+            Clock clock) {
+        this.notifications = notifications;
+        this.topics = topics;
+        this.participants = participants;
+        this.polls = polls;
+        this.tickets = tickets;
+        this.dialogs = dialogs;
+        this.address = address;
+        this.clock = clock;
+    }
+
+    /** The forums as they are published now. */
+    public Forums forums() {
+        return dialogs.release().config(Forums.class);
+    }
+    /** A notice with the blanks that every topic has. */
+    public Notice notice(String name, Topic topic) {
+        Instant meeting = topic.meetingAt();
+        boolean coming = meeting != null && meeting.isAfter(clock.instant()) && topic.isActive();
+        Notice notice = Notice.of(name)
+                .with("number", topic.id())
+                .with("title", topic.title())
+                .with("name", forums().nameOf(topic.forum()))
+                .with("time", coming ? format(Objects.requireNonNull(meeting)) : "")
+                .with("place", coming ? topic.venue() : "")
+                .with("summary", topic.decision())
+                .with("note", topic.result())
+                .with(
+                        "page",
+                        address.get()
+                                .map(here -> here + "/r/topics/" + topic.id())
+                                .orElse(""));
+        return topic.closed() ? notice.inConfidence() : notice;
+    }
+    /** The notice that asks a poll's question. */
+    public Notice question(Topic topic, Poll poll) {
+        String rules = notifications.text(
+                        Notice.of(poll.audience() == Poll.Audience.HOMES ? "poll-by-home" : "poll-by-person"))
+                + notifications.text(Notice.of(poll.named() ? "poll-named" : "poll-secret"));
+        return notice(poll.multiple() ? "poll-multiple" : "poll-single", topic)
+                .with("text", poll.question())
+                .with("due", format(poll.closesAt()))
+                .with("note", rules)
+                .asking(questionOf(poll));
+    }
+
+    public static ChatQuestion questionOf(Poll poll) {
+        return ChatQuestion.of(
+                        poll.multiple() ? ChatQuestion.Type.MULTIPLE_CHOICE : ChatQuestion.Type.SINGLE_CHOICE,
+                        VOTE,
+                        poll.id())
+                .withContext(poll.question())
+                .withOptions(IntStream.range(0, poll.options().size())
+                        .mapToObj(i ->
+                                ChatQuestion.Option.of(i + 1L, poll.options().get(i)))
+                        .toList());
+    }
+    /** The notice that says where a topic stands. What was decided and done asks for a mark. */
+    public Notice status(Topic topic) {
+        if (topic.status() == Topic.Status.DONE
+                && !topic.closed()
+                && !topic.decision().isEmpty()) {
+            return notice("topic-carried-out", topic)
+                    .asking(ChatQuestion.of(ChatQuestion.Type.RATING, "topic-rating", topic.id()));
+        }
+        return notice("topic-" + topic.status().name().toLowerCase(Locale.ROOT), topic);
+    }
+    /** Notifies everybody whom the topic concerns, unless its three notifications are used up. Reporters come first. */
+    Mono<Void> announce(Topic topic, Notice notice) {
+        if (topic.closed()) {
+            return notifications.send(participants.of(topic.id()).mapNotNull(Participant::residentId), notice);
+        }
+        if (!topic.mayNotify()) {
+            return Mono.empty();
+        }
+        Mono<Void> toEverybody =
+                involved(topic).collectList().flatMap(first -> notifications.broadcast(topic.placeId(), first, notice));
+        // What only a sample was asked concerns only them, until somebody meets or decides.
+        return topics.countNotification(topic.id())
+                .thenMany(polls.ofTopic(topic.id()))
+                .next()
+                .filter(poll -> poll.audience() == Poll.Audience.SAMPLE
+                        && (notice.name().startsWith(VOTE)
+                                || topic.meetingAt() == null && topic.decision().isEmpty()))
+                .map(poll -> notifications.send(polls.sample(poll), notice))
+                .defaultIfEmpty(toEverybody)
+                .flatMap(sending -> sending);
+    }
+    /** The reporters and the participants of a topic. */
+    private Flux<ResidentId> involved(Topic topic) {
+        return topics.reports(topic.id())
+                .concatMap(tickets::numbered)
+                .concatMap(tickets::reportersOf)
+                .concatWith(participants.of(topic.id()).mapNotNull(Participant::residentId))
+                .distinct();
+    }
+    /** Tells the convenor in WeChat, with a link into the inbox. */
+    public Mono<Void> toConvenor(Topic topic, Notice notice) {
+        return notifications
+                .sendToStaff(
+                        topic.convenorId(),
+                        notice.with(
+                                "page",
+                                address.get()
+                                        .map(here -> here + "/inbox/topics/" + topic.id())
+                                        .orElse("")))
+                .then();
+    }
+
+    private String format(Instant time) {
+        return ChineseDates.format(LocalDateTime.ofInstant(time, clock.getZone()));
+    }
+
+    /** Words a measure as residents read it. */
+    public String line(Measure.Draft measure) {
+        return notifications.text(Notice.of("topic-measure-line")
+                .with("text", PersonalData.masked(measure.content()))
+                .with("name", measure.assignee().name())
+                .with("due", ChineseDates.format(measure.dueOn())));
+    }
+    /** Whether a resident lives where the topic applies, has reported its problem, or takes part. */
+    public Mono<Boolean> concerns(Topic topic, Resident resident, PlaceDirectory directory) {
+        return directory.contains(topic.placeId(), resident.home())
+                ? Mono.just(true)
+                : involved(topic).hasElement(resident.id());
+    }
+}

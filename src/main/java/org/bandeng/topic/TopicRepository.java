@@ -1,0 +1,227 @@
+package org.bandeng.topic;
+
+import java.time.Clock;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import org.bandeng.community.Resident;
+import org.bandeng.community.ResidentId;
+import org.bandeng.community.Scope;
+import org.bandeng.community.StaffId;
+import org.bandeng.data.Sql;
+import org.bandeng.data.ValidationException;
+import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketNumber;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Repository;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Stores topics with their entries and tickets. */
+@Repository
+public class TopicRepository {
+
+    private static final String ENTRIES =
+            "select *, row_number() over (partition by kind, author order by at, id) as round from topic_entry ";
+
+    /** A ticket that was merged is as far as the one that goes on for it. */
+    private static final String MEASURES = """
+                select m.*, p.title as topic_title, t.status, t.outcome from topic_measure m join topic p on p.id = m.topic_id
+                join ticket own on own.number = m.ticket_number join ticket t on t.id = coalesce(own.merged_into, own.id)
+                """;
+
+    private final Sql sql;
+    private final Clock clock;
+
+    TopicRepository(Sql sql, Clock clock) {
+        this.sql = sql;
+        this.clock = clock;
+    }
+
+    public Mono<Topic> find(long id) {
+        return sql.queryFirst(Topic.class, "select * from topic where id = $1", id);
+    }
+    /** Locks a topic. Fails with a {@link ValidationException} unless it has one of the statuses. */
+    Mono<Topic> lock(long id, Topic.Status... expected) {
+        return sql.queryFirst(
+                        Topic.class,
+                        "select * from topic where id = $1 and status = any($2) for no key update",
+                        id,
+                        List.of(expected))
+                .switchIfEmpty(ValidationException.error("changed"));
+    }
+    /** Returns the topics that a colleague may see, unfinished ones first; with an id other than 0 only that one. */
+    public Flux<Topic> visibleTo(StaffId staff, Scope scope, long id) {
+        return sql.query(Topic.class, """
+                select * from topic t where $4 in (0, id) and case
+                    when closed then convenor_id = $1 or exists (select 1 from topic_participant where topic_id = t.id and staff_id = $1)
+                    else $2 or place_id is null or place_id = any($3) end
+                order by status in ('done', 'dropped', 'declined'), updated_at desc, id desc limit 300""", staff, scope.isEverywhere(), scope.ids(), id);
+    }
+    /** Returns the topics that concern a resident now or ended within two weeks, undecided ones first. */
+    public Flux<Topic> concerning(Resident resident) {
+        return sql.query(Topic.class, """
+                select * from topic t where (status in ('proposed', 'open', 'decided') or updated_at > $3 - interval '14 days')
+                    and (exists (select 1 from topic_participant where topic_id = t.id and resident_id = $1)
+                        or not closed and status not in ('proposed', 'declined') and (place_id is null or $2::bigint in (select places_within(place_id))))
+                order by status <> 'open', updated_at desc, id desc""", resident.id(), resident.home(), clock.instant());
+    }
+    /** Returns the topics whose meeting is open or within twelve hours, the nearest first. */
+    public Flux<Topic> meetingToday() {
+        return sql.query(Topic.class, """
+                select * from topic where status in ('open', 'decided') and (chair_id is not null or abs(extract(epoch from meeting_at - $1)) < 43200)
+                order by chair_id is null, abs(extract(epoch from meeting_at - $1))""", clock.instant());
+    }
+    /** Finds the topic that one of the tickets is a report or a measure of. */
+    public Mono<Topic> ofTickets(List<TicketNumber> numbers) {
+        return sql.queryFirst(Topic.class, """
+                select * from topic where id in (select topic_id from topic_report where ticket_number = any($1::bigint[])
+                    union select topic_id from topic_measure where ticket_number = any($1::bigint[])) order by closed, id desc""", numbers);
+    }
+
+    Mono<Topic> insert(Topic.Draft draft, @Nullable StaffId convenor) {
+        return sql.queryFirst(
+                Topic.class,
+                """
+                insert into topic (forum, closed, place_id, title, description, convenor_id, status, updated_at)
+                values ($1, $2, $3, $4, $5, $6, case when $6::bigint is null then 'proposed' else 'open' end, $7) returning *""",
+                draft.forum(),
+                draft.closed(),
+                draft.place(),
+                draft.title(),
+                draft.description(),
+                convenor,
+                clock.instant());
+    }
+
+    Mono<Topic> describe(long id, Topic.Draft draft, StaffId convenor) {
+        return update(id, """
+                forum = $3, place_id = $4, title = $5, description = $6, convenor_id = coalesce(convenor_id, $7),
+                status = replace(status, 'proposed', 'open')""", draft.forum(), draft.place(), draft.title(), draft.description(), convenor);
+    }
+
+    Mono<Topic> setMeeting(long id, Topic.Meeting meeting) {
+        return update(id, "meeting_at = $3, venue = $4", meeting.at(), meeting.venue());
+    }
+
+    Mono<Topic> setChair(long id, @Nullable StaffId chair) {
+        return update(
+                id,
+                "chair_id = $3, meeting_at = coalesce(meeting_at, case when $3::bigint is not null then $2 end)",
+                chair);
+    }
+
+    Mono<Topic> setDecision(long id, Topic.Status status, String decision) {
+        return update(id, "status = $3, decision = $4", status, decision);
+    }
+
+    Mono<Topic> setResult(long id, Topic.Status status, String result) {
+        return update(id, "status = $3, result = $4, chair_id = null", status, result);
+    }
+
+    Mono<Topic> countNotification(long id) {
+        return update(id, "notified = notified + 1");
+    }
+
+    private Mono<Topic> update(long id, String assignments, @Nullable Object... values) {
+        return sql.queryFirst(
+                Topic.class,
+                "update topic set updated_at = $2, " + assignments + " where id = $1 returning *",
+                Stream.concat(Stream.of(id, clock.instant()), Arrays.stream(values))
+                        .toArray());
+    }
+    /** Returns the entries of a topic, oldest first. */
+    public Flux<TopicEntry> entries(long topic) {
+        return sql.query(TopicEntry.class, ENTRIES + "where topic_id = $1 order by at, id", topic);
+    }
+
+    public Flux<TopicEntry> entries(long topic, TopicEntry.Kind kind) {
+        return entries(topic).filter(entry -> entry.kind() == kind);
+    }
+
+    public Mono<TopicEntry> entry(long id) {
+        return sql.queryFirst(TopicEntry.class, ENTRIES + "where id = $1", id);
+    }
+    /** Adds an entry and returns its id. */
+    public Mono<Long> addEntry(
+            long topic,
+            TopicEntry.Kind kind,
+            @Nullable ResidentId resident,
+            String author,
+            String content,
+            @Nullable Long media) {
+        return sql.queryFirst(Long.class, """
+                with touched as (update topic set updated_at = $7 where id = $1 and closed)
+                insert into topic_entry (topic_id, kind, resident_id, author, content, media_id, at) values ($1, $2, $3, $4, $5, $6, $7) returning id""", topic, kind, resident, author, content, media, clock.instant());
+    }
+    /** Adds an entry of the staff. */
+    public Mono<Long> addEntry(long topic, TopicEntry.Kind kind, String content) {
+        return addEntry(topic, kind, null, "", content, null);
+    }
+    /** Deletes an entry. Terms stay: they are the record of what was confirmed. */
+    public Mono<Void> deleteEntry(long topic, long id) {
+        return sql.execute("delete from topic_entry where topic_id = $1 and id = $2 and kind <> 'terms'", topic, id);
+    }
+    /** Shows a party's statement to the other side. */
+    public Mono<Void> makeOffer(long topic, long id) {
+        return sql.execute(
+                "update topic_entry set kind = 'offer' where topic_id = $1 and id = $2 and kind = 'statement'",
+                topic,
+                id);
+    }
+
+    Mono<Void> linkEntry(long id, TicketNumber ticket) {
+        return sql.execute("update topic_entry set ticket_number = $2 where id = $1", id, ticket);
+    }
+
+    Mono<Void> fileResolutions(long topic) {
+        return sql.execute(
+                "update topic_entry set kind = 'minutes' where topic_id = $1 and kind = 'resolution'", topic);
+    }
+    /** Attaches reports. Their reporters hear of the topic first. */
+    public Mono<Void> attach(long topic, List<Ticket> tickets) {
+        return sql.execute(
+                "insert into topic_report select $1, unnest($2::bigint[]) on conflict do nothing",
+                topic,
+                tickets.stream().map(Ticket::number).toList());
+    }
+
+    public Mono<Void> detach(long topic, long ticketNumber) {
+        return sql.execute(
+                "with touched as (update topic set updated_at = $3 where id = $1) delete from topic_report where topic_id = $1 and ticket_number = $2",
+                topic,
+                ticketNumber,
+                clock.instant());
+    }
+
+    public Flux<TicketNumber> reports(long topic) {
+        return sql.query(
+                TicketNumber.class, "select ticket_number from topic_report where topic_id = $1 order by 1", topic);
+    }
+
+    Mono<Void> addMeasure(long topic, Measure.Draft measure, TicketNumber ticket) {
+        return sql.execute(
+                "insert into topic_measure values ($1, $2, $3, $4, $5)",
+                ticket,
+                topic,
+                measure.content(),
+                measure.assignee().name(),
+                measure.dueOn());
+    }
+
+    Mono<Void> strike(TicketNumber ticket, String reason) {
+        return sql.execute("update topic_measure set struck = $2 where ticket_number = $1", ticket, reason);
+    }
+
+    public Flux<Measure> measures(long topic) {
+        return sql.query(Measure.class, MEASURES + "where p.id = $1 order by ticket_number", topic);
+    }
+    /** Returns the measures that were decided or are due in a year. */
+    public Flux<Measure> measuresOf(int year) {
+        return sql.query(
+                Measure.class,
+                MEASURES
+                        + "where $1 between extract(year from own.opened_at) and extract(year from due_on) order by p.id desc, ticket_number",
+                year);
+    }
+}

@@ -1,0 +1,252 @@
+package org.bandeng.topic;
+
+import static org.bandeng.data.ValidationException.require;
+import static org.bandeng.topic.Topic.Status.DECIDED;
+import static org.bandeng.topic.Topic.Status.DECLINED;
+import static org.bandeng.topic.Topic.Status.DONE;
+import static org.bandeng.topic.Topic.Status.DROPPED;
+import static org.bandeng.topic.Topic.Status.OPEN;
+import static org.bandeng.topic.Topic.Status.PROPOSED;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bandeng.chinese.ChineseDates;
+import org.bandeng.community.ResidentId;
+import org.bandeng.community.StaffId;
+import org.bandeng.data.JobHandler;
+import org.bandeng.data.JobScheduler;
+import org.bandeng.notification.Notice;
+import org.bandeng.notification.NotificationService;
+import org.bandeng.poll.Poll;
+import org.bandeng.poll.PollRepository;
+import org.bandeng.poll.PollService;
+import org.bandeng.poll.Tally;
+import org.bandeng.ticket.Actor;
+import org.bandeng.ticket.IllegalTicketActionException;
+import org.bandeng.ticket.PlannedTicketService;
+import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketAction;
+import org.bandeng.ticket.TicketCommand;
+import org.bandeng.ticket.TicketService;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.annotation.Transactional;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Takes a topic from the proposal to the result. A method fails with a {@link ValidationException} if the topic is not at that step. */
+@Service
+public class TopicService implements JobHandler {
+
+    private static final String CLOSE_POLL = "poll-close";
+
+    /** Nobody needs more words than these to be heard, and nobody can flood the public page. */
+    private static final int MOST_COMMENTS = 5;
+
+    private final TopicRepository topics;
+    private final ParticipantRepository participants;
+    private final TopicNotifications notices;
+    private final NotificationService notifications;
+    private final PollService pollService;
+    private final PollRepository polls;
+    private final PlannedTicketService plannedTickets;
+    private final TicketService tickets;
+    private final JobScheduler scheduler;
+
+    TopicService(
+            TopicRepository topics,
+            ParticipantRepository participants,
+            TopicNotifications notices,
+            NotificationService notifications,
+            PollService pollService,
+            PollRepository polls,
+            PlannedTicketService plannedTickets,
+            TicketService tickets,
+            JobScheduler scheduler) {
+        this.topics = topics;
+        this.participants = participants;
+        this.notices = notices;
+        this.notifications = notifications;
+        this.pollService = pollService;
+        this.polls = polls;
+        this.plannedTickets = plannedTickets;
+        this.tickets = tickets;
+        this.scheduler = scheduler;
+    }
+
+    /** Stores what a resident wants to discuss. Only staff and the resident see it. */
+    @Transactional
+    public Mono<Topic> propose(ResidentId resident, Topic.Draft draft) {
+        return topics.insert(draft, null)
+                .delayUntil(topic -> participants.add(topic.id(), Participant.Role.PROPOSER, resident, ""));
+    }
+    /** Opens a topic. Its meeting and its poll, if given, share one notification. */
+    @Transactional
+    public Mono<Topic> open(
+            Topic.Draft draft,
+            StaffId convenor,
+            List<Ticket> reports,
+            Topic.@Nullable Meeting meeting,
+            @Nullable Poll poll) {
+        return topics.insert(draft, convenor)
+                .delayUntil(topic -> topics.attach(topic.id(), reports))
+                .delayUntil(topic -> invite(topic.id(), meeting, poll));
+    }
+    /** Changes what a topic is about. This makes a proposal public. */
+    @Transactional
+    public Mono<Void> describe(
+            long id, Topic.Draft draft, StaffId convenor, Topic.@Nullable Meeting meeting, @Nullable Poll poll) {
+        return topics.lock(id, PROPOSED, OPEN, DECIDED)
+                .then(topics.describe(id, draft, convenor))
+                .then(invite(id, meeting, poll));
+    }
+    /** Sets a meeting, opens a poll, or both, and notifies the residents once. */
+    @Transactional
+    public Mono<Void> invite(long id, Topic.@Nullable Meeting meeting, @Nullable Poll draft) {
+        return topics.lock(id, OPEN, DECIDED).flatMap(before -> {
+            boolean moved = meeting != null
+                    && !(meeting.at().equals(before.meetingAt())
+                            && meeting.venue().equals(before.venue()));
+            return (moved ? topics.setMeeting(id, Objects.requireNonNull(meeting)) : Mono.just(before))
+                    .flatMap(topic -> Mono.justOrEmpty(draft)
+                            .flatMap(poll -> pollService.open(id, poll))
+                            .delayUntil(poll -> scheduler.schedule(CLOSE_POLL, poll.id(), poll.closesAt()))
+                            .filter(poll -> poll.audience() != Poll.Audience.MEETING)
+                            .doOnNext(poll -> require(topic.mayNotify(), "notifications-used", "audience"))
+                            .map(poll -> notices.question(topic, poll))
+                            .switchIfEmpty(Mono.just(notices.notice(
+                                            topic.closed() ? "negotiation-meeting" : "topic-meeting", topic))
+                                    .filter(invitation -> moved))
+                            .flatMap(notice -> notices.announce(topic, notice)));
+        });
+    }
+    /** Closes a poll now; empty if it was closed before. */
+    @Transactional
+    public Mono<Tally> closePoll(long poll) {
+        return polls.close(poll)
+                .delayUntil(closed -> notifications.withdraw(TopicNotifications.VOTE, poll))
+                .flatMap(polls::tally);
+    }
+    /** Adds a resident's words to the discussion and returns their id; empty if the resident has said enough. */
+    @Transactional
+    public Mono<Long> comment(long id, ResidentId resident, TopicEntry.Kind kind, String option, String words) {
+        return topics.entries(id)
+                .filter(entry -> resident.equals(entry.residentId()))
+                .count()
+                .filter(count -> !words.isBlank() && count < MOST_COMMENTS)
+                .flatMap(count -> topics.addEntry(id, kind, resident, option, words, null));
+    }
+    /**
+     * Decides a topic, or adds measures to its decision. Each measure becomes a ticket. This ends the meeting.
+     *
+     * @param rule what was decided that is no task, such as opening hours; may be empty
+     */
+    @Transactional
+    public Mono<Topic> decide(long id, String rule, List<Measure.Draft> measures, Actor actor) {
+        require(!rule.isEmpty() || !measures.isEmpty(), "decision", "measure0");
+        return topics.lock(id, OPEN, DECIDED)
+                .delayUntil(topic -> polls.openOf(id)
+                        .doOnNext(poll -> require(!poll.binding(), "poll-open", ""))
+                        .flatMap(poll -> closePoll(poll.id())))
+                .flatMap(topic -> {
+                    // A form that is sent twice hands nothing out twice.
+                    List<Measure.Draft> added = measures.stream()
+                            .filter(measure -> !topic.decision().contains(notices.line(measure)))
+                            .toList();
+                    String decision = Stream.concat(
+                                    (topic.decision() + "\n" + rule).lines(),
+                                    added.stream().map(notices::line))
+                            .filter(line -> !line.isBlank())
+                            .distinct()
+                            .collect(Collectors.joining("\n"));
+                    return Flux.fromIterable(added)
+                            .concatMap(measure -> handOut(topic, measure, actor))
+                            .then(topics.fileResolutions(id))
+                            .then(topics.setChair(id, null))
+                            .then(topics.setDecision(id, DECIDED, decision))
+                            .delayUntil(decided -> topic.status() == OPEN && topic.mayNotifyDecision()
+                                    ? notices.announce(decided, notices.status(decided))
+                                    : Mono.empty());
+                });
+    }
+
+    private Mono<Void> handOut(Topic topic, Measure.Draft measure, Actor actor) {
+        String summary = notifications.text(notices.notice("topic-measure-summary", topic)
+                .with("text", measure.content())
+                .with("due", ChineseDates.format(measure.dueOn())));
+        return plannedTickets
+                .open(
+                        new PlannedTicketService.Plan(
+                                notices.forums().nameOf(topic.forum()),
+                                notifications.text(Notice.of("topic-measure-title")),
+                                summary,
+                                topic.placeId(),
+                                measure.assignee().id(),
+                                measure.dueOn()),
+                        actor)
+                .flatMap(ticket -> topics.addMeasure(topic.id(), measure, ticket.number()));
+    }
+    /** Strikes a measure for a public reason, and withdraws its ticket. */
+    @Transactional
+    public Mono<Void> strike(long id, long ticket, String reason, StaffId staff) {
+        return topics.measures(id)
+                .filter(measure -> measure.isOpen() && measure.ticketNumber().value() == ticket)
+                .next()
+                .map(Measure::ticketNumber)
+                .delayUntil(number -> topics.strike(number, reason))
+                .flatMap(number -> tickets.change(
+                        number,
+                        TicketCommand.of(TicketAction.WITHDRAW, Actor.staff(staff), reason)
+                                .inPrivate()))
+                .onErrorComplete(IllegalTicketActionException.class)
+                .then();
+    }
+    /**
+     * Publishes the result.
+     *
+     * @param solved those of its reports that the convenor says are solved; no other ticket changes
+     */
+    @Transactional
+    public Mono<Void> finish(long id, String result, List<Long> solved, StaffId staff) {
+        return topics.reports(id)
+                .filter(number -> solved.contains(number.value()))
+                .collectList()
+                .flatMap(numbers -> plannedTickets.resolve(numbers, staff, result))
+                .then(topics.lock(id, OPEN, DECIDED))
+                .flatMap(topic -> end(topic, DONE, result))
+                .flatMap(topic -> topic.closed() ? Mono.empty() : notices.announce(topic, notices.status(topic)));
+    }
+    /** Gives a topic up. Those who know of it are told why. */
+    @Transactional
+    public Mono<Void> drop(long id, String reason) {
+        return topics.lock(id, PROPOSED, OPEN, DECIDED)
+                .flatMap(topic -> end(topic, topic.status() == PROPOSED ? DECLINED : DROPPED, reason))
+                .flatMap(topic -> topic.closed()
+                        ? notices.announce(topic, notices.notice("negotiation-failed", topic))
+                        : topic.notified() > 0
+                                ? notices.announce(topic, notices.status(topic))
+                                : notifications.send(
+                                        participants.of(id).mapNotNull(Participant::residentId),
+                                        notices.status(topic)));
+    }
+
+    private Mono<Topic> end(Topic topic, Topic.Status status, String result) {
+        return topics.measures(topic.id())
+                .doOnNext(measure -> require(!measure.isOpen(), "measures-open", ""))
+                .then(polls.openOf(topic.id()))
+                .flatMap(poll -> closePoll(poll.id()))
+                .then(topics.setResult(topic.id(), status, result));
+    }
+
+    @Override
+    public Map<String, LongFunction<Mono<Void>>> jobs() {
+        return Map.of(CLOSE_POLL, poll -> closePoll(poll)
+                .flatMap(tally -> topics.find(tally.poll().topicId())
+                        .flatMap(topic -> notices.toConvenor(
+                                topic, notices.notice("poll-ended", topic).with("list", tally.lines())))));
+    }
+}

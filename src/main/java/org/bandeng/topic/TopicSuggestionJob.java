@@ -1,0 +1,101 @@
+package org.bandeng.topic;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Optional;
+import org.bandeng.community.Place;
+import org.bandeng.community.PlaceDirectory;
+import org.bandeng.community.Places;
+import org.bandeng.data.Rows;
+import org.bandeng.data.Sql;
+import org.bandeng.issue.Issue;
+import org.bandeng.issue.Issues;
+import org.bandeng.ticket.Ticket;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.reactive.TransactionalOperator;
+import reactor.core.publisher.Mono;
+
+/** 三件同诉即议: proposes a topic for what many have reported, and attaches later reports. The convenor decides about it. */
+@Component
+class TopicSuggestionJob {
+
+    private static final int HOTTEST = 50;
+
+    private final Issues issues;
+    private final TopicRepository topics;
+    private final TopicNotifications notices;
+    private final Places places;
+    private final Sql sql;
+    private final TransactionalOperator transaction;
+    private final Clock clock;
+
+    TopicSuggestionJob(
+            Issues issues,
+            TopicRepository topics,
+            TopicNotifications notices,
+            Places places,
+            Sql sql,
+            TransactionalOperator transaction,
+            Clock clock) {
+        this.issues = issues;
+        this.topics = topics;
+        this.notices = notices;
+        this.places = places;
+        this.sql = sql;
+        this.transaction = transaction;
+        this.clock = clock;
+    }
+
+    @Scheduled(fixedDelay = 60_000, initialDelay = 40_000)
+    Mono<Void> suggest() {
+        return Mono.fromSupplier(() -> notices.forums().hot())
+                .filter(hot -> hot.tickets() > 0)
+                .flatMap(hot -> places.directory().flatMap(directory -> issues.hottest(HOTTEST)
+                        .filter(issue -> isHot(issue, hot))
+                        .transform(Rows::readAll)
+                        .concatMap(issue -> suggest(
+                                issue, notices.forums().forum(hot.forum()).orElseThrow(), directory))
+                        .then()));
+    }
+
+    private boolean isHot(Issue issue, Forums.Hot hot) {
+        Instant since = clock.instant().minus(hot.within());
+        return issue.open() > 0
+                && issue.tickets().stream()
+                                .filter(ticket -> !ticket.urgent()
+                                        && !ticket.words().isEmpty()
+                                        && ticket.openedAt().isAfter(since))
+                                .count()
+                        >= hot.tickets();
+    }
+    /** The title is made of place and category, never of residents' words. */
+    private Mono<Void> suggest(Issue issue, Forum forum, PlaceDirectory directory) {
+        Place common = Optional.ofNullable(issue.latest().place()).flatMap(directory::place).stream()
+                .flatMap(place -> directory.around(place).stream())
+                .filter(area -> issue.tickets().stream()
+                        .allMatch(ticket -> ticket.place() == null || directory.contains(area.id(), ticket.place())))
+                .findFirst()
+                .orElse(null);
+        Topic.Draft draft = new Topic.Draft(
+                forum.id(),
+                false,
+                forum.areaAround(common, directory),
+                (common == null ? "" : common.fullName()) + issue.latest().title(),
+                "");
+        // The lock keeps two instances from proposing the same.
+        return sql.execute("select pg_advisory_xact_lock(hashtext('topic-suggestion'))")
+                .then(topics.ofTickets(
+                        issue.tickets().stream().map(Ticket::number).toList()))
+                .switchIfEmpty(topics.insert(draft, null))
+                .filter(topic -> !topic.closed() && (topic.isActive() || topic.status() == Topic.Status.PROPOSED))
+                // Only later reports: staff may have detached earlier ones.
+                .flatMap(topic -> topics.attach(
+                        topic.id(),
+                        issue.tickets().stream()
+                                .filter(ticket ->
+                                        !topic.isActive() || ticket.openedAt().isAfter(topic.updatedAt()))
+                                .toList()))
+                .as(transaction::transactional);
+    }
+}

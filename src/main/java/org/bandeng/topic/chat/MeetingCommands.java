@@ -1,0 +1,282 @@
+package org.bandeng.topic.chat;
+
+import static org.bandeng.conversation.ChatCommand.Flag.CONFIDENTIAL;
+import static org.bandeng.conversation.ChatCommand.Flag.PICTURES;
+import static org.bandeng.conversation.ChatCommand.Flag.SCANNED;
+import static org.bandeng.conversation.ChatCommand.typed;
+import static org.bandeng.topic.Participant.Role.ATTENDEE;
+
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.bandeng.community.Place;
+import org.bandeng.community.PlaceId;
+import org.bandeng.community.Responsibility;
+import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffMember;
+import org.bandeng.conversation.AnswerMatcher;
+import org.bandeng.conversation.ChatCommand;
+import org.bandeng.conversation.ChatCommand.Arguments;
+import org.bandeng.conversation.ChatFeature;
+import org.bandeng.conversation.MessageContext;
+import org.bandeng.data.ValidationException;
+import org.bandeng.notification.Notice;
+import org.bandeng.poll.Poll;
+import org.bandeng.poll.PollRepository;
+import org.bandeng.poll.PollService;
+import org.bandeng.ticket.Actor;
+import org.bandeng.topic.Forum;
+import org.bandeng.topic.MeetingLines;
+import org.bandeng.topic.MeetingService;
+import org.bandeng.topic.ParticipantRepository;
+import org.bandeng.topic.Topic;
+import org.bandeng.topic.TopicEntry;
+import org.bandeng.topic.TopicNotifications;
+import org.bandeng.topic.TopicRepository;
+import org.bandeng.topic.TopicService;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Lets staff hold a meeting in the chat, and residents sign in. */
+@Component
+class MeetingCommands implements ChatFeature {
+
+    private static final Pattern ENDS =
+            Pattern.compile("(?:好了?|那|今天|我们|就到这[里儿]?|[,，\\s]){0,6}(?:散会|会议?(?:结束|开完)|结束会议|开完会?)[了吧啦]?[。!！]?");
+    private static final Pattern UNDOES =
+            Pattern.compile("(?:删掉|删除|撤回|去掉)(?:上|刚才那?)一?[条句]|(?:上|刚才那?)一?[条句](?:不算|删掉|删了|[写记说]错了)");
+    private static final Pattern REPORTS = Pattern.compile("(?:这[条个件]事?)?(?:立个?单|派个?单|开个?工?单|报修|是急事)[吧。]?");
+    private static final Pattern GUESTS =
+            Pattern.compile("(?:签到|到会|到场|来)(?:的人?有|的|了|人员)?[:：\\s]+(.+)|(?:到会|到场|来)的人?有(.+)");
+
+    private final MeetingService meetings;
+    private final TopicService service;
+    private final TopicRepository topics;
+    private final ParticipantRepository participants;
+    private final TopicNotifications notices;
+    private final PollRepository polls;
+    private final PollService pollService;
+    private final StaffAccounts staff;
+    private final Responsibility responsibility;
+    private final Clock clock;
+
+    MeetingCommands(
+            MeetingService meetings,
+            TopicService service,
+            TopicRepository topics,
+            ParticipantRepository participants,
+            TopicNotifications notices,
+            PollRepository polls,
+            PollService pollService,
+            StaffAccounts staff,
+            Responsibility responsibility,
+            Clock clock) {
+        this.meetings = meetings;
+        this.service = service;
+        this.topics = topics;
+        this.participants = participants;
+        this.notices = notices;
+        this.polls = polls;
+        this.pollService = pollService;
+        this.staff = staff;
+        this.responsibility = responsibility;
+        this.clock = clock;
+    }
+
+    @Override
+    public List<ChatCommand> commands() {
+        return List.of(
+                typed(
+                        "(?:我们?|咱们|现在|要|准备|开始){0,3}(?<words>(?:在?[^,，\\s]{2,14}?)?开始?一?[个场]?[^,，\\s]{0,5}会(?:客厅|议)?[了吧啦]?(?:[:：,，\\s].{0,100})?)",
+                        this::start),
+                ChatCommand.of(MeetingService.MINUTES, this::minutes, CONFIDENTIAL, PICTURES),
+                ChatCommand.of(
+                        "meeting",
+                        (arguments, context) -> signIn(
+                                        topics.find(arguments.number()).flux(), context)
+                                .defaultIfEmpty(Notice.of("meeting-not-now")),
+                        SCANNED),
+                typed(
+                        "签个?到|我们?(?:到|来)了|我来开会了?",
+                        (arguments, context) -> signIn(
+                                topics.meetingToday().filter(topic -> context.livesAt(topic.placeId())), context)));
+    }
+
+    private Mono<Notice> signIn(Flux<Topic> candidates, MessageContext context) {
+        return candidates
+                .filter(topic -> topic.isPublic() && topic.meets(clock.instant()))
+                .next()
+                .flatMap(topic -> participants
+                        .add(topic.id(), ATTENDEE, context.sender(), context.homeName())
+                        .then(counting("meeting-signed-in", topic)));
+    }
+
+    private Mono<Notice> counting(String notice, Topic topic) {
+        return participants.of(topic.id(), ATTENDEE).count().map(count -> notices.notice(notice, topic)
+                .with("count", count));
+    }
+    /** 开会 opens today's meeting. 在5号楼开板凳会，商量空花廊怎么用 opens a topic too. */
+    private Mono<Notice> start(Arguments arguments, MessageContext context) {
+        String words = arguments.words();
+        if (!words.startsWith("开")
+                && context.placeIn(words.substring(0, words.indexOf('开'))).isEmpty()) {
+            return Mono.empty();
+        }
+        String subject = words.replaceFirst(
+                "^.*?开.*?会(?:客厅|议)?[了吧啦]?[:：,，\\s]*(?:\\S{1,12}(?:楼|栋|单元)[,，\\s]+)?(?:商量|讨论|议一议|说说)?(?:一下)?", "");
+        Optional<Place> place = context.placeIn(words.substring(0, words.length() - subject.length()))
+                .or(() -> context.placeIn(subject));
+        return staff.inWeChat(context.sender())
+                .filter(member -> member.role() != StaffMember.Role.VIEWER)
+                .flatMap(chair -> topics.meetingToday()
+                        .filter(topic -> topic.chairId() == null
+                                && (subject.isEmpty() || topic.title().contains(subject))
+                                && place.map(named -> context.directory().contains(topic.placeId(), named.id()))
+                                        .orElse(true))
+                        .filterWhen(topic -> chair.id().equals(topic.convenorId())
+                                ? Mono.just(true)
+                                : responsibility
+                                        .has(chair, topic.placeId(), context.directory())
+                                        .map(has -> has && !topic.closed()))
+                        .sort(Comparator.comparing(topic -> !chair.id().equals(topic.convenorId())))
+                        .next()
+                        .switchIfEmpty(Mono.justOrEmpty(place)
+                                .filter(named -> !subject.isEmpty())
+                                .flatMap(named -> open(words, subject, named, chair, context)))
+                        .flatMap(topic -> meetings.start(topic.id(), chair.id()))
+                        .defaultIfEmpty(Notice.of("meeting-where")));
+    }
+
+    private Mono<Topic> open(String words, String subject, Place place, StaffMember chair, MessageContext context) {
+        Forum forum = notices.forums().all().stream()
+                .filter(each -> words.contains(each.name()))
+                .findFirst()
+                .orElse(notices.forums()
+                        .forPlace(
+                                place.kind() == Place.Kind.SPOT
+                                        ? context.directory().compoundOf(place)
+                                        : place));
+        PlaceId area = forum.areaAround(
+                place.kind() == Place.Kind.SPOT ? context.directory().compoundOf(place) : place, context.directory());
+        return responsibility
+                .has(chair, area, context.directory())
+                .filter(has -> has)
+                .flatMap(has -> service.open(
+                        new Topic.Draft(forum.id(), false, area, MeetingLines.title(subject), ""),
+                        chair.id(),
+                        List.of(),
+                        null,
+                        null));
+    }
+
+    private Mono<Notice> minutes(Arguments arguments, MessageContext context) {
+        return staff.inWeChat(context.sender()).flatMap(chair -> topics.find(arguments.number())
+                .filter(topic -> chair.id().equals(topic.chairId()))
+                .flatMap(topic -> line(topic, chair, arguments.words().strip(), context)));
+    }
+
+    private Mono<Notice> line(Topic topic, StaffMember chair, String line, MessageContext context) {
+        if (ENDS.matcher(line).matches()) {
+            return end(topic, chair);
+        }
+        if (UNDOES.matcher(line).matches()) {
+            return last(topic)
+                    .flatMap(entry -> topics.deleteEntry(topic.id(), entry.id())
+                            .thenReturn(Notice.of("meeting-deleted").with("text", entry.content())))
+                    .defaultIfEmpty(Notice.of("meeting-no-line"));
+        }
+        if (REPORTS.matcher(line).matches()) {
+            return last(topic)
+                    .flatMap(entry -> meetings.report(topic, entry, Actor.of(chair), line.contains("急")))
+                    .map(ticket -> Notice.of("meeting-ticket")
+                            .with("number", ticket.number())
+                            .with("name", ticket.office()))
+                    .defaultIfEmpty(Notice.of("meeting-no-line"));
+        }
+        Matcher guests = GUESTS.matcher(line);
+        if (guests.matches()) {
+            return meetings.signIn(topic.id(), Objects.requireNonNullElse(guests.group(1), guests.group(2)))
+                    .then(counting("meeting-signed-in", topic));
+        }
+        List<String> resolutions = topic.closed() ? List.of() : MeetingLines.resolutions(line);
+        if (!resolutions.isEmpty()) {
+            return Flux.fromIterable(resolutions)
+                    .concatMap(each -> topics.addEntry(topic.id(), TopicEntry.Kind.RESOLUTION, each))
+                    .then(meetings.resolutions(topic, chair))
+                    .map(all -> Notice.of("meeting-resolved")
+                            .with("list", all.stream().map(notices::line).toList()));
+        }
+        return topics.addEntry(
+                        topic.id(), TopicEntry.Kind.MINUTES, null, "", line, line.isEmpty() ? context.media() : null)
+                .then(polls.openOf(topic.id()))
+                .flatMap(poll -> hands(poll, MeetingLines.hands(line)))
+                .defaultIfEmpty(Notice.of(
+                        line.isEmpty()
+                                ? "meeting-photo"
+                                : context.isDanger(line) ? "meeting-danger" : "meeting-noted"));
+    }
+
+    private Mono<TopicEntry> last(Topic topic) {
+        return topics.entries(topic.id())
+                .filter(entry -> entry.kind() == TopicEntry.Kind.MINUTES || entry.kind() == TopicEntry.Kind.RESOLUTION)
+                .takeLast(1)
+                .next();
+    }
+    /** Empty if the line counts no option of the poll. */
+    private Mono<Notice> hands(Poll poll, Map<String, Integer> said) {
+        List<Integer> hands = new ArrayList<>(Collections.nCopies(poll.options().size(), 0));
+        int named = 0;
+        for (Map.Entry<String, Integer> each : said.entrySet()) {
+            int option = AnswerMatcher.optionOf(TopicNotifications.questionOf(poll), each.getKey());
+            if (option > 0) {
+                hands.set(option - 1, each.getValue());
+                named++;
+            }
+        }
+        if (named == 0 && said.size() < 2) {
+            return Mono.empty();
+        }
+        // A multiple choice needs the number of voters: nobody can tell it from the hands.
+        int voters = poll.multiple()
+                ? said.getOrDefault("一共", 0)
+                : said.values().stream().mapToInt(count -> count).sum();
+        if (voters == 0
+                || said.size() < 2
+                || named + (said.containsKey(poll.multiple() ? "一共" : "弃权") ? 1 : 0) < said.size()) {
+            return Mono.just(Notice.of(poll.multiple() ? "meeting-hands-how-multiple" : "meeting-hands-how")
+                    .with("text", String.join(" 5，", poll.options()) + " 2"));
+        }
+        return pollService
+                .hands(poll.id(), hands, voters)
+                .thenReturn(Notice.of("meeting-hands")
+                        .with(
+                                "list",
+                                IntStream.range(0, hands.size())
+                                        .mapToObj(i -> poll.options().get(i) + "：" + hands.get(i))
+                                        .toList()))
+                .onErrorReturn(ValidationException.class, Notice.of("meeting-too-many-hands"));
+    }
+    /** A poll of the meeting alone ends with it. A binding poll must be counted and passed before anything is handed out. */
+    private Mono<Notice> end(Topic topic, StaffMember chair) {
+        return polls.openOf(topic.id())
+                .filter(poll -> poll.audience() == Poll.Audience.MEETING)
+                .flatMap(poll -> service.closePoll(poll.id()))
+                .then(meetings.end(topic.id()))
+                .then(meetings.resolutions(topic, chair))
+                .flatMap(measures -> measures.isEmpty()
+                        ? counting("meeting-ended", topic)
+                        : service.decide(topic.id(), "", measures, Actor.of(chair))
+                                .flatMap(decided -> counting("meeting-decided", decided))
+                                .onErrorResume(
+                                        ValidationException.class, pollOpen -> counting("meeting-awaits-poll", topic)));
+    }
+}

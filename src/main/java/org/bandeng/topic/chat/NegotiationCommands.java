@@ -1,0 +1,217 @@
+package org.bandeng.topic.chat;
+
+import static org.bandeng.conversation.ChatCommand.Flag.CONFIDENTIAL;
+import static org.bandeng.conversation.ChatCommand.Flag.FORWARDS;
+import static org.bandeng.conversation.ChatCommand.Flag.PICTURES;
+import static org.bandeng.conversation.ChatCommand.Flag.SCANNED;
+import static org.bandeng.conversation.ChatCommand.typed;
+import static org.bandeng.notification.ChatQuestion.Type.TEXT;
+import static org.bandeng.topic.Participant.Role.MEMBER;
+import static org.bandeng.topic.Participant.Role.PARTY;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.bandeng.conversation.ChatCommand;
+import org.bandeng.conversation.ChatCommand.Arguments;
+import org.bandeng.conversation.ChatFeature;
+import org.bandeng.conversation.MessageContext;
+import org.bandeng.notification.ChatQuestion;
+import org.bandeng.notification.Notice;
+import org.bandeng.notification.NotificationService;
+import org.bandeng.topic.NegotiationService;
+import org.bandeng.topic.Participant;
+import org.bandeng.topic.ParticipantRepository;
+import org.bandeng.topic.Topic;
+import org.bandeng.topic.TopicEntry;
+import org.bandeng.topic.TopicNotifications;
+import org.bandeng.topic.TopicRepository;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+
+/** Takes what the parties of a closed topic write. Nothing of it appears in the ordinary inbox. */
+@Component
+class NegotiationCommands implements ChatFeature {
+
+    private static final String STATEMENT = "negotiation-statement";
+    private static final String SHARE = "negotiation-share";
+    private static final Pattern AMOUNT =
+            Pattern.compile("(?<![元楼栋\\p{Nd}])\\p{Nd}{3}|[\\p{Nd}一二两三四五六七八九十][百千万块元%]|方案");
+
+    private final NegotiationService service;
+    private final TopicRepository topics;
+    private final ParticipantRepository participants;
+    private final TopicNotifications notices;
+    private final NotificationService notifications;
+
+    NegotiationCommands(
+            NegotiationService service,
+            TopicRepository topics,
+            ParticipantRepository participants,
+            TopicNotifications notices,
+            NotificationService notifications) {
+        this.service = service;
+        this.topics = topics;
+        this.participants = participants;
+        this.notices = notices;
+        this.notifications = notifications;
+    }
+
+    @Override
+    public List<ChatCommand> commands() {
+        return List.of(
+                typed(
+                        "[^A-Za-z0-9]{0,10}(?<words>(?=.*[A-Za-z])[A-Za-z2-9]{4}[- ]?[A-Za-z2-9]{4})",
+                        this::join, CONFIDENTIAL),
+                ChatCommand.of(
+                        "negotiation",
+                        (arguments, context) ->
+                                join(arguments, context).defaultIfEmpty(Notice.of("negotiation-code-used")),
+                        CONFIDENTIAL,
+                        SCANNED),
+                ChatCommand.of(STATEMENT, this::state, CONFIDENTIAL, PICTURES),
+                ChatCommand.of(SHARE, this::share, CONFIDENTIAL, FORWARDS),
+                ChatCommand.of(NegotiationService.TERMS, this::confirm, CONFIDENTIAL),
+                ChatCommand.of(NegotiationService.FOLLOW_UP, this::followUp, CONFIDENTIAL));
+    }
+
+    private Mono<Notice> join(Arguments arguments, MessageContext context) {
+        return service.join(arguments.words().replaceAll("[- ]", "").toUpperCase(Locale.ROOT), context.sender())
+                .flatMap(topic -> show(topic, context));
+    }
+    /** Says where a closed topic stands; empty for somebody who is not in it. */
+    Mono<Notice> show(Topic topic, MessageContext context) {
+        return participants.find(topic.id(), context.sender()).flatMap(participant -> {
+            if (topic.status() != Topic.Status.OPEN) {
+                return Mono.just(notices.status(topic));
+            }
+            if (participant.role() != PARTY) {
+                return Mono.just(notices.notice(
+                                participant.role() == MEMBER ? "negotiation-member" : "negotiation-adviser", topic)
+                        .asking(ChatQuestion.of(TEXT, STATEMENT, topic.id())));
+            }
+            return service.question(topic)
+                    .filter(question -> !participant.confirmed())
+                    .switchIfEmpty(
+                            withOffers("negotiation-open", topic).map(notice -> notice.with("text", participant.name())
+                                    .asking(listening(topic))));
+        });
+    }
+
+    private static ChatQuestion listening(Topic topic) {
+        return ChatQuestion.of(ChatQuestion.Type.STATEMENTS, STATEMENT, topic.id());
+    }
+
+    private Mono<Notice> withOffers(String notice, Topic topic) {
+        return topics.entries(topic.id(), TopicEntry.Kind.OFFER)
+                .collectMap(
+                        TopicEntry::author,
+                        offer -> notifications.text(Notice.of("negotiation-offer-line")
+                                .with("name", offer.author())
+                                .with("count", offer.round())
+                                .with("text", offer.content())),
+                        LinkedHashMap::new)
+                .map(offers -> notices.notice(notice, topic).with("list", offers.values()));
+    }
+    /** An amount may be a party's secret limit. The other side sees it only if the party says so. */
+    private Mono<Notice> state(Arguments arguments, MessageContext context) {
+        String words = arguments.words();
+        return topics.find(arguments.number())
+                .filter(topic -> topic.closed()
+                        && (topic.status() == Topic.Status.OPEN
+                                || topic.isActive() && !arguments.comment().isEmpty()))
+                .flatMap(
+                        topic -> participants.find(topic.id(), context.sender()).flatMap(participant -> {
+                            boolean offer = participant.role() == PARTY
+                                    && topic.status() == Topic.Status.OPEN
+                                    && AMOUNT.matcher(words).find();
+                            Notice reply = notices.notice(
+                                    words.isEmpty() ? "negotiation-photo" : offer ? SHARE : "negotiation-stated",
+                                    topic);
+                            return topics.addEntry(
+                                            topic.id(),
+                                            TopicEntry.Kind.STATEMENT,
+                                            context.sender(),
+                                            participant.name(),
+                                            words,
+                                            words.isEmpty() ? context.media() : null)
+                                    .map(entry -> words.isEmpty()
+                                            ? reply
+                                            : reply.asking(
+                                                    ChatQuestion.choice(offer ? SHARE : TopicCommands.NOT_MEANT, entry)
+                                                            .asFollowUp()));
+                        }));
+    }
+
+    private Mono<Notice> share(Arguments arguments, MessageContext context) {
+        return topics.entry(arguments.number())
+                .filter(entry ->
+                        context.sender().equals(entry.residentId()) && entry.kind() == TopicEntry.Kind.STATEMENT)
+                .flatMap(entry -> party(entry.topicId(), context)
+                        .flatMap(party -> topics.find(entry.topicId()))
+                        .flatMap(topic -> switch (arguments.option()) {
+                            case 1 ->
+                                topics.makeOffer(topic.id(), entry.id())
+                                        .then(notices.toConvenor(topic, notices.notice("negotiation-attention", topic)))
+                                        .then(withOffers("negotiation-offered", topic));
+                            case 3 ->
+                                topics.deleteEntry(topic.id(), entry.id())
+                                        .thenReturn(Notice.of(TopicCommands.NOT_MEANT)
+                                                .with("text", entry.content()));
+                            default -> Mono.just(notices.notice("negotiation-noted", topic));
+                        }));
+    }
+    /** 同意，但是要先付钱 is no confirmation of these terms. */
+    private Mono<Notice> confirm(Arguments arguments, MessageContext context) {
+        boolean agrees = arguments.option() == 1;
+        boolean conditional = agrees && arguments.comment().matches("(?s).*(?:但|不过|只要|除非|前提|得|必须|可是|\\d).*");
+        return topics.entry(arguments.number())
+                .flatMap(terms -> party(terms.topicId(), context))
+                .flatMap(party -> (conditional
+                                ? note(party, "negotiation-entry-conditional", arguments)
+                                        .then(topics.find(party.topicId()))
+                                        .flatMap(service::question)
+                                : service.answer(party.topicId(), party.id(), arguments.number(), agrees)
+                                        .delayUntil(topic -> note(
+                                                party,
+                                                agrees ? "negotiation-entry-confirmed" : "negotiation-entry-refused",
+                                                arguments))
+                                        .map(topic -> topic.status() == Topic.Status.OPEN
+                                                ? notices.notice(
+                                                                agrees
+                                                                        ? "negotiation-confirmed"
+                                                                        : "negotiation-refused",
+                                                                topic)
+                                                        .asking(listening(topic))
+                                                : notices.notice("negotiation-complete", topic)))
+                        .defaultIfEmpty(Notice.of("negotiation-outdated")));
+    }
+
+    private Mono<Notice> followUp(Arguments arguments, MessageContext context) {
+        boolean kept = arguments.option() == 1;
+        return party(arguments.number(), context)
+                .flatMap(party -> note(party, kept ? "negotiation-entry-kept" : "negotiation-entry-broken", arguments))
+                .flatMap(entry -> topics.find(arguments.number()))
+                .flatMap(topic -> kept
+                        ? Mono.just(notices.notice("negotiation-noted", topic))
+                        : notices.toConvenor(topic, notices.notice("negotiation-attention", topic))
+                                .thenReturn(notices.notice("negotiation-broken", topic)
+                                        .asking(ChatQuestion.of(TEXT, STATEMENT, topic.id())
+                                                .withContext(NegotiationService.FOLLOW_UP))));
+    }
+
+    private Mono<Participant> party(long topic, MessageContext context) {
+        return participants.find(topic, context.sender()).filter(participant -> participant.role() == PARTY);
+    }
+
+    private Mono<Long> note(Participant party, String notice, Arguments arguments) {
+        return topics.addEntry(
+                party.topicId(),
+                TopicEntry.Kind.STATEMENT,
+                null,
+                party.name(),
+                notifications.text(Notice.of(notice)) + arguments.comment(),
+                null);
+    }
+}

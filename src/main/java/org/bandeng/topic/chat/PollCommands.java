@@ -1,0 +1,161 @@
+package org.bandeng.topic.chat;
+
+import static org.bandeng.conversation.ChatCommand.Flag.CONFIDENTIAL;
+import static org.bandeng.conversation.ChatCommand.typed;
+import static org.bandeng.notification.ChatQuestion.Type.TEXT;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.bandeng.community.Resident;
+import org.bandeng.community.Residents;
+import org.bandeng.conversation.ChatCommand;
+import org.bandeng.conversation.ChatCommand.Arguments;
+import org.bandeng.conversation.ChatFeature;
+import org.bandeng.conversation.MessageContext;
+import org.bandeng.dialog.AnswerPatterns;
+import org.bandeng.notification.ChatQuestion;
+import org.bandeng.notification.Notice;
+import org.bandeng.poll.Poll;
+import org.bandeng.poll.PollRepository;
+import org.bandeng.poll.PollService;
+import org.bandeng.poll.Tally;
+import org.bandeng.topic.Topic;
+import org.bandeng.topic.TopicNotifications;
+import org.bandeng.topic.TopicRepository;
+import org.bandeng.topic.TopicService;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+
+/** Takes residents' votes. The inbox shows neither a vote nor its reply. */
+@Component
+class PollCommands implements ChatFeature {
+
+    private static final String ADDRESS = "poll-address";
+
+    private final PollService service;
+    private final PollRepository polls;
+    private final TopicRepository topics;
+    private final TopicService topicService;
+    private final TopicNotifications notices;
+    private final Residents residents;
+
+    PollCommands(
+            PollService service,
+            PollRepository polls,
+            TopicRepository topics,
+            TopicService topicService,
+            TopicNotifications notices,
+            Residents residents) {
+        this.service = service;
+        this.polls = polls;
+        this.topics = topics;
+        this.topicService = topicService;
+        this.notices = notices;
+        this.residents = residents;
+    }
+
+    @Override
+    public List<ChatCommand> commands() {
+        return List.of(
+                ChatCommand.of(
+                        TopicNotifications.VOTE,
+                        (arguments, context) -> vote(arguments, context.resident()),
+                        CONFIDENTIAL),
+                ChatCommand.of(ADDRESS, this::address, CONFIDENTIAL),
+                typed(
+                        "(?:我们?[想要来]?|怎么|在哪[里儿]?|还?能不?能?)?(?:投票|表决|填?问卷|改(?:一下)?投?票|重新[投选]票?|[投选]错了)[啊呀呢吗]?",
+                        this::list));
+    }
+    /** Asks the topic's open poll again; empty if the resident cannot answer one. */
+    Mono<Notice> ask(Topic topic, MessageContext context) {
+        return polls.openOf(topic.id())
+                .filterWhen(poll -> service.refusal(poll, context.resident(), context.directory())
+                        .map(why -> why == PollService.Outcome.ADDRESS_NEEDED)
+                        .defaultIfEmpty(true))
+                .map(poll -> notices.question(topic, poll));
+    }
+    /** Returns the counts of the topic's last closed poll; none without one. */
+    Mono<List<String>> result(Topic topic) {
+        return polls.ofTopic(topic.id())
+                .filter(Poll::closed)
+                .next()
+                .flatMap(polls::tally)
+                .map(Tally::lines)
+                .defaultIfEmpty(List.of());
+    }
+
+    private Mono<Notice> list(Arguments arguments, MessageContext context) {
+        return topics.concerning(context.resident())
+                .filterWhen(topic -> ask(topic, context).hasElement())
+                .take(9)
+                .collectList()
+                .flatMap(all -> switch (all.size()) {
+                    case 0 ->
+                        context.isInDialog()
+                                ? Mono.empty()
+                                : Mono.just(Notice.of(context.home() == null ? "poll-none-without-home" : "poll-none"));
+                    case 1 -> ask(all.get(0), context);
+                    default -> Mono.just(Notice.of("topic-list").asking(TopicCommands.choice(all)));
+                });
+    }
+
+    private Mono<Notice> vote(Arguments arguments, Resident resident) {
+        if (!arguments.words().matches("-?[0-9](?:,-?[1-9]){0,8}")) {
+            return Mono.empty();
+        }
+        List<Integer> options =
+                Stream.of(arguments.words().split(",")).map(Integer::valueOf).toList();
+        return polls.find(arguments.number()).flatMap(poll -> topics.find(poll.topicId())
+                .flatMap(topic -> service.vote(poll.id(), resident, options).flatMap(vote -> {
+                    Notice reply = notices.notice(
+                            "poll-"
+                                    + vote.outcome()
+                                            .name()
+                                            .toLowerCase(Locale.ROOT)
+                                            .replace('_', '-'),
+                            topic);
+                    return switch (vote.outcome()) {
+                        case COUNTED ->
+                            counted(
+                                    topic,
+                                    poll,
+                                    String.join("、", poll.captions(vote.options())),
+                                    resident,
+                                    arguments.comment());
+                        case ADDRESS_NEEDED ->
+                            Mono.just(reply.asking(ChatQuestion.of(TEXT, ADDRESS, poll.id())
+                                    .withContext(arguments.words() + " " + arguments.comment())));
+                        default -> Mono.just(reply);
+                    };
+                })));
+    }
+
+    private Mono<Notice> counted(Topic topic, Poll poll, String chosen, Resident resident, String reason) {
+        Notice reply = notices.notice(
+                        chosen.isEmpty()
+                                ? "poll-abstained"
+                                : poll.multiple() ? "poll-counted-multiple" : "poll-counted",
+                        topic)
+                .with("text", chosen)
+                .asking(TopicNotifications.questionOf(poll).asFollowUp());
+        return topicService
+                .comment(topic.id(), resident.id(), TopicCommands.stance(chosen), chosen, reason)
+                .map(entry -> reply.with("note", reason))
+                .defaultIfEmpty(reply);
+    }
+    /** Takes the address, and then the vote that waited for it. */
+    private Mono<Notice> address(Arguments arguments, MessageContext context) {
+        String[] waiting = arguments.comment().split(" ", 2);
+        if (waiting.length < 2
+                || AnswerPatterns.namesTrouble(arguments.words())
+                || !arguments.words().matches(".*[\\p{Nd}楼栋幢元].*")) {
+            return Mono.empty();
+        }
+        return Mono.justOrEmpty(context.addressIn(arguments.words()))
+                .flatMap(
+                        home -> residents.livesAt(context.sender(), home.place().id(), home.room()))
+                .then(residents.find(context.sender()))
+                .flatMap(resident -> vote(new Arguments(arguments.number(), waiting[0], waiting[1]), resident));
+    }
+}

@@ -1,0 +1,203 @@
+package org.bandeng.topic.chat;
+
+import static org.bandeng.conversation.ChatCommand.Flag.CONFIDENTIAL;
+import static org.bandeng.conversation.ChatCommand.Flag.FORWARDS;
+import static org.bandeng.conversation.ChatCommand.typed;
+import static org.bandeng.notification.ChatQuestion.Type.TEXT;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.bandeng.community.Place;
+import org.bandeng.conversation.ChatCommand;
+import org.bandeng.conversation.ChatCommand.Arguments;
+import org.bandeng.conversation.ChatFeature;
+import org.bandeng.conversation.MessageContext;
+import org.bandeng.dialog.AnswerPatterns;
+import org.bandeng.notification.ChatQuestion;
+import org.bandeng.notification.Notice;
+import org.bandeng.topic.MeetingLines;
+import org.bandeng.topic.ParticipantRepository;
+import org.bandeng.topic.Topic;
+import org.bandeng.topic.TopicEntry;
+import org.bandeng.topic.TopicNotifications;
+import org.bandeng.topic.TopicRepository;
+import org.bandeng.topic.TopicService;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+
+/** Lets residents propose, look up, discuss and rate topics. */
+@Component
+class TopicCommands implements ChatFeature {
+
+    /** Turns an entry into an ordinary message, for a resident who meant something else. */
+    static final String NOT_MEANT = "topic-not-meant";
+
+    private static final int LISTED = 9;
+
+    private final TopicService service;
+    private final TopicRepository topics;
+    private final ParticipantRepository participants;
+    private final TopicNotifications notices;
+    private final PollCommands polls;
+    private final NegotiationCommands negotiations;
+
+    TopicCommands(
+            TopicService service,
+            TopicRepository topics,
+            ParticipantRepository participants,
+            TopicNotifications notices,
+            PollCommands polls,
+            NegotiationCommands negotiations) {
+        this.service = service;
+        this.topics = topics;
+        this.participants = participants;
+        this.notices = notices;
+        this.polls = polls;
+        this.negotiations = negotiations;
+    }
+
+    @Override
+    public List<ChatCommand> commands() {
+        return List.of(
+                typed(
+                        "(?:我们?[想要]议(?!价)(?:一议|一下)?|我们?[想要]?(?:提议|提一?个议题|有个提议)|(?:我?建议|能不能|可不可以|希望|想请|我想[和跟]?)(?:大家|大伙儿?|邻居们?|咱们|社区|组织|一起|开个?会){1,4}(?:商量|议|讨论){1,2}(?:一议|一下|下)?)[:：,，\\s]*(?<words>.{0,300}?)",
+                        this::propose),
+                ChatCommand.of("topic-proposal", this::propose),
+                typed(
+                        "(?:看看?|查查?)?(?:议题|议事)|(?:最近|现在|小区|社区|大家|都){0,3}(?:有(?:什么|啥|哪些)议题|正?在(?:议|商量|讨论)些?(?:什么|啥)事?)[啊呀呢]?|(?:投票|表决)的?结果.{0,5}|(?:什么时候|啥时候|几点|在哪[里儿]?)开会[啊呀呢]?",
+                        (arguments, context) -> list(context, topic -> true),
+                        CONFIDENTIAL),
+                typed(
+                        "(?:我的)?(?:协商|调解)(?:得?怎么样了?|进度|到哪一?步了)?",
+                        (arguments, context) -> list(context, Topic::closed)
+                                .filter(reply -> !reply.name().equals("topic-none")),
+                        CONFIDENTIAL),
+                typed("议题\\s*(?<words>[0-9]{1,9})", this::show),
+                ChatCommand.of("topic", this::show),
+                ChatCommand.of("topic-comment", this::comment),
+                ChatCommand.of("topic-rating", this::rate),
+                ChatCommand.of(NOT_MEANT, this::takeBack, FORWARDS),
+                typed("(?<words>.{2,8}?)(?:归谁管|谁负责|归谁负责)[啊呀呢]?", (arguments, context) -> Mono.justOrEmpty(
+                                notices.forums().responsibleFor(arguments.words()))
+                        .map(found -> Notice.of("topic-responsibility")
+                                .with("text", found.matter())
+                                .with("name", found.who()))));
+    }
+
+    private Mono<Notice> propose(Arguments arguments, MessageContext context) {
+        if (arguments.words().length() < 3) {
+            return Mono.just(Notice.of("topic-what").asking(ChatQuestion.of(TEXT, "topic-proposal", 0)));
+        }
+        Place place = context.placeIn(arguments.words())
+                .filter(named -> named.kind() != Place.Kind.SPOT)
+                .or(() -> Optional.ofNullable(context.home()).map(context.directory()::compoundOf))
+                .orElse(null);
+        return service.propose(
+                        context.sender(),
+                        new Topic.Draft(
+                                notices.forums().forPlace(place).id(),
+                                false,
+                                place == null ? null : place.id(),
+                                MeetingLines.title(arguments.words()),
+                                arguments.words()))
+                .map(notices::status);
+    }
+
+    private Mono<Notice> list(MessageContext context, Predicate<Topic> wanted) {
+        return topics.concerning(context.resident())
+                .filter(wanted)
+                .take(LISTED)
+                .collectList()
+                .flatMap(all -> switch (all.size()) {
+                    case 0 -> Mono.just(Notice.of("topic-none"));
+                    case 1 -> show(all.get(0), context);
+                    default -> Mono.just(Notice.of("topic-list").asking(choice(all)));
+                });
+    }
+
+    static ChatQuestion choice(List<Topic> topics) {
+        return ChatQuestion.choice("topic", 0)
+                .withOptions(topics.stream()
+                        .map(topic -> ChatQuestion.Option.of(topic.id(), topic.title()))
+                        .toList())
+                .asFollowUp();
+    }
+
+    private Mono<Notice> show(Arguments arguments, MessageContext context) {
+        return topics.find(arguments.option())
+                .filterWhen(topic -> participants
+                        .find(topic.id(), context.sender())
+                        .hasElement()
+                        .map(takesPart -> takesPart || topic.isPublic()))
+                .flatMap(topic -> show(topic, context))
+                .defaultIfEmpty(Notice.of("topic-unknown"));
+    }
+
+    private Mono<Notice> show(Topic topic, MessageContext context) {
+        if (topic.closed()) {
+            return negotiations.show(topic, context);
+        }
+        Notice status = notices.status(topic);
+        return polls.ask(topic, context)
+                .switchIfEmpty(polls.result(topic).map(lines -> (topic.status() == Topic.Status.OPEN
+                                ? status.asking(ChatQuestion.of(TEXT, "topic-comment", topic.id()))
+                                : status)
+                        .with("list", lines)));
+    }
+
+    private Mono<Notice> comment(Arguments arguments, MessageContext context) {
+        String words = arguments.words();
+        return concerning(arguments.number(), context)
+                .filter(topic -> AnswerPatterns.isSentence(words)
+                        && !AnswerPatterns.isRefusal(words)
+                        && !context.isReport(words))
+                .flatMap(topic -> {
+                    boolean done = topic.status() == Topic.Status.DONE;
+                    return service.comment(
+                                    topic.id(),
+                                    context.sender(),
+                                    done ? TopicEntry.Kind.FEEDBACK : stance(words),
+                                    "",
+                                    words)
+                            .map(entry -> notices.notice(done ? "topic-feedback-noted" : "topic-commented", topic)
+                                    .asking(ChatQuestion.choice(NOT_MEANT, entry)
+                                            .asFollowUp()));
+                });
+    }
+
+    static TopicEntry.Kind stance(String words) {
+        if (words.matches("(?s)[不别](?![错反如]).*|.*(?:(?<!不)反对|不太?(?:同意|赞成|支持)).*")) {
+            return TopicEntry.Kind.AGAINST;
+        }
+        return words.matches("(?s).*(?:同意|赞成|支持|附议|不反对).*") ? TopicEntry.Kind.FOR : TopicEntry.Kind.COMMENT;
+    }
+
+    private Mono<Notice> rate(Arguments arguments, MessageContext context) {
+        int score = arguments.option();
+        return concerning(arguments.number(), context)
+                .filter(topic -> topic.status() == Topic.Status.DONE && score >= 1 && score <= 5)
+                .delayUntil(topic -> participants
+                        .rate(topic.id(), context.sender(), score)
+                        .then(service.comment(
+                                topic.id(), context.sender(), TopicEntry.Kind.FEEDBACK, "", arguments.comment())))
+                .map(topic -> (score <= 2 && arguments.comment().isEmpty()
+                                ? notices.notice("topic-rated-low", topic)
+                                        .asking(ChatQuestion.of(TEXT, "topic-comment", topic.id()))
+                                : notices.notice("topic-rated", topic))
+                        .with("count", score));
+    }
+
+    private Mono<Topic> concerning(long id, MessageContext context) {
+        return topics.find(id)
+                .filter(Topic::isPublic)
+                .filterWhen(topic -> notices.concerns(topic, context.resident(), context.directory()));
+    }
+
+    private Mono<Notice> takeBack(Arguments arguments, MessageContext context) {
+        return topics.entry(arguments.number())
+                .filter(entry -> context.sender().equals(entry.residentId()) && entry.kind() != TopicEntry.Kind.OFFER)
+                .flatMap(entry -> topics.deleteEntry(entry.topicId(), entry.id())
+                        .thenReturn(Notice.of(NOT_MEANT).with("text", entry.content())));
+    }
+}

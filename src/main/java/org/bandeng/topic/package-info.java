@@ -1,0 +1,27 @@
+/** Something to decide (议题), from the first report to the rating. Mediation and bargaining are closed topics. */
+@ApplicationModule(
+        allowedDependencies = {
+            "chinese",
+            "community",
+            "conversation",
+            "data",
+            "dialog",
+            "issue",
+            "media",
+            "notification",
+            "poll",
+            "portal",
+            "text",
+            "ticket",
+            "ui",
+            "understanding",
+            "volunteer",
+            "web",
+            "wechat",
+            "yaml"
+        })
+@NullMarked
+package org.bandeng.topic;
+
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

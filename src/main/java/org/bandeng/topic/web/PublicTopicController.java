@@ -1,0 +1,173 @@
+package org.bandeng.topic.web;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.bandeng.community.Places;
+import org.bandeng.community.Resident;
+import org.bandeng.community.Residents;
+import org.bandeng.conversation.WebComments;
+import org.bandeng.poll.PollRepository;
+import org.bandeng.poll.PollService;
+import org.bandeng.portal.LoginByWeChat;
+import org.bandeng.text.Markup;
+import org.bandeng.topic.Participant;
+import org.bandeng.topic.ParticipantRepository;
+import org.bandeng.topic.Topic;
+import org.bandeng.topic.TopicEntry;
+import org.bandeng.topic.TopicNotifications;
+import org.bandeng.topic.TopicRepository;
+import org.bandeng.topic.TopicService;
+import org.bandeng.ui.Times;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.ModelAttribute;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.server.ResponseStatusException;
+import org.springframework.web.server.ServerWebExchange;
+import reactor.core.publisher.Mono;
+
+/** The residents' page of a topic, and the public list of measures. Voting, commenting and rating need WeChat's login. */
+@Controller
+class PublicTopicController {
+
+    private final TopicService service;
+    private final TopicRepository topics;
+    private final ParticipantRepository participants;
+    private final TopicNotifications notices;
+    private final PollRepository polls;
+    private final PollService pollService;
+    private final LoginByWeChat login;
+    private final Residents residents;
+    private final Places places;
+    private final Times times;
+
+    PublicTopicController(
+            TopicService service,
+            TopicRepository topics,
+            ParticipantRepository participants,
+            TopicNotifications notices,
+            PollRepository polls,
+            PollService pollService,
+            LoginByWeChat login,
+            Residents residents,
+            Places places,
+            Times times) {
+        this.service = service;
+        this.topics = topics;
+        this.participants = participants;
+        this.notices = notices;
+        this.polls = polls;
+        this.pollService = pollService;
+        this.login = login;
+        this.residents = residents;
+        this.places = places;
+        this.times = times;
+    }
+
+    /** What a resident sends: a vote for a poll, a mark, or a reason. */
+    record Answer(
+            @Nullable String token,
+            @Nullable Long poll,
+            @Nullable List<Integer> option,
+            @Nullable Integer score,
+            @Nullable String stance,
+            @Nullable String words) {}
+
+    @GetMapping("/r/measures")
+    String measures(@RequestParam Optional<Integer> year, Model model) {
+        int shown = year.orElse(times.today().getYear());
+        model.addAttribute("year", shown)
+                .addAttribute("measures", topics.measuresOf(shown))
+                .addAttribute("forums", notices.forums())
+                .addAttribute("times", times);
+        return "topic/public-measures";
+    }
+    /** A hidden topic and one that does not exist look the same. */
+    @GetMapping("/r/topics/{id}")
+    Mono<String> page(@PathVariable long id, ServerWebExchange exchange, Model model) {
+        boolean anonymous = login.whose(exchange).isEmpty();
+        if (anonymous && exchange.getRequest().getQueryParams().containsKey("login")) {
+            return Mono.just(login.ask(exchange, 1));
+        }
+        Mono<Participant> me = resident(exchange).flatMap(resident -> participants.find(id, resident.id()));
+        return topics.find(id)
+                .filterWhen(topic -> me.hasElement().map(takesPart -> takesPart || topic.isPublic()))
+                .map(topic -> {
+                    model.addAttribute("topic", topic)
+                            .addAttribute("view", TopicView.load(topic, topics, participants, polls))
+                            .addAttribute("me", me)
+                            .addAttribute("reports", topics.reports(id).count())
+                            .addAttribute("token", login.formToken(exchange))
+                            .addAttribute("forums", notices.forums())
+                            .addAttribute("directory", places.directory())
+                            .addAttribute("times", times);
+                    return "topic/public";
+                })
+                .switchIfEmpty(
+                        anonymous
+                                ? Mono.fromSupplier(() -> login.ask(exchange, 1))
+                                : Mono.error(new ResponseStatusException(HttpStatus.NOT_FOUND)));
+    }
+
+    @PostMapping("/r/topics/{id}")
+    Mono<String> answer(@PathVariable long id, @ModelAttribute Answer answer, ServerWebExchange exchange) {
+        return resident(exchange)
+                .filter(resident -> login.isOwnForm(exchange, String.valueOf(answer.token)))
+                .flatMap(resident -> topics.find(id)
+                        .filter(Topic::isPublic)
+                        .flatMap(topic -> answer.poll == null
+                                ? say(topic, resident, answer)
+                                : vote(answer.poll, resident, answer)))
+                .defaultIfEmpty("refused")
+                .map(said -> "redirect:/r/topics/" + id + "?said=" + said);
+    }
+    /** The form says all: an option without a tick is rejected. */
+    private Mono<String> vote(long poll, Resident resident, Answer answer) {
+        List<Integer> ticked = Objects.requireNonNullElse(answer.option, List.of());
+        return pollService
+                .vote(
+                        poll,
+                        resident,
+                        IntStream.rangeClosed(1, 9)
+                                .map(option -> ticked.contains(option) ? option : -option)
+                                .boxed()
+                                .toList())
+                .map(vote -> vote.outcome().name());
+    }
+
+    private Mono<String> say(Topic topic, Resident resident, Answer answer) {
+        String words = Markup.removed(WebComments.typed(answer.words));
+        int score = Objects.requireNonNullElse(answer.score, 0);
+        TopicEntry.Kind stance = Stream.of(TopicEntry.Kind.FOR, TopicEntry.Kind.AGAINST)
+                .filter(kind -> kind.name().equals(answer.stance))
+                .findFirst()
+                .orElse(TopicEntry.Kind.COMMENT);
+        return places.directory()
+                .filterWhen(directory -> notices.concerns(topic, resident, directory))
+                .flatMap(concerned -> {
+                    if (topic.status() == Topic.Status.DONE && score >= 1 && score <= 5) {
+                        return participants
+                                .rate(topic.id(), resident.id(), score)
+                                .then(service.comment(topic.id(), resident.id(), TopicEntry.Kind.FEEDBACK, "", words))
+                                .thenReturn("noted");
+                    }
+                    return topic.isActive()
+                            ? service.comment(topic.id(), resident.id(), stance, "", words)
+                                    .map(entry -> "noted")
+                                    .defaultIfEmpty("enough")
+                            : Mono.empty();
+                });
+    }
+
+    private Mono<Resident> resident(ServerWebExchange exchange) {
+        return Mono.justOrEmpty(login.whose(exchange)).flatMap(residents::named);
+    }
+}

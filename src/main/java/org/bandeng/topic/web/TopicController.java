@@ -1,0 +1,249 @@
+package org.bandeng.topic.web;
+
+import static org.bandeng.data.ValidationException.require;
+import static org.bandeng.topic.web.TopicAccess.after;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import org.bandeng.community.Places;
+import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffMember;
+import org.bandeng.data.ValidationException;
+import org.bandeng.poll.Poll;
+import org.bandeng.poll.PollRepository;
+import org.bandeng.poll.PollService;
+import org.bandeng.ticket.Actor;
+import org.bandeng.ticket.PlannedTicketService;
+import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.Tickets;
+import org.bandeng.topic.Measure;
+import org.bandeng.topic.MeetingService;
+import org.bandeng.topic.ParticipantRepository;
+import org.bandeng.topic.Topic;
+import org.bandeng.topic.TopicNotifications;
+import org.bandeng.topic.TopicRepository;
+import org.bandeng.topic.TopicService;
+import org.bandeng.ui.Form;
+import org.bandeng.ui.Times;
+import org.bandeng.volunteer.VolunteerRepository;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** The page of a topic with its reports, poll, decision and result. */
+@Controller
+@RequestMapping("/inbox/topics/{id:[0-9]+}")
+class TopicController {
+
+    private final TopicService service;
+    private final MeetingService meetings;
+    private final TopicRepository topics;
+    private final ParticipantRepository participants;
+    private final TopicNotifications notices;
+    private final TopicForms forms;
+    private final PollRepository polls;
+    private final PollService pollService;
+    private final PlannedTicketService plannedTickets;
+    private final Tickets tickets;
+    private final VolunteerRepository volunteers;
+    private final StaffAccounts staff;
+    private final Places places;
+    private final Times times;
+
+    TopicController(
+            TopicService service,
+            MeetingService meetings,
+            TopicRepository topics,
+            ParticipantRepository participants,
+            TopicNotifications notices,
+            TopicForms forms,
+            PollRepository polls,
+            PollService pollService,
+            PlannedTicketService plannedTickets,
+            Tickets tickets,
+            VolunteerRepository volunteers,
+            StaffAccounts staff,
+            Places places,
+            Times times) {
+        this.service = service;
+        this.meetings = meetings;
+        this.topics = topics;
+        this.participants = participants;
+        this.notices = notices;
+        this.forms = forms;
+        this.polls = polls;
+        this.pollService = pollService;
+        this.plannedTickets = plannedTickets;
+        this.tickets = tickets;
+        this.volunteers = volunteers;
+        this.staff = staff;
+        this.places = places;
+        this.times = times;
+    }
+
+    @GetMapping
+    String page(Topic topic, Form form, Model model) {
+        model.addAttribute("user", form.user())
+                .addAttribute("editable", TopicAccess.mayChange(topic, form))
+                .addAttribute("view", TopicView.load(topic, topics, participants, polls))
+                .addAttribute("reports", reports(topic, form))
+                .addAttribute("assignees", meetings.assignees())
+                .addAttribute("volunteers", volunteers.confirmed(form.scope()))
+                .addAttribute("me", staff.find(form.user().id()))
+                .addAttribute("drafts", staff.find(form.user().id()).flatMap(me -> drafts(topic, me)))
+                .addAttribute("forums", notices.forums())
+                .addAttribute("directory", places.directory())
+                .addAttribute("times", times);
+        return topic.closed() ? "topic/closed" : "topic/topic";
+    }
+
+    private Flux<Ticket> reports(Topic topic, Form form) {
+        return topics.reports(topic.id()).concatMap(tickets::numbered).filter(ticket -> form.scope()
+                .contains(ticket.place()));
+    }
+    /** The decision form starts with what the meeting resolved, else with what the last poll passed. */
+    private Mono<List<Measure.Draft>> drafts(Topic topic, StaffMember me) {
+        return meetings.resolutions(topic, me)
+                .filter(resolved -> !resolved.isEmpty() || topic.status() != Topic.Status.OPEN)
+                .switchIfEmpty(polls.ofTopic(topic.id())
+                        .next()
+                        .filter(Poll::closed)
+                        .flatMap(polls::tally)
+                        .flatMapIterable(tally -> tally.poll().captions(tally.passed()))
+                        .filter(option -> !option.matches("(?:不|反对|同意|赞成).*"))
+                        .map(option ->
+                                new Measure.Draft(option, me, times.today().plusWeeks(2)))
+                        .collectList());
+    }
+
+    @PostMapping
+    Mono<String> describe(Topic topic, Form form) {
+        Topic.Draft draft = forms.draft(form);
+        return after(
+                service.describe(
+                        publicId(topic),
+                        draft,
+                        form.user().id(),
+                        forms.meeting(form),
+                        forms.poll(form, draft.place(), draft.title())),
+                topic,
+                "");
+    }
+
+    @PostMapping("/reports")
+    Mono<String> attach(Topic topic, Form form) {
+        return after(
+                plannedTickets
+                        .findAll(form.numbers("tickets"), form.scope())
+                        .flatMap(found -> topics.attach(topic.id(), found)),
+                topic,
+                "reports");
+    }
+
+    @PostMapping("/reports/remove")
+    Mono<String> detach(Topic topic, Form form) {
+        return after(topics.detach(topic.id(), form.number("item")), topic, "reports");
+    }
+
+    @PostMapping("/poll")
+    Mono<String> openPoll(Topic topic, Form form) {
+        require(form.has("options"), "options", "options");
+        return after(
+                service.invite(publicId(topic), null, forms.poll(form, topic.placeId(), topic.title())), topic, "poll");
+    }
+    /** Takes a show of hands, closes the poll, or both. */
+    @PostMapping("/poll/count")
+    Mono<String> count(Topic topic, Form form) {
+        return after(
+                openPoll(topic).flatMap(poll -> {
+                    List<String> fields = IntStream.rangeClosed(
+                                    1, poll.options().size())
+                            .mapToObj(option -> "hands" + option)
+                            .toList();
+                    boolean shown = fields.stream().anyMatch(form::has);
+                    require(!shown || !poll.multiple() || form.has("voters"), "required", "voters");
+                    return (shown
+                                    ? pollService.hands(
+                                            poll.id(),
+                                            fields.stream().map(form::number).toList(),
+                                            form.number("voters"))
+                                    : Mono.empty())
+                            .then(form.has("close") ? service.closePoll(poll.id()) : Mono.empty());
+                }),
+                topic,
+                "poll");
+    }
+
+    @PostMapping("/poll/paper")
+    Mono<String> paper(Topic topic, Form form) {
+        List<Integer> options =
+                form.numbers("option").stream().map(Long::intValue).toList();
+        return after(
+                openPoll(topic)
+                        .flatMap(poll -> pollService.paper(
+                                poll.id(), form.place("place"), form.text("room", 10), options, form.has("replace"))),
+                topic,
+                "paper");
+    }
+
+    @PostMapping("/decision")
+    Mono<String> decide(Topic topic, Form form) {
+        return after(
+                meetings.assignees()
+                        .collectList()
+                        .flatMap(assignees -> service.decide(
+                                publicId(topic),
+                                form.optional("rule", 300),
+                                forms.measures(form, assignees),
+                                Actor.staff(form.user().id()))),
+                topic,
+                "decision");
+    }
+
+    @PostMapping("/measures/strike")
+    Mono<String> strike(Topic topic, Form form) {
+        return after(
+                service.strike(
+                        topic.id(),
+                        form.number("item"),
+                        form.text("reason", 100),
+                        form.user().id()),
+                topic,
+                "decision");
+    }
+
+    @PostMapping("/result")
+    Mono<String> finish(Topic topic, Form form) {
+        return after(
+                reports(topic, form)
+                        .map(ticket -> ticket.number().value())
+                        .filter(number ->
+                                !topic.closed() && form.numbers("solved").contains(number))
+                        .collectList()
+                        .flatMap(solved -> service.finish(
+                                topic.id(),
+                                form.text("result", 300),
+                                solved,
+                                form.user().id())),
+                topic,
+                "result");
+    }
+
+    @PostMapping("/drop")
+    Mono<String> drop(Topic topic, Form form) {
+        return after(service.drop(topic.id(), form.text("reason", 300)), topic, "result");
+    }
+
+    private Mono<Poll> openPoll(Topic topic) {
+        return polls.openOf(topic.id()).switchIfEmpty(ValidationException.error("changed"));
+    }
+    /** Polls and tickets would show a closed topic to others. */
+    private static long publicId(Topic topic) {
+        require(!topic.closed(), "changed", "");
+        return topic.id();
+    }
+}

@@ -1,0 +1,100 @@
+package org.bandeng.topic.web;
+
+import static org.bandeng.data.ValidationException.require;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.bandeng.community.Place;
+import org.bandeng.community.PlaceId;
+import org.bandeng.community.StaffMember;
+import org.bandeng.poll.Poll;
+import org.bandeng.topic.Forum;
+import org.bandeng.topic.Measure;
+import org.bandeng.topic.Topic;
+import org.bandeng.topic.TopicNotifications;
+import org.bandeng.ui.Form;
+import org.bandeng.understanding.PersonalData;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Reads the parts that several forms of a topic share. */
+@Component
+class TopicForms {
+
+    /** As many rows as the decision form may have. */
+    private static final int MOST_MEASURES = 20;
+
+    private final TopicNotifications notices;
+    private final Clock clock;
+
+    TopicForms(TopicNotifications notices, Clock clock) {
+        this.notices = notices;
+        this.clock = clock;
+    }
+
+    Topic.Draft draft(Form form) {
+        Place place = form.place("place");
+        String title = form.text("title", Topic.LONGEST_TITLE);
+        String description = form.optional("description", 500);
+        require(place == null || place.kind() != Place.Kind.SPOT, "nobody-lives-there", "place");
+        require(form.has("checked") || PersonalData.in(title).isEmpty(), "personal", "title");
+        Forum forum = notices.forums()
+                .forum(form.optional("forum", 40))
+                .orElse(notices.forums().forPlace(place));
+        return new Topic.Draft(forum.id(), false, place == null ? null : place.id(), title, description);
+    }
+    /** Null if the form names no meeting. */
+    Topic.@Nullable Meeting meeting(Form form) {
+        if (!form.has("meetingAt") && !form.has("venue")) {
+            return null;
+        }
+        Instant at = form.parsed("meetingAt", LocalDateTime::parse)
+                .atZone(clock.getZone())
+                .toInstant();
+        require(at.isAfter(clock.instant().minus(Duration.ofHours(3))), "past", "meetingAt");
+        return new Topic.Meeting(at, form.text("venue", 40));
+    }
+    /** Null if the form has no poll. A poll closes at 21:00 of its last day, by default after a week. */
+    @Nullable Poll poll(Form form, @Nullable PlaceId place, String title) {
+        if (!form.has("options") && !form.has("question")) {
+            return null;
+        }
+        LocalDate until = form.has("until")
+                ? form.parsed("until", LocalDate::parse)
+                : LocalDate.now(clock).plusWeeks(1);
+        List<String> options = form.lines("options", 300).stream()
+                .map(line -> line.replaceFirst("^[1-9](?:[、)）]|\\.(?![0-9]))\\s*(?=.)", ""))
+                .toList();
+        return new Poll(
+                0,
+                0,
+                place,
+                form.has("question") ? form.text("question", 80) : title,
+                options,
+                form.has("multiple"),
+                form.parsed("audience", Poll.Audience::valueOf),
+                form.has("named"),
+                form.number("electorate"),
+                form.number("quorum"),
+                Math.max(51, form.number("majority")),
+                until.atTime(21, 0).atZone(clock.getZone()).toInstant(),
+                false);
+    }
+
+    List<Measure.Draft> measures(Form form, List<StaffMember> assignees) {
+        return IntStream.range(0, MOST_MEASURES)
+                .filter(row -> form.has("measure" + row))
+                .mapToObj(row -> {
+                    LocalDate due = form.parsed("due" + row, LocalDate::parse);
+                    require(!due.isBefore(LocalDate.now(clock)), "past", "due" + row);
+                    return new Measure.Draft(
+                            form.text("measure" + row, 100), form.staff("assignee" + row, assignees), due);
+                })
+                .toList();
+    }
+}

@@ -1,0 +1,84 @@
+package org.bandeng.topic.web;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import org.bandeng.poll.Poll;
+import org.bandeng.poll.PollRepository;
+import org.bandeng.poll.Tally;
+import org.bandeng.topic.Measure;
+import org.bandeng.topic.Participant;
+import org.bandeng.topic.ParticipantRepository;
+import org.bandeng.topic.Topic;
+import org.bandeng.topic.TopicEntry;
+import org.bandeng.topic.TopicRepository;
+import org.bandeng.understanding.PersonalData;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+
+/**
+ * Everything on the page of a topic.
+ *
+ * @param tallies latest first
+ */
+record TopicView(
+        Topic topic,
+        List<TopicEntry> allEntries,
+        List<Participant> allParticipants,
+        List<Tally> tallies,
+        List<Measure> measures) {
+
+    static Mono<TopicView> load(
+            Topic topic, TopicRepository topics, ParticipantRepository participants, PollRepository polls) {
+        return topics.entries(topic.id())
+                .collectList()
+                .flatMap(entries -> participants.of(topic.id()).collectList().flatMap(people -> polls.ofTopic(
+                                topic.id())
+                        .concatMap(polls::tally)
+                        .collectList()
+                        .zipWith(
+                                topics.measures(topic.id()).collectList(),
+                                (tallies, measures) -> new TopicView(topic, entries, people, tallies, measures))));
+    }
+    /** @param kinds names of {@link TopicEntry.Kind} with blanks between them */
+    public List<TopicEntry> entries(String kinds) {
+        return allEntries.stream()
+                .filter(entry -> List.of(kinds.split(" ")).contains(entry.kind().name()))
+                .toList();
+    }
+
+    public List<Participant> participants(String roles) {
+        return allParticipants.stream()
+                .filter(each -> roles.contains(each.role().name()))
+                .toList();
+    }
+
+    public @Nullable Poll openPoll() {
+        return tallies.stream()
+                .map(Tally::poll)
+                .filter(poll -> !poll.closed())
+                .findFirst()
+                .orElse(null);
+    }
+
+    public String rating() {
+        return "%.1f"
+                .formatted(participants("RATER").stream()
+                        .mapToInt(Participant::score)
+                        .average()
+                        .orElse(0));
+    }
+    /** Hides names and numbers of people from the public. */
+    public String masked(String words) {
+        return PersonalData.masked(words);
+    }
+
+    /** The decision without the lines of its measures. */
+    public String rule() {
+        return topic.decision()
+                .lines()
+                .filter(line -> measures.stream()
+                        .noneMatch(measure ->
+                                line.startsWith(measure.publicContent()) && line.contains(measure.responsible())))
+                .collect(Collectors.joining("\n"));
+    }
+}

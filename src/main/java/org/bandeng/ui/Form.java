@@ -1,0 +1,94 @@
+package org.bandeng.ui;
+
+import java.time.DateTimeException;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.bandeng.community.Place;
+import org.bandeng.community.Scope;
+import org.bandeng.community.StaffMember;
+import org.bandeng.data.ValidationException;
+import org.bandeng.text.Markup;
+import org.bandeng.web.StaffUser;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.MultiValueMap;
+
+/**
+ * A form that a member of the staff has sent. A controller method gets it as a parameter. Each getter throws a
+ * {@link ValidationException} that names the field if its value cannot be used.
+ *
+ * @param scope the places that the user is responsible for
+ * @param placeReader finds the places that words may name
+ */
+public record Form(
+        MultiValueMap<String, String> fields, StaffUser user, Scope scope, Function<String, List<Place>> placeReader) {
+
+    /** Whether a field is filled in, or a box is ticked. */
+    public boolean has(String name) {
+        return !value(name).isEmpty();
+    }
+    /** Returns a text without markup; it may be empty. */
+    public String optional(String name, int longest) {
+        ValidationException.require(value(name).length() <= longest, "too-long", name);
+        return value(name);
+    }
+
+    public String text(String name, int longest) {
+        ValidationException.require(has(name), "required", name);
+        return optional(name, longest);
+    }
+    /** Returns the different lines of a text area that are not blank. */
+    public List<String> lines(String name, int longest) {
+        return optional(name, longest)
+                .lines()
+                .map(String::strip)
+                .filter(line -> !line.isEmpty())
+                .distinct()
+                .toList();
+    }
+    /** Returns a number from 0 to 999,999,999; 0 if the field is empty. */
+    public int number(String name) {
+        ValidationException.require(value(name).matches("[0-9]{0,9}"), "invalid", name);
+        return has(name) ? Integer.parseInt(value(name)) : 0;
+    }
+    /** Returns all numbers in a field, or in several boxes with the same name. */
+    public List<Long> numbers(String name) {
+        return Pattern.compile("\\p{Nd}{1,18}")
+                .matcher(String.join(" ", fields.getOrDefault(name, List.of())))
+                .results()
+                .map(each -> Long.valueOf(each.group()))
+                .distinct()
+                .toList();
+    }
+    /** Returns a required value, such as {@code parsed("day", LocalDate::parse)}. */
+    public <T> T parsed(String name, Function<String, T> parser) {
+        try {
+            return parser.apply(text(name, 100));
+        } catch (DateTimeException | IllegalArgumentException e) {
+            throw new ValidationException("invalid", name);
+        }
+    }
+    /** Returns a place within the user's scope; null if the field is empty, which means the whole community. */
+    public @Nullable Place place(String name) {
+        List<Place> found = has(name) ? placeReader.apply(text(name, 100)) : List.of();
+        ValidationException.require(
+                has(name) ? found.size() == 1 && scope.contains(found.get(0).id()) : scope.isEverywhere(),
+                "place",
+                name);
+        return found.isEmpty() ? null : found.get(0);
+    }
+    /** Returns the colleague who was chosen from those offered. */
+    public StaffMember staff(String name, List<StaffMember> offered) {
+        return offered.stream()
+                .filter(each -> each.id().value() == number(name))
+                .findFirst()
+                .orElseThrow(() -> new ValidationException("required", name));
+    }
+
+    private String value(String name) {
+        return Markup.removed(Objects.requireNonNullElse(fields.getFirst(name), ""))
+                .replaceAll("[\\p{Cntrl}&&[^\\n]]", "")
+                .strip();
+    }
+}

@@ -1,0 +1,78 @@
+package org.bandeng.ui;
+
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.bandeng.community.Place;
+import org.bandeng.community.PlaceDirectory;
+import org.bandeng.community.Places;
+import org.bandeng.community.Scopes;
+import org.bandeng.conversation.PublishedDialogs;
+import org.bandeng.data.ValidationException;
+import org.bandeng.web.StaffUser;
+import org.springframework.core.MethodParameter;
+import org.springframework.web.bind.WebDataBinder;
+import org.springframework.web.bind.annotation.ControllerAdvice;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.InitBinder;
+import org.springframework.web.reactive.BindingContext;
+import org.springframework.web.reactive.config.WebFluxConfigurer;
+import org.springframework.web.reactive.result.method.HandlerMethodArgumentResolver;
+import org.springframework.web.reactive.result.method.annotation.ArgumentResolverConfigurer;
+import org.springframework.web.server.ServerWebExchange;
+import reactor.core.publisher.Mono;
+
+/** Gives controllers their {@link Form}, and returns to the page if the form is rejected. The browser restores what was typed. */
+@ControllerAdvice
+class FormAdvice implements WebFluxConfigurer, HandlerMethodArgumentResolver {
+
+    /** A form is sent to its page, or to a path below it. */
+    private static final Pattern PAGE = Pattern.compile("/inbox/[a-z]+(?:/[0-9]+)?");
+
+    private final Scopes scopes;
+    private final Places places;
+    private final PublishedDialogs dialogs;
+
+    FormAdvice(Scopes scopes, Places places, PublishedDialogs dialogs) {
+        this.scopes = scopes;
+        this.places = places;
+        this.dialogs = dialogs;
+    }
+
+    @Override
+    public void configureArgumentResolvers(ArgumentResolverConfigurer configurer) {
+        configurer.addCustomResolver(this);
+    }
+
+    @Override
+    public boolean supportsParameter(MethodParameter parameter) {
+        return parameter.getParameterType() == Form.class;
+    }
+
+    @Override
+    public Mono<Object> resolveArgument(MethodParameter parameter, BindingContext context, ServerWebExchange exchange) {
+        return StaffUser.current().flatMap(user -> scopes.of(user.id()).flatMap(scope -> exchange.getFormData()
+                .zipWith(
+                        places.directory(),
+                        (fields, directory) -> new Form(fields, user, scope, words -> placesNamed(words, directory)))));
+    }
+
+    private List<Place> placesNamed(String words, PlaceDirectory directory) {
+        List<Place> exact = directory.places().stream()
+                .filter(place -> place.fullName().equals(words))
+                .toList();
+        return exact.isEmpty() ? dialogs.release().placeIn(words, directory).places() : exact;
+    }
+    /** These are loaded by the id in the URL. Nothing of a request is bound to them. */
+    @InitBinder({"topic", "activity"})
+    void readOnly(WebDataBinder binder) {
+        binder.setDeclarativeBinding(true);
+    }
+
+    @ExceptionHandler
+    String rejected(ValidationException problem, ServerWebExchange exchange) {
+        Matcher page = PAGE.matcher(exchange.getRequest().getPath().value());
+        return "redirect:%s?problem=%s&field=%s"
+                .formatted(page.lookingAt() ? page.group() : "/inbox", problem.code(), problem.field());
+    }
+}

@@ -1,0 +1,116 @@
+package org.bandeng.visit;
+
+import java.nio.ByteBuffer;
+import java.time.DayOfWeek;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import org.bandeng.community.Encryption;
+import org.bandeng.community.Secrets;
+import org.bandeng.community.StaffId;
+import org.bandeng.data.Sql;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Repository;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Stores recipients, encrypted, and their visits. */
+@Repository
+public class VisitRepository {
+
+    /** Between the encrypted parts; forms remove it. */
+    private static final String SEPARATOR = "\u001f";
+
+    private final Sql sql;
+    private final Encryption encryption;
+
+    VisitRepository(Sql sql, Secrets secrets) {
+        this.sql = sql;
+        this.encryption = new Encryption(secrets, "care");
+    }
+
+    private record Row(long id, ByteBuffer sealed, StaffId stewardId, StaffId coordinatorId, int day, LocalTime at) {}
+    /** Fetches the key, or makes one. Nothing can be read or written before. */
+    public Mono<Void> ready() {
+        return encryption.ready();
+    }
+    /** Returns those whom a colleague visits or telephones. */
+    public Flux<Recipient> knownTo(StaffId staff) {
+        return recipients(
+                "select * from visit_recipient where $1 in (steward_id, coordinator_id) order by day, at, id", staff);
+    }
+    /** Returns those whose coordinator has left, has no WeChat or may not open the page. */
+    public Flux<Recipient> withoutCoordinator() {
+        return recipients("""
+                select r.* from visit_recipient r join staff s on s.id = coordinator_id
+                where s.left_at is not null or s.resident_id is null or s.role not in ('dispatcher', 'admin')""");
+    }
+
+    Mono<Recipient> find(long id) {
+        return recipients("select * from visit_recipient where id = $1", id).next();
+    }
+    /** Adds a recipient with the id 0, and changes any other. */
+    Mono<Recipient> save(Recipient recipient) {
+        Recipient.Details details = recipient.details();
+        ByteBuffer sealed = encryption.encrypted(String.join(
+                SEPARATOR,
+                details.name(),
+                details.place(),
+                details.phone(),
+                details.relative(),
+                details.note(),
+                details.consent()));
+        return recipients(
+                        recipient.id() == 0
+                                ? "insert into visit_recipient (sealed, steward_id, coordinator_id, day, at) select $2, $3, $4, $5, $6 where $1 = 0 returning *"
+                                : "update visit_recipient set (sealed, steward_id, coordinator_id, day, at) = ($2, $3, $4, $5, $6) where id = $1 returning *",
+                        recipient.id(),
+                        sealed,
+                        recipient.stewardId(),
+                        recipient.coordinatorId(),
+                        recipient.day().getValue(),
+                        recipient.time())
+                .next();
+    }
+
+    Mono<Void> delete(Recipient recipient) {
+        return sql.execute("delete from visit_recipient where id = $1", recipient.id());
+    }
+    /** Returns a recipient's visits, latest first. */
+    public Flux<Visit> visitsOf(Recipient recipient) {
+        return sql.query(Visit.class, "select * from visit where recipient_id = $1 order by id desc", recipient.id());
+    }
+    /** Empty if that day has a visit already, or the last one is not over. */
+    Mono<Visit> begin(Recipient recipient, LocalDate day, Instant now) {
+        return sql.queryFirst(Visit.class, """
+                insert into visit (recipient_id, due_on, status, since) select $1, $2, 'asked', $3
+                where not exists (select 1 from visit where recipient_id = $1 and status not in ('seen', 'reached')) on conflict do nothing returning *""", recipient.id(), day, now);
+    }
+
+    Mono<Visit> lock(long id) {
+        return sql.queryFirst(Visit.class, "select * from visit where id = $1 for update", id);
+    }
+
+    Mono<Visit> move(Visit visit, Visit.Status status, Instant now, @Nullable StaffId by) {
+        return sql.queryFirst(
+                Visit.class,
+                "update visit set status = $2, since = $3, changed_by = $4 where id = $1 returning *",
+                visit.id(),
+                status,
+                now,
+                by);
+    }
+
+    private Flux<Recipient> recipients(String query, Object... parameters) {
+        return sql.query(Row.class, query, parameters).map(row -> {
+            String[] parts = encryption.decrypted(row.sealed).split(SEPARATOR, -1);
+            return new Recipient(
+                    row.id,
+                    new Recipient.Details(parts[0], parts[1], parts[2], parts[3], parts[4], parts[5]),
+                    row.stewardId,
+                    row.coordinatorId,
+                    DayOfWeek.of(row.day),
+                    row.at);
+        });
+    }
+}

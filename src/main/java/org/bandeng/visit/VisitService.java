@@ -1,0 +1,223 @@
+package org.bandeng.visit;
+
+import static org.bandeng.data.ValidationException.require;
+
+import java.time.Clock;
+import java.time.LocalTime;
+import java.time.ZonedDateTime;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffId;
+import org.bandeng.community.StaffMember;
+import org.bandeng.conversation.Transcript;
+import org.bandeng.data.JobHandler;
+import org.bandeng.data.JobScheduler;
+import org.bandeng.data.Rows;
+import org.bandeng.notification.ChatQuestion;
+import org.bandeng.notification.Notice;
+import org.bandeng.notification.NotificationService;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.annotation.Transactional;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Asks for the weekly visit and follows it up until somebody has seen or reached the recipient. */
+@Service
+public class VisitService implements JobHandler {
+
+    /** The chat command for what happened at the door. */
+    public static final String DOOR = "visit-door";
+
+    /** The chat command for what happened on the telephone. */
+    public static final String PHONE = "visit-phone";
+
+    private static final String WEEKLY = "visit-weekly";
+    private static final String SILENCE = "visit-silence";
+    private static final List<String> NEEDED_TEMPLATES =
+            List.of("visit-asked", "visit-again", "visit-call", "visit-overdue", "visit-alarm");
+    private static final LocalTime EARLIEST = LocalTime.of(7, 0);
+    private static final LocalTime LATEST = LocalTime.of(18, 0);
+
+    private final VisitRepository visits;
+    private final NotificationService notifications;
+    private final StaffAccounts staff;
+    private final Transcript transcript;
+    private final JobScheduler scheduler;
+    private final Clock clock;
+
+    VisitService(
+            VisitRepository visits,
+            NotificationService notifications,
+            StaffAccounts staff,
+            Transcript transcript,
+            JobScheduler scheduler,
+            Clock clock) {
+        this.visits = visits;
+        this.notifications = notifications;
+        this.staff = staff;
+        this.transcript = transcript;
+        this.scheduler = scheduler;
+        this.clock = clock;
+    }
+
+    /** Whether every notice reaches both colleagues, also if they have not written for days. */
+    public Mono<Boolean> isDeliverable(Recipient recipient) {
+        return colleagues(recipient)
+                .concatMap(colleague -> Flux.fromIterable(NEEDED_TEMPLATES)
+                        .concatMap(notice -> notifications.alwaysReaches(colleague, notice)))
+                .all(reaches -> reaches);
+    }
+    /** Adds or changes a recipient. An open visit is told again. Fails with a {@link ValidationException} unless alarms can be delivered. */
+    @Transactional
+    public Mono<Void> save(Recipient draft) {
+        require(!draft.time().isBefore(EARLIEST) && !draft.time().isAfter(LATEST), "daytime", "time");
+        return isDeliverable(draft)
+                .doOnNext(deliverable -> require(deliverable, "undeliverable", "steward"))
+                .then(visits.save(draft))
+                .delayUntil(this::scheduleNext)
+                .flatMapMany(recipient -> visits.visitsOf(recipient)
+                        .filter(visit -> !visit.isOver())
+                        .concatMap(visit -> tell(recipient, visit, null)))
+                .then();
+    }
+    /** Deletes a recipient with all visits and all that was said of them. */
+    @Transactional
+    public Mono<Void> forget(Recipient recipient) {
+        return visits.visitsOf(recipient)
+                .map(Visit::id)
+                .collectList()
+                .flatMap(ids -> notifications.erase("visit-", ids))
+                .then(transcript.eraseConfidential(recipient.details().name()))
+                .then(visits.delete(recipient));
+    }
+    /** Records a finding and returns the reply. The reply names a colleague whom WeChat cannot reach. */
+    @Transactional
+    public Mono<Notice> report(Recipient recipient, long id, Visit.Finding finding, StaffId by) {
+        return visits.lock(id)
+                .filter(visit -> visit.recipientId() == recipient.id())
+                .flatMap(before -> {
+                    Visit.Status next = before.after(finding, clock.instant());
+                    if (next == before.status()) {
+                        return Mono.just(notice(recipient, before));
+                    }
+                    return move(before, next, by)
+                            .flatMap(visit -> (before.status() == Visit.Status.ASKED && by.equals(recipient.stewardId())
+                                            ? Mono.just("")
+                                            : tell(recipient, visit, by))
+                                    .map(unreached -> (visit.status() == Visit.Status.CALL
+                                                            && !by.equals(recipient.coordinatorId())
+                                                    ? notice("visit-passed-on", recipient, visit)
+                                                    : notice(recipient, visit))
+                                            .with("staff.name", unreached)));
+                });
+    }
+    /** The notice that says what is to be done now. */
+    public Notice notice(Recipient recipient, Visit visit) {
+        if (visit.isOver()) {
+            return notice("visit-well", recipient, visit);
+        }
+        Notice notice = notice("visit-" + visit.status().name().toLowerCase(Locale.ROOT), recipient, visit)
+                .asking(ChatQuestion.choice(
+                        visit.isUrgent() && visit.status() != Visit.Status.ALARM ? PHONE : DOOR, visit.id()));
+        return visit.isUrgent() ? notice.urgent() : notice;
+    }
+
+    private static Notice notice(String name, Recipient recipient, Visit visit) {
+        Recipient.Details details = recipient.details();
+        return Notice.of(name)
+                .with("number", visit.id())
+                .with("name", details.name())
+                .with("place", details.place())
+                .with("phone", details.phone())
+                .with("text", details.relative())
+                .with("note", details.note())
+                .inConfidence();
+    }
+
+    private Mono<Visit> move(Visit visit, Visit.Status status, @Nullable StaffId by) {
+        return notifications
+                .withdraw(DOOR, visit.id())
+                .then(notifications.withdraw(PHONE, visit.id()))
+                .then(scheduler.schedule(SILENCE, visit.id(), clock.instant().plus(status.patience())))
+                .then(visits.move(visit, status, clock.instant(), by));
+    }
+    /** Notifies whoever must act, and returns the names of those whom WeChat cannot reach. The other colleague is then told in their place. */
+    private Mono<String> tell(Recipient recipient, Visit visit, @Nullable StaffId sender) {
+        Notice notice = notice(recipient, visit);
+        List<StaffId> due =
+                switch (visit.status()) {
+                    case ASKED, WAITING, AGAIN -> List.of(recipient.stewardId());
+                    case CALL -> List.of(recipient.coordinatorId());
+                    default -> List.of(recipient.stewardId(), recipient.coordinatorId());
+                };
+        Flux<StaffId> others = colleagues(recipient).filter(each -> !each.equals(sender));
+        return names(others.filter(due::contains)
+                        .filterWhen(
+                                each -> notifications.sendToStaff(each, notice).map(told -> !told)))
+                .delayUntil(unreached -> others.filter(each -> !unreached.isEmpty() && !due.contains(each))
+                        .concatMap(each -> notifications.sendToStaff(each, notice)))
+                .delayUntil(unreached -> visit.isUrgent()
+                                && (!unreached.isEmpty() || sender == null && visit.status() != Visit.Status.CALL)
+                        ? tellDispatchers(recipient, visit)
+                        : Mono.empty());
+    }
+    /** Dispatchers learn which colleagues to call, not whom it is about. */
+    private Mono<Void> tellDispatchers(Recipient recipient, Visit visit) {
+        return names(colleagues(recipient))
+                .flatMapMany(names -> staff.atDeskAndInWeChat()
+                        .transform(Rows::readAll)
+                        .filter(member -> member.role().isAtLeast(StaffMember.Role.DISPATCHER))
+                        .map(StaffMember::id)
+                        .filter(id -> !id.equals(recipient.stewardId()) && !id.equals(recipient.coordinatorId()))
+                        .concatMap(id -> notifications.sendToStaff(
+                                id,
+                                Notice.of("visit-orphaned")
+                                        .with("number", visit.id())
+                                        .with("name", names)
+                                        .urgent()
+                                        .inConfidence())))
+                .then();
+    }
+
+    private Mono<String> names(Flux<StaffId> colleagues) {
+        return colleagues.concatMap(staff::find).map(StaffMember::name).collect(Collectors.joining("、"));
+    }
+
+    private static Flux<StaffId> colleagues(Recipient recipient) {
+        return Flux.just(recipient.coordinatorId(), recipient.stewardId()).distinct();
+    }
+
+    private Mono<Void> scheduleNext(Recipient recipient) {
+        return scheduler.schedule(WEEKLY, recipient.id(), recipient.nextVisit(ZonedDateTime.now(clock)));
+    }
+
+    @Override
+    public Map<String, LongFunction<Mono<Void>>> jobs() {
+        return Map.of(WEEKLY, id -> visits.find(id).flatMap(this::begin), SILENCE, this::followUp);
+    }
+    /** Nobody is sent to a door at night because the program was down. */
+    private Mono<Void> begin(Recipient recipient) {
+        ZonedDateTime now = ZonedDateTime.now(clock);
+        if (now.toLocalTime().isBefore(EARLIEST) || now.toLocalTime().isAfter(LATEST.plusHours(3))) {
+            return scheduler.schedule(WEEKLY, recipient.id(), now.plusHours(1).toInstant());
+        }
+        return scheduleNext(recipient)
+                .then(visits.begin(recipient, now.toLocalDate(), now.toInstant()))
+                .flatMap(visit -> move(visit, Visit.Status.ASKED, null))
+                .flatMap(visit -> tell(recipient, visit, null))
+                .then();
+    }
+
+    private Mono<Void> followUp(long id) {
+        return visits.lock(id)
+                .filter(visit -> !visit.isOver())
+                .flatMap(visit -> move(visit, visit.afterSilence(), null))
+                .flatMap(visit -> visits.find(visit.recipientId()).flatMap(recipient -> tell(recipient, visit, null)))
+                .then();
+    }
+}

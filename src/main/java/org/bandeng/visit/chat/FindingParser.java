@@ -1,0 +1,49 @@
+package org.bandeng.visit.chat;
+
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.bandeng.visit.Visit;
+
+/** Reads what a steward or a coordinator found. Bad news wins: a wrong "all is well" would end the search. Pure. */
+final class FindingParser {
+
+    private static final String NOT_REACHED = "没有?打通|打不通|[没无]有?人接|不接电话|电话.{0,3}(?:[没不]接|不通)|关机|停机|联系不[上到]|没有?联系[上到]";
+    private static final String NO_ANSWER =
+            "没有?人(?:应|答|开门|在)|[没不]开门|敲.{0,8}(?:没|不)有?(?:人|动静|反应|应|开)|没有?[见看][到着]人?|家里没人|不在家";
+    private static final String REACHED = "打通了|电话通了|联系[上到]了|接电话了";
+    private static final String SEEN = "已经?看望|看望过?了|[见看][到着](?:人|她|他|老人)了|见[到着过]了|去看过了";
+
+    /** Matches every line that may contain a finding. */
+    static final String ANY =
+            "(?<words>(?=.{0,60}?(?:" + String.join("|", NOT_REACHED, NO_ANSWER, REACHED, SEEN) + ")).{2,200})";
+
+    private static final Pattern DOUBT = Pattern.compile("[吗?？]|了没|[没不未](?!事|问题|错|用担心|啥|什么)|儿子|女儿|家属|家里人|邻居|但|等|要是|如果");
+    private static final Pattern OTHER_SUBJECT = Pattern.compile("物业|师傅|下水|管道|马桶|电梯|门禁|编号|工单|业主|车主");
+
+    private FindingParser() {}
+    /** Whether the words are about a ticket rather than a visit. */
+    static boolean isAboutWork(String words) {
+        return OTHER_SUBJECT.matcher(words).find();
+    }
+    /** Empty if the words leave a doubt, such as 打通了她儿子的电话 or 刚才没人应，现在见到人了. */
+    static Optional<Visit.Finding> parse(String words) {
+        if (has(REACHED + "|" + SEEN, words.replaceAll(NOT_REACHED + "|" + NO_ANSWER + "|去看过了(?=.*[没不](?!事|错))", ""))) {
+            return DOUBT.matcher(words).find()
+                    ? Optional.empty()
+                    : Optional.of(has(SEEN, words) ? Visit.Finding.SEEN : Visit.Finding.REACHED);
+        }
+        if (has(NOT_REACHED, words)) {
+            return Optional.of(has(NO_ANSWER, words) ? Visit.Finding.NEITHER : Visit.Finding.NOT_REACHED);
+        }
+        return Optional.of(Visit.Finding.NO_ANSWER).filter(finding -> has(NO_ANSWER, words));
+    }
+
+    private static boolean has(String regex, String words) {
+        return Pattern.compile(regex).matcher(words).find();
+    }
+
+    /** What is said besides the good news, such as 倒在地上. */
+    static String besides(String words) {
+        return words.replaceFirst("(?s).*?(?:" + REACHED + "|" + SEEN + ")\\p{P}*", "");
+    }
+}

@@ -1,0 +1,5 @@
+/** Visits in the chat. */
+@NullMarked
+package org.bandeng.visit.chat;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,7 @@
+/** Weekly visits (看望) to people who live alone and have agreed. Only their steward and their coordinator know of them. */
+@ApplicationModule(allowedDependencies = {"community", "conversation", "data", "notification", "ui", "web"})
+@NullMarked
+package org.bandeng.visit;
+
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

@@ -1,0 +1,134 @@
+package org.bandeng.visit.web;
+
+import java.time.DayOfWeek;
+import java.time.LocalTime;
+import java.util.List;
+import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffId;
+import org.bandeng.community.StaffMember;
+import org.bandeng.ui.Form;
+import org.bandeng.ui.Times;
+import org.bandeng.visit.Recipient;
+import org.bandeng.visit.Visit;
+import org.bandeng.visit.VisitRepository;
+import org.bandeng.visit.VisitService;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.server.ResponseStatusException;
+import reactor.core.publisher.Mono;
+
+/** Lists those whom the user looks after. Nobody else sees them, not even an administrator. */
+@Controller
+@RequestMapping("/inbox/visits")
+class VisitController {
+
+    private static final String LIST = "redirect:/inbox/visits";
+    private static final int VISITS_SHOWN = 8;
+
+    private final VisitService service;
+    private final VisitRepository visits;
+    private final StaffAccounts staff;
+    private final Times times;
+
+    VisitController(VisitService service, VisitRepository visits, StaffAccounts staff, Times times) {
+        this.service = service;
+        this.visits = visits;
+        this.staff = staff;
+        this.times = times;
+    }
+
+    record Row(Recipient recipient, List<Visit> visits, boolean deliverable) {}
+
+    @GetMapping
+    String list(Form form, Model model) {
+        model.addAttribute("user", form.user())
+                .addAttribute("times", times)
+                .addAttribute("colleagues", colleagues())
+                .addAttribute("orphans", visits.withoutCoordinator().count())
+                .addAttribute("rows", visits.knownTo(form.user().id()).concatMap(recipient -> visits.visitsOf(recipient)
+                        .take(VISITS_SHOWN)
+                        .collectList()
+                        .zipWith(
+                                service.isDeliverable(recipient),
+                                (last, deliverable) -> new Row(recipient, last, deliverable))));
+        return "visit/list";
+    }
+    /** Adds a recipient, or changes one whose coordinator the user is. */
+    @PostMapping
+    Mono<String> save(Form form) {
+        Recipient.Details details = new Recipient.Details(
+                form.text("name", 40),
+                form.text("address", 40),
+                form.optional("phone", 40),
+                form.optional("relative", 40),
+                form.optional("note", 200),
+                form.text("consent", 200));
+        return (form.has("item") ? coordinated(form).then() : Mono.empty())
+                .then(colleagues())
+                .map(all -> new Recipient(
+                        form.number("item"),
+                        details,
+                        form.staff("steward", all).id(),
+                        form.staff(
+                                        "coordinator",
+                                        all.stream()
+                                                .filter(each -> each.role().isAtLeast(StaffMember.Role.DISPATCHER))
+                                                .toList())
+                                .id(),
+                        form.parsed("day", day -> DayOfWeek.of(Integer.parseInt(day))),
+                        form.parsed("time", LocalTime::parse)))
+                .flatMap(service::save)
+                .thenReturn(LIST);
+    }
+
+    @PostMapping("/finding")
+    Mono<String> report(Form form) {
+        return known(form)
+                .flatMap(recipient -> service.report(
+                        recipient,
+                        form.number("visit"),
+                        form.parsed("finding", Visit.Finding::valueOf),
+                        form.user().id()))
+                .thenReturn(LIST);
+    }
+
+    @PostMapping("/remove")
+    Mono<String> forget(Form form) {
+        return coordinated(form).flatMap(service::forget).thenReturn(LIST);
+    }
+    /** An administrator takes over from coordinators who have left, and from their stewards if those have left too. */
+    @PostMapping("/adopt")
+    Mono<String> adopt(Form form) {
+        StaffId me = form.user().id();
+        if (!form.user().isAdmin()) {
+            throw new ResponseStatusException(HttpStatus.FORBIDDEN);
+        }
+        return visits.withoutCoordinator()
+                .concatMap(each -> Mono.just(
+                                new Recipient(each.id(), each.details(), each.stewardId(), me, each.day(), each.time()))
+                        .filterWhen(service::isDeliverable)
+                        .defaultIfEmpty(new Recipient(each.id(), each.details(), me, me, each.day(), each.time()))
+                        .flatMap(service::save))
+                .then(Mono.just(LIST));
+    }
+
+    private Mono<List<StaffMember>> colleagues() {
+        return staff.present().filter(member -> member.weChat() != null).collectList();
+    }
+
+    private Mono<Recipient> known(Form form) {
+        return visits.knownTo(form.user().id())
+                .filter(each -> each.id() == form.number("item"))
+                .next();
+    }
+
+    private Mono<Recipient> coordinated(Form form) {
+        return known(form)
+                .filter(each -> each.coordinatorId().equals(form.user().id()))
+                .switchIfEmpty(Mono.error(() -> new ResponseStatusException(HttpStatus.NOT_FOUND)));
+    }
+}

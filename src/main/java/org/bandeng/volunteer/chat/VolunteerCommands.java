@@ -1,0 +1,169 @@
+package org.bandeng.volunteer.chat;
+
+import static org.bandeng.conversation.ChatCommand.Flag.PICTURES;
+import static org.bandeng.conversation.ChatCommand.typed;
+import static org.bandeng.notification.ChatQuestion.Type.TEXT;
+import static org.bandeng.volunteer.VolunteerAssignment.Status.ASKED;
+import static org.bandeng.volunteer.VolunteerAssignment.Status.DECLINED;
+import static org.bandeng.volunteer.VolunteerAssignment.Status.DONE;
+import static org.bandeng.volunteer.VolunteerAssignment.Status.TAKEN;
+
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.bandeng.chinese.ChineseNumerals;
+import org.bandeng.conversation.ChatCommand;
+import org.bandeng.conversation.ChatCommand.Arguments;
+import org.bandeng.conversation.ChatFeature;
+import org.bandeng.conversation.MessageContext;
+import org.bandeng.conversation.Transcript;
+import org.bandeng.notification.ChatQuestion;
+import org.bandeng.notification.Notice;
+import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.Tickets;
+import org.bandeng.volunteer.VolunteerAssignment;
+import org.bandeng.volunteer.VolunteerRepository;
+import org.bandeng.volunteer.VolunteerService;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+
+/** Lets residents offer a skill, take a request and say how it went. */
+@Component
+class VolunteerCommands implements ChatFeature {
+
+    private static final Pattern DURATION = Pattern.compile("([0-9]{1,3}|[一二两三四五六七八九十]{1,3})?个?(半|\\.5)?个?(小时|钟头|分钟)");
+
+    private final VolunteerService service;
+    private final VolunteerRepository volunteers;
+    private final Tickets tickets;
+    private final Transcript transcript;
+
+    VolunteerCommands(
+            VolunteerService service, VolunteerRepository volunteers, Tickets tickets, Transcript transcript) {
+        this.service = service;
+        this.volunteers = volunteers;
+        this.tickets = tickets;
+        this.transcript = transcript;
+    }
+
+    @Override
+    public List<ChatCommand> commands() {
+        return List.of(
+                typed(
+                        "(?:我[想要愿意来也]{1,3}(?:报名)?[当做]个?(?:志愿者|能人)|(?:能人|志愿者)报名|报名(?:能人|志愿者)|我(?=[会是懂](?!投诉|在家)[^?？]{1,40}(?:(?:可以|愿意|能)(?:给大家|给邻居)?(?:帮忙|帮大家|帮邻居)|可以找我|义务)))[:：,，\\s]*(?<words>.{0,80}?)",
+                        this::offer),
+                ChatCommand.of("volunteer-skills", this::offer),
+                typed("我?(?:要?退出|不想?[当做])(?:志愿者|能人)了?", (arguments, context) -> volunteers
+                        .remove(context.sender())
+                        .map(left -> Notice.of("volunteer-left"))),
+                typed("志愿(?:任务|服务)", this::open),
+                ChatCommand.of(
+                        VolunteerService.REQUEST,
+                        (arguments, context) ->
+                                about(arguments, context, (ticket, own) -> answer(ticket, own, arguments))),
+                ChatCommand.of(
+                        VolunteerService.TASK,
+                        (arguments, context) ->
+                                about(arguments, context, (ticket, own) -> report(ticket, own, arguments, context)),
+                        PICTURES));
+    }
+
+    private Mono<Notice> offer(Arguments arguments, MessageContext context) {
+        return arguments.words().length() < 2
+                ? Mono.just(Notice.of("volunteer-skills").asking(ChatQuestion.of(TEXT, "volunteer-skills", 0)))
+                : volunteers
+                        .offer(context.sender(), context.homeName(), arguments.words())
+                        .thenReturn(Notice.of("volunteer-offered").with("text", arguments.words()));
+    }
+    /** Shows what a template message could only announce. */
+    private Mono<Notice> open(Arguments arguments, MessageContext context) {
+        return volunteers
+                .assignmentsOf(context.sender())
+                .filter(own -> own.status() == ASKED || own.status() == TAKEN)
+                .concatMap(own -> Mono.justOrEmpty(own.ticketNumber())
+                        .flatMap(tickets::numbered)
+                        .filter(ticket -> ticket.status().isOpen())
+                        .map(ticket -> own.status() == ASKED
+                                ? VolunteerService.request(ticket)
+                                : VolunteerService.task(VolunteerService.TASK, ticket)))
+                .next()
+                .defaultIfEmpty(Notice.of("volunteer-nothing"));
+    }
+
+    private Mono<Notice> about(
+            Arguments arguments, MessageContext context, BiFunction<Ticket, VolunteerAssignment, Mono<Notice>> action) {
+        return volunteers
+                .assignmentsOf(context.sender())
+                .filter(own -> own.ticketNumber() != null && own.ticketNumber().value() == arguments.number())
+                .next()
+                .flatMap(own -> Mono.justOrEmpty(own.ticketNumber())
+                        .flatMap(tickets::numbered)
+                        .flatMap(ticket -> action.apply(ticket, own)));
+    }
+
+    private Mono<Notice> answer(Ticket ticket, VolunteerAssignment own, Arguments arguments) {
+        return arguments.option() == 1
+                ? service.take(ticket, own)
+                        .map(taken -> taken
+                                ? VolunteerService.task(VolunteerService.TASK, ticket)
+                                : Notice.of("volunteer-late"))
+                : decline(ticket, own, arguments);
+    }
+
+    private Mono<Notice> decline(Ticket ticket, VolunteerAssignment own, Arguments arguments) {
+        return service.report(ticket, own, DECLINED, "volunteer-note-declined", arguments.comment(), 0)
+                .thenReturn(Notice.of("volunteer-declined"));
+    }
+
+    private Mono<Notice> report(Ticket ticket, VolunteerAssignment own, Arguments arguments, MessageContext context) {
+        Long photo = context.media();
+        if (own.status() != TAKEN && own.status() != DONE
+                || arguments.words().isEmpty() && !ticket.status().isOpen()) {
+            return Mono.empty();
+        }
+        ChatQuestion more = ChatQuestion.of(TEXT, VolunteerService.TASK, arguments.number());
+        if (photo != null && arguments.words().isEmpty()) {
+            return transcript
+                    .show(context.sender(), List.of(photo), ticket.id())
+                    .thenReturn(
+                            own.status() == DONE
+                                    ? Notice.of("volunteer-noted").asking(more)
+                                    : Notice.of("volunteer-photo")
+                                            .asking(ChatQuestion.choice(VolunteerService.TASK, arguments.number())));
+        }
+        return switch (arguments.option()) {
+            case 1, 2 ->
+                service.report(
+                                ticket,
+                                own,
+                                DONE,
+                                arguments.option() == 1 ? "volunteer-note-done" : "volunteer-note-problem",
+                                arguments.comment(),
+                                minutes(arguments.comment()))
+                        .then(transcript.mediaOf(ticket.id()).hasElements())
+                        .map(shown -> arguments.option() == 2 || own.needsPhoto() && !shown
+                                ? Notice.of("volunteer-photo-wanted").asking(more)
+                                : Notice.of("volunteer-noted"));
+            case 3 -> decline(ticket, own, arguments);
+            default ->
+                service.report(
+                                ticket,
+                                own,
+                                own.status(),
+                                "volunteer-note-added",
+                                arguments.words(),
+                                minutes(arguments.words()))
+                        .thenReturn(Notice.of("volunteer-noted").asking(more));
+        };
+    }
+
+    private static int minutes(String words) {
+        Matcher time = DURATION.matcher(words);
+        if (!time.find()) {
+            return 0;
+        }
+        int count = time.group(1) == null ? 0 : ChineseNumerals.parse(time.group(1));
+        return time.group(3).equals("分钟") ? count : count * 60 + (time.group(2) == null ? 0 : 30);
+    }
+}

@@ -1,0 +1,55 @@
+package org.bandeng.topic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.LocalDate;
+import java.util.Map;
+import org.bandeng.community.StaffId;
+import org.bandeng.community.StaffMember;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MeetingLinesTest {
+
+    private static final LocalDate MONDAY = LocalDate.parse("2026-12-07");
+
+    private static StaffMember person(String name) {
+        return new StaffMember(new StaffId(1), "", name, StaffMember.Role.STEWARD, null);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                装六个桩，赵师傅负责，下周五前 | 装六个桩 | 赵师傅 | 2026-12-18
+                补种月季，月底前完成 | 补种月季 | 主持人 | 2026-12-31
+                赵师傅三天内换灯 | 赵师傅三天内换灯 | 赵师傅 | 2026-12-10
+                刷墙 1月5号 | 刷墙 | 主持人 | 2027-01-05
+                每周三打扫车棚 | 每周三打扫车棚 | 主持人 | 2026-12-21
+                """)
+    void aMeasureHasAPersonAndADay(String line, String content, String name, LocalDate due) {
+        assertThat(MeetingLines.measure(line, Map.of("赵师傅", person("赵师傅")), person("主持人"), MONDAY))
+                .isEqualTo(new Measure.Draft(content, person(name), due));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                大家决定：1.换灯；2.刷墙 | [换灯, 刷墙]
+                就这么定了，装充电桩 | [装充电桩]
+                决定不了，下次再说 | []
+                老周说他决定搬走 | []
+                决定装几个了吗 | []
+                """)
+    void whatIsAResolution(String line, String expected) {
+        assertThat(MeetingLines.resolutions(line)).hasToString(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                举手：赞成8反对1 | {赞成=8, 反对=1}
+                同意的有十二户，不同意的两户 | {同意=12, 不同意=2}
+                9户同意，2户反对 | {同意=9, 反对=2}
+                老周说灯太暗 | {}
+                """)
+    void handsAreCounted(String line, String expected) {
+        assertThat(MeetingLines.hands(line)).hasToString(expected);
+    }
+}

@@ -1,0 +1,111 @@
+package org.bandeng.topic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import org.bandeng.TownStories;
+import org.bandeng.support.Clerk;
+import org.bandeng.support.TestResident;
+import org.junit.jupiter.api.Test;
+
+/** The cases of the founding documents that are settled in confidence. */
+class NegotiationStoriesIT extends TownStories {
+
+    private TestResident joins(String topic, String party) throws Exception {
+        TestResident resident = TestResident.of(program);
+        assertThat(resident.event("SCAN", "negotiation:0:" + code(topic, party)))
+                .contains("参加");
+        return resident;
+    }
+
+    private String code(String topic, String party) throws Exception {
+        return page(topic).select("#parties li:contains(" + party + ") code").text();
+    }
+
+    @Test
+    void fiveThousandAndThreeThousandMeetAtFour() throws Exception {
+        String topic = sends("/inbox/topics", "/closed", "title=装修震裂了墙", "parties=李女士\n周先生");
+        String used = code(topic, "李女士");
+        TestResident li = joins(topic, "李女士");
+        TestResident zhou = joins(topic, "周先生");
+        TestResident stranger = TestResident.of(program);
+        assertThat(stranger.event("SCAN", "negotiation:0:" + used)).contains("用过了");
+        assertThat(li.says("我家墙裂了，得赔我5000")).contains("给对方看吗");
+        li.says("可以");
+        li.sendsPicture("the-crack");
+        zhou.says("跟你们交个底，4200以内都行");
+        zhou.says("别告诉他");
+        zhou.says("我只能出3000");
+        assertThat(zhou.says("1")).contains("李女士（第 1 轮）：我家墙裂了，得赔我5000");
+        assertThat(shown(phoneOf(li), topic.replace("/inbox", "/r")).text())
+                .contains("周先生 第 1 轮 我只能出3000")
+                .doesNotContain("4200");
+
+        sends(topic, "/terms", "terms=周先生赔3500元");
+        String outdated = choice(zhou, "3500元", "同意");
+        zhou.says("同意");
+        hears(li, "3500元");
+        assertThat(li.says("不同意，太少了")).contains("接着谈");
+        sends(topic, "/terms", "terms=周先生一周内赔4000元");
+        hears(li, "4000元");
+        assertThat(li.says("同意，但是要先道歉")).contains("一字一句");
+        assertThat(li.says("同意")).contains("等各方都确认");
+        assertThat(zhou.taps(outdated, "同意")).contains("已经改过");
+        taps(zhou, "4000元", "同意");
+        hears(li, "各方都确认了");
+        assertThat(page(topic + "/sheet").text()).contains("调解协议书", "赔4000元", "李女士（签字");
+
+        for (TestResident party : List.of(li, zhou, convenor)) {
+            assertThat(page("/inbox/residents/" + idOf(party)).text())
+                    .doesNotContain("5000", "3000", "4200", "4000", "震裂");
+        }
+        Clerk colleague = new Clerk(program);
+        colleague.logIn("wangfang", "never-used");
+        assertThat(shown(colleague, "/inbox/topics").text()).doesNotContain("震裂");
+        for (String path : List.of(
+                topic,
+                topic + "/sheet",
+                "/inbox/media/" + program.value("select id from media where resident_id = " + idOf(li)))) {
+            assertThat(colleague.get(path).statusCode()).as(path).isEqualTo(404);
+        }
+        assertThat(phoneOf(stranger).get(topic.replace("/inbox", "/r")).statusCode())
+                .isEqualTo(404);
+        assertThat(stranger.says("议题 " + found(topic, "(\\d+)"))).contains("没有找到");
+
+        clock.goOn(Duration.ofDays(31));
+        hears(li, "都做到了吗");
+        li.says("钱收到了");
+        assertThat(page(topic).text()).contains("回访：都做到了");
+        assertFewForms();
+    }
+
+    @Test
+    void workersAskFiveHundredAndAreOfferedThree() throws Exception {
+        String topic = sends("/inbox/topics", "/closed", "forum=集体协商", "title=保洁员的工资", "parties=工会\n公司", "members=职工");
+        TestResident union = joins(topic, "工会");
+        TestResident cleaner = joins(topic, "职工");
+        joins(topic, "职工");
+        assertThat(cleaner.says("夏天想要高温补贴")).contains("只有主持的人看得到");
+        union.says("每月涨500");
+        union.says("给对方看");
+        sends(topic, "/entries", "kind=OFFER", "author=公司", "content=每月涨300");
+        union.says("那就涨400");
+        union.says("好");
+        assertThat(page(topic).text()).contains("工会 第 1 轮 每月涨500", "公司 第 1 轮 每月涨300", "工会 第 2 轮 那就涨400", "高温补贴");
+        sends(topic, "/terms", "terms=每月涨400，另发高温补贴");
+        taps(union, "一字一句", "同意");
+        sends(topic, "/terms/signed");
+        hears(cleaner, "每月涨400，另发高温补贴");
+        assertFewForms();
+    }
+
+    @Test
+    void aPartyCanStillReportAndCallForHelp() throws Exception {
+        TestResident li = joins(sends("/inbox/topics", "/closed", "title=漏水赔偿", "parties=楼上\n楼下"), "楼下");
+        assertThat(li.says("2号楼2单元楼道灯坏了")).contains("别的事");
+        assertThat(li.says("别的事")).contains("编号");
+        assertThat(li.says("我要他赔2000")).contains("漏水赔偿");
+        assertThat(li.says("2号楼着火了")).contains("119");
+    }
+}

@@ -1,0 +1,131 @@
+package org.bandeng.visit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.bandeng.TownStories;
+import org.bandeng.community.ResidentId;
+import org.bandeng.notification.Notice;
+import org.bandeng.notification.NotificationService;
+import org.bandeng.support.Clerk;
+import org.bandeng.support.TestResident;
+import org.junit.jupiter.api.Test;
+
+/** The weekly visit to somebody who lives alone, and what follows when nobody opens the door. */
+class VisitStoriesIT extends TownStories {
+
+    private static final String VISITS = "/inbox/visits";
+
+    private String enters(String name) throws Exception {
+        return tries(
+                VISITS,
+                "",
+                "name=" + name,
+                "address=5号楼1单元301",
+                "phone=13900001111",
+                "consent=本人当面同意",
+                "steward=" + staffId("陈秀英"),
+                "day=1",
+                "time=09:30");
+    }
+
+    private void theVisitIsDue(String... names) throws Exception {
+        for (String name : names) {
+            assertThat(enters(name)).isEqualTo(VISITS);
+        }
+        clock.becomes(today() + "T09:31");
+        Stream.of(names).forEach(name -> hears(stewardChen, "今天请去看看" + name));
+    }
+
+    @Test
+    void theAlarmComesBeforeAnyOtherDialog() throws Exception {
+        theVisitIsDue("孙奶奶");
+        assertThat(livingAt("5号楼1单元302").taps(choice(stewardChen, "孙奶奶", "见到人了"), "见到人了"))
+                .doesNotContain("孙奶奶");
+        assertThat(stewardChen.says("敲了半天门没人应，灯也没亮")).contains("两个小时后");
+        clock.becomes(today() + "T11:32");
+        assertThat(taps(stewardChen, "请再去看一次", "没人应")).contains("由负责的同事打电话").doesNotContain("微信发不到");
+        assertThat(hears(convenor, "还没有人见到孙奶奶")).contains("13900001111");
+
+        assertThat(convenor.says("路灯不亮")).contains("？");
+        assertThat(convenor.says("没打通")).contains("请马上上门");
+        hears(stewardChen, "孙奶奶（5号楼1单元301）联系不上");
+        assertThat(convenor.says("打通了她女儿的电话")).contains("请马上上门");
+        assertThat(convenor.says("打通了")).contains("孙奶奶联系上了");
+        hears(stewardChen, "孙奶奶联系上了");
+        assertThat(convenor.says("打通了")).contains("已经有结果了");
+        assertThat(program.rows("select 1 from ticket where resident_id = " + idOf(convenor)))
+                .isEmpty();
+    }
+
+    @Test
+    void nobodyElseKnowsAndConsentCanBeTakenBack() throws Exception {
+        theVisitIsDue("吴爷爷");
+        assertThat(stewardChen.says("吴爷爷见到了，挺好的")).contains("联系上了");
+        Clerk colleague = new Clerk(program);
+        colleague.logIn("wangfang", "never-used");
+        assertThat(shown(colleague, VISITS).text()
+                        + page("/inbox/residents/" + idOf(stewardChen)).text())
+                .doesNotContain("吴爷爷");
+        assertThat(program.value("select position(convert_to('吴爷爷', 'UTF8') in sealed) from visit_recipient"))
+                .isEqualTo(0);
+        assertThat(page("/inbox/audit").text()).contains("看了看望名单");
+        clock.goOn(Duration.ofDays(7));
+        await("next week's visit")
+                .until(() -> program.rows("select 1 from visit").size() == 2);
+        sends(VISITS, "/remove");
+        assertThat(program.rows("select 1 from message m where m::text like '%吴爷爷%' union all select 1 from visit"))
+                .isEmpty();
+    }
+
+    @Test
+    void silenceIsFollowedUp() throws Exception {
+        TestResident dispatcher = linked("王芳");
+        theVisitIsDue("老周");
+        clock.becomes(today() + "T15:32");
+        hears(convenor, "还没有人见到老周");
+        clock.becomes(today() + "T16:33");
+        hears(stewardChen, "到现在还没有消息");
+        assertThat(hears(dispatcher, "负责的同事：管理员、陈秀英")).doesNotContain("老周");
+        sends(VISITS, "/finding", "finding=REACHED");
+        hears(stewardChen, "老周联系上了");
+    }
+
+    @Test
+    void withTwoVisitsTheStewardIsAskedWhich() throws Exception {
+        theVisitIsDue("钱奶奶", "郑爷爷");
+        assertThat(stewardChen.says("见到人了")).contains("哪一位");
+        assertThat(stewardChen.says("郑爷爷")).contains("郑爷爷联系上了");
+        assertThat(stewardChen.says("没人应")).contains("钱奶奶家没人应");
+    }
+
+    @Test
+    void anUndeliverableAlarmIsAdmitted() throws Exception {
+        theVisitIsDue("冯奶奶");
+        clock.becomes(today() + "T15:32");
+        hears(convenor, "还没有人见到冯奶奶");
+        program.rows("update resident set followed = false where id = " + idOf(stewardChen));
+        assertThat(convenor.says("电话没人接")).contains("微信发不到陈秀英那里");
+        assertThat(page(VISITS).text()).contains("警报可能送不到");
+        assertThat(enters("褚爷爷")).contains("undeliverable");
+    }
+
+    @Test
+    void theLastMessageIsKeptForAnAlarm() {
+        TestResident resident = livingAt("2号楼1单元101");
+        List<ResidentId> to = List.of(new ResidentId(Long.parseLong(idOf(resident))));
+        NotificationService notifications = program.bean(NotificationService.class);
+        IntStream.range(0, 6)
+                .forEach(i ->
+                        notifications.send(to, Notice.of("activity-see-you")).block());
+        notifications
+                .send(to, Notice.of("visit-alarm").with("name", "卫奶奶").urgent())
+                .block();
+        weChat.awaitPush(resident.openId(), "卫奶奶");
+        assertThat(weChat.pushesTo(resident.openId())).hasSize(5);
+    }
+}

@@ -274,6 +274,5 @@
   document.addEventListener('click', function (event) {
     const button = event.target.closest('[data-confirm]');
     if (button && !confirm(button.dataset.confirm)) { event.preventDefault(); }
-    if (event.target.closest('[data-print]')) { print(); }
   });
 })();

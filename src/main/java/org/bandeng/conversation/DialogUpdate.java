@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -76,6 +77,11 @@ class DialogUpdate {
                 DialogFiles.save(earlier, file, text.getValue());
                 if (next == null) {
                     Files.delete(folder.resolve(file));
+                    Path stories = folder.resolve(file.replace(".yaml", ".test.yaml"));
+                    if (Files.exists(stories)) {
+                        Files.move(
+                                stories, earlier.resolve(stories.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+                    }
                 } else {
                     DialogFiles.save(folder, file, next);
                 }

@@ -32,6 +32,7 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
 
     private final Path folder;
     private final Path trained;
+    private final CompletableFuture<Void> updated;
     private final CompletableFuture<Void> read;
 
     private volatile LearnedExamples taught = LearnedExamples.NOTHING;
@@ -48,8 +49,8 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
         trained = dataDir.resolve("understanding").resolve("models.bin");
         folder = properties.path().toAbsolutePath().normalize();
         // Beside the start of everything else, which takes as long.
-        read = CompletableFuture.runAsync(() -> {
-            update.run(folder);
+        updated = CompletableFuture.runAsync(() -> update.run(folder));
+        read = updated.thenRunAsync(() -> {
             taught = staffCorrections.taught().blockOptional().orElse(LearnedExamples.NOTHING);
             DialogRelease first = begin(versions, clock).knowing(taught);
             first.understanding().prepare(trained);
@@ -93,6 +94,12 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
             // An update of the program reads scripts in another way.
             return DialogRelease.read(folder);
         }
+    }
+
+    /** Returns the folder once its files were updated with the program. */
+    public Path updatedFolder() {
+        updated.join();
+        return folder;
     }
 
     Path folder() {

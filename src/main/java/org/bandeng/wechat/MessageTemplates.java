@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bandeng.conversation.DialogProperties;
+import org.bandeng.conversation.PublishedDialogs;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.Template;
 import org.bandeng.dialog.yaml.NoticeFiles;
@@ -47,8 +47,8 @@ public class MessageTemplates implements NoticeTemplates {
     private final boolean sandbox;
 
     @Autowired
-    MessageTemplates(DialogProperties dialogs, WeChatProperties properties) {
-        this(dialogs.path().toAbsolutePath().normalize(), properties.appId().isBlank());
+    MessageTemplates(PublishedDialogs dialogs, WeChatProperties properties) {
+        this(dialogs.updatedFolder(), properties.appId().isBlank());
     }
 
     MessageTemplates(Path folder, boolean sandbox) {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bandeng.TownStories;
 import org.bandeng.chinese.ChineseDates;
@@ -322,5 +323,20 @@ class TopicStoriesIT extends TownStories {
                     .hasSize(3);
         });
         assertThat(page("/inbox/tickets/" + reports.get(0)).text()).containsPattern("议题 \\d+ 幸福里1号楼");
+    }
+
+    @Test
+    void votesAtOnceStayWithinTheElectorate() throws Exception {
+        List<TestResident> homes = IntStream.range(101, 107)
+                .mapToObj(room -> livingAt("12号楼1单元" + room))
+                .toList();
+        String topic = sends(TOPICS, "", "title=换不换信箱", "place=12号楼", "options=换\n不换", "electorate=4");
+        homes.forEach(home -> hears(home, "换不换信箱"));
+        List<String> replies =
+                homes.stream().map(home -> home.postsSoon(home.text("1", TestResident.nextMsgId()))).toList().stream()
+                        .map(reply -> reply.join().body())
+                        .toList();
+        assertThat(replies).filteredOn(reply -> reply.contains("您选的是")).hasSize(4);
+        assertThat(publicText(topic)).contains("收到 4 票");
     }
 }

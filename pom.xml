@@ -423,6 +423,8 @@
             </goals>
             <configuration>
               <outputDirectory>${project.build.outputDirectory}</outputDirectory>
+              <!-- Otherwise the files stay away after an IDE has emptied the folder. -->
+              <overWriteReleases>true</overWriteReleases>
               <artifactItems>
                 <artifactItem>
                   <groupId>org.webjars.npm</groupId>

@@ -73,6 +73,8 @@ class ArchitectureTest {
                         "org.bandeng.survey..",
                         "org.bandeng.conversation..",
                         "org.bandeng.notification..")
+                .and()
+                .resideOutsideOfPackage("..web")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("org.springframework.web..", "org.springframework.http..", "io.netty..")

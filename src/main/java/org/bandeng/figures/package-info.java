@@ -1,5 +1,5 @@
 /** What the history of tickets yields in numbers. */
-@ApplicationModule(allowedDependencies = {"community", "ticket"})
+@ApplicationModule(allowedDependencies = {"community", "inbox", "ticket", "ui", "web"})
 @NullMarked
 package org.bandeng.figures;
 

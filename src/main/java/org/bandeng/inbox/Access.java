@@ -15,7 +15,7 @@ import reactor.core.publisher.Mono;
 
 /** What somebody of the staff may see of tickets and residents: those of their part of the community. */
 @Component
-class Access {
+public class Access {
 
     private final Scopes scopes;
     private final Tickets tickets;
@@ -28,12 +28,12 @@ class Access {
     }
 
     /** The tickets that somebody sees. */
-    Mono<TicketVisibility> sight(StaffUser user) {
+    public Mono<TicketVisibility> sight(StaffUser user) {
         return scopes.of(user.id()).map(scope -> new TicketVisibility(user.id(), scope));
     }
 
     /** Whether there is such a ticket, and they see it. */
-    Mono<Boolean> seesTicket(StaffUser user, String number) {
+    public Mono<Boolean> seesTicket(StaffUser user, String number) {
         return sight(user)
                 .flatMap(ticketVisibility -> Mono.justOrEmpty(TicketNumber.parse(number))
                         .flatMap(tickets::numbered)
@@ -42,12 +42,12 @@ class Access {
     }
 
     /** Whether they see a resident: one who lives in their part, or reported or follows something that they see. */
-    Mono<Boolean> seesResident(StaffUser user, ResidentId resident) {
+    public Mono<Boolean> seesResident(StaffUser user, ResidentId resident) {
         return sight(user).flatMap(ticketVisibility -> sees(ticketVisibility, resident));
     }
 
     /** Whether they see whoever sent a picture, voice or video. What was sent in confidence is shown by its feature alone. */
-    Mono<Boolean> seesMedium(StaffUser user, long medium) {
+    public Mono<Boolean> seesMedium(StaffUser user, long medium) {
         return database.sql("""
                 select resident_id from media e where id = :id
                 and resident_id not in (select id from resident where id = e.resident_id and starts_with(open_id, 'caller-office-') and name = '')
@@ -61,7 +61,7 @@ class Access {
     }
 
     /** Those of them that they see, looked up at once. */
-    Mono<Set<ResidentId>> seen(TicketVisibility ticketVisibility, List<ResidentId> residents) {
+    public Mono<Set<ResidentId>> seen(TicketVisibility ticketVisibility, List<ResidentId> residents) {
         if (ticketVisibility.scope().isEverywhere() || residents.isEmpty()) {
             return Mono.just(Set.copyOf(residents));
         }
@@ -85,7 +85,7 @@ class Access {
     }
 
     /** The same for a sight that is known already. */
-    Mono<Boolean> sees(TicketVisibility ticketVisibility, ResidentId resident) {
+    public Mono<Boolean> sees(TicketVisibility ticketVisibility, ResidentId resident) {
         return seen(ticketVisibility, List.of(resident)).map(seen -> !seen.isEmpty());
     }
 }

@@ -18,7 +18,7 @@ import reactor.core.publisher.Mono;
 
 /** What staff can put right about a ticket: the categories that there are, the places, and what residents call them. */
 @Component
-class Corrections {
+public class Corrections {
 
     /** As many as a person takes in at once. */
     private static final int GUESSES = 2;
@@ -37,7 +37,7 @@ class Corrections {
     }
 
     /** Every matter that residents can bring: its title by its name. */
-    Map<String, String> categories() {
+    public Map<String, String> categories() {
         Map<String, String> titles = new LinkedHashMap<>();
         dialogs.scripts().all().stream()
                 .filter(Script::isMatter)
@@ -46,7 +46,7 @@ class Corrections {
     }
 
     /** What the ticket could be besides what it is, most probable first. */
-    Map<String, String> guesses(Ticket ticket) {
+    public Map<String, String> guesses(Ticket ticket) {
         Map<String, String> titles = categories();
         List<String> likely = new ArrayList<>(
                 ticket.words().isEmpty() ? List.of() : dialogs.release().categoriesOf(ticket.words()));
@@ -60,7 +60,7 @@ class Corrections {
     }
 
     /** The names of places with all of the words in them. */
-    Mono<List<String>> placesLike(String text) {
+    public Mono<List<String>> placesLike(String text) {
         String[] words = text.strip().split("\\s+");
         return places.directory().map(placeDirectory -> placeDirectory.places().stream()
                 .map(Place::fullName)
@@ -70,7 +70,7 @@ class Corrections {
     }
 
     /** The place of that full name. */
-    Mono<Place> place(String fullName) {
+    public Mono<Place> place(String fullName) {
         return places.directory()
                 .flatMap(placeDirectory -> Mono.justOrEmpty(placeDirectory.places().stream()
                         .filter(place -> place.fullName().equals(fullName.strip()))
@@ -78,7 +78,7 @@ class Corrections {
     }
 
     /** The place of that full name, or the only one that such words name when residents say them. */
-    Mono<Place> placeSaid(String words) {
+    public Mono<Place> placeSaid(String words) {
         return place(words).switchIfEmpty(Mono.defer(() -> places.directory().flatMap(placeDirectory -> {
             List<Place> read = dialogs.release().placeIn(words, placeDirectory).places();
             return read.size() == 1 ? Mono.just(read.get(0)) : Mono.empty();
@@ -86,13 +86,13 @@ class Corrections {
     }
 
     /** The full name of every place. */
-    Mono<Map<PlaceId, String>> placeNames() {
+    public Mono<Map<PlaceId, String>> placeNames() {
         return places.directory().map(placeDirectory -> placeDirectory.places().stream()
                 .collect(Collectors.toMap(Place::id, Place::fullName)));
     }
 
     /** Whether residents can be understood to mean one place by a name, and nothing else. */
-    Mono<Boolean> canBeName(String name, Place place) {
+    public Mono<Boolean> canBeName(String name, Place place) {
         if (!NAME.matcher(name).matches() || dialogs.release().isOrdinary(name)) {
             return Mono.just(false);
         }

@@ -36,7 +36,7 @@ import org.springframework.web.util.UriComponentsBuilder;
  * @param order {@code due}: by deadline
  * @param after where the page begins
  */
-record ListFilter(
+public record ListFilter(
         @Nullable String view,
         @Nullable String status,
         @Nullable String category,
@@ -55,7 +55,7 @@ record ListFilter(
     private static final String DUE = "due";
 
     /** The list for somebody, as far as {@code sight} reaches. */
-    TicketFilter asTicketFilter(
+    public TicketFilter asTicketFilter(
             StaffUser user, TicketVisibility ticketVisibility, PlaceDirectory placeDirectory, ZoneId zone) {
         boolean mine = MINE.equals(view);
         TicketFilter.View part = mine

@@ -14,7 +14,7 @@ import reactor.core.publisher.Mono;
 
 /** Who has looked at what: the unread marks of the list. */
 @Repository
-class ReadMarks {
+public class ReadMarks {
 
     private final DatabaseClient database;
     private final Clock clock;
@@ -25,7 +25,7 @@ class ReadMarks {
     }
 
     /** Notes that somebody looks at a ticket now. */
-    Mono<Void> look(StaffId staff, Ticket ticket) {
+    public Mono<Void> look(StaffId staff, Ticket ticket) {
         return database.sql("""
                         insert into ticket_seen (staff_id, ticket_id, at) values (:staff, :ticket, :now)
                         on conflict (staff_id, ticket_id) do update set at = excluded.at""")
@@ -36,7 +36,7 @@ class ReadMarks {
     }
 
     /** Those of the open ones of which somebody has not seen the latest: what others did, or what a resident said. */
-    Mono<Set<TicketNumber>> unread(StaffId staff, List<Ticket> tickets) {
+    public Mono<Set<TicketNumber>> unread(StaffId staff, List<Ticket> tickets) {
         Long[] ids = tickets.stream()
                 .filter(ticket -> ticket.status().isOpen())
                 .map(ticket -> ticket.id().value())

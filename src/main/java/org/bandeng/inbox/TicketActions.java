@@ -18,7 +18,7 @@ import reactor.core.publisher.Mono;
  * learned.
  */
 @Component
-class TicketActions {
+public class TicketActions {
 
     private final TicketService desk;
     private final StaffCorrections staffCorrections;
@@ -39,12 +39,12 @@ class TicketActions {
         this.live = live;
     }
 
-    Mono<Ticket> change(TicketNumber number, int version, TicketCommand ticketCommand) {
+    public Mono<Ticket> change(TicketNumber number, int version, TicketCommand ticketCommand) {
         return told(desk.change(number, version, ticketCommand));
     }
 
     /** Puts a ticket under another category, and learns that words like its own are about that. */
-    Mono<Ticket> recategorize(TicketNumber number, int version, String category, String title, StaffId staff) {
+    public Mono<Ticket> recategorize(TicketNumber number, int version, String category, String title, StaffId staff) {
         return told(transaction.transactional(desk.recategorize(number, version, category, title, staff)
                         .flatMap(ticket ->
                                 staffCorrections.learnCategory(ticket, staff).thenReturn(ticket))))
@@ -56,7 +56,7 @@ class TicketActions {
      *
      * @param name what residents call the place, to be learned; empty: nothing is
      */
-    Mono<Ticket> relocate(TicketNumber number, int version, Place place, String name, StaffId staff) {
+    public Mono<Ticket> relocate(TicketNumber number, int version, Place place, String name, StaffId staff) {
         return told(transaction.transactional(
                         desk.relocate(number, version, place, staff).flatMap(ticket -> (name.isEmpty()
                                         ? Mono.<Void>empty()
@@ -66,12 +66,12 @@ class TicketActions {
     }
 
     /** Asks the next in line to take what somebody had who works here no longer. */
-    Mono<Void> passOn(StaffId left) {
+    public Mono<Void> passOn(StaffId left) {
         return desk.passOn(left).concatMap(changed -> told(Mono.just(changed))).then();
     }
 
     /** Takes a lesson back. */
-    Mono<Boolean> withdraw(long lesson, StaffId staff) {
+    public Mono<Boolean> withdraw(long lesson, StaffId staff) {
         return staffCorrections.withdraw(lesson, staff).doOnNext(withdrawn -> learnInBackground());
     }
 
@@ -81,7 +81,7 @@ class TicketActions {
     }
 
     /** Refreshes open pages after a change. */
-    Mono<Ticket> told(Mono<Ticket> change) {
+    public Mono<Ticket> told(Mono<Ticket> change) {
         return change.flatMap(changed -> live.changed(changed.resident()).thenReturn(changed));
     }
 }

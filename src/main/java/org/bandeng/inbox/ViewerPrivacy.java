@@ -9,15 +9,15 @@ import org.bandeng.web.StaffUser;
  * What staff see of the words of residents and colleagues: who only looks at tickets sees neither names nor numbers of people in them. Every
  * page and every file with tickets takes them from here.
  */
-final class ViewerPrivacy {
+public final class ViewerPrivacy {
 
     private ViewerPrivacy() {}
 
-    static Ticket shown(Ticket ticket, StaffUser user) {
+    public static Ticket shown(Ticket ticket, StaffUser user) {
         return user.isHandler() ? ticket : ticket.worded(PersonalData::masked);
     }
 
-    static TicketEvent shown(TicketEvent event, StaffUser user) {
+    public static TicketEvent shown(TicketEvent event, StaffUser user) {
         return user.isHandler()
                 ? event
                 : new TicketEvent(

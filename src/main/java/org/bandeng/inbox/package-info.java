@@ -5,20 +5,17 @@
             "conversation",
             "data",
             "dialog",
-            "figures",
             "issue",
             "learning",
             "live",
             "media",
             "notification",
-            "privacy",
             "survey",
             "text",
             "ticket",
             "ui",
             "understanding",
-            "web",
-            "wechat"
+            "web"
         })
 @NullMarked
 package org.bandeng.inbox;

@@ -1,5 +1,16 @@
 /** What the operator needs: what happens at start, and what it says on the console. */
-@ApplicationModule(allowedDependencies = {"community", "embedded", "portal", "visit", "web", "wechat"})
+@ApplicationModule(
+        allowedDependencies = {
+            "community",
+            "conversation",
+            "embedded",
+            "portal",
+            "ticket",
+            "ui",
+            "visit",
+            "web",
+            "wechat"
+        })
 @NullMarked
 package org.bandeng.ops;
 

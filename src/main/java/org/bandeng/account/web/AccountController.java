@@ -1,0 +1,76 @@
+package org.bandeng.account.web;
+
+import org.bandeng.community.StaffAccounts;
+import org.bandeng.web.AuditLog;
+import org.bandeng.web.PasswordPolicy;
+import org.bandeng.web.Reauthentication;
+import org.bandeng.web.StaffUser;
+import org.jspecify.annotations.Nullable;
+import org.springframework.security.core.annotation.AuthenticationPrincipal;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.ModelAttribute;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.server.ServerWebExchange;
+import org.springframework.web.server.WebSession;
+import reactor.core.publisher.Mono;
+
+/** One's own password. Whoever changes it logs in again, wherever they were logged in. */
+@Controller
+class AccountController {
+
+    private final StaffAccounts accounts;
+    private final Passwords passwords;
+    private final Reauthentication reauthentication;
+
+    AccountController(StaffAccounts accounts, Passwords passwords, Reauthentication reauthentication) {
+        this.accounts = accounts;
+        this.passwords = passwords;
+        this.reauthentication = reauthentication;
+    }
+
+    /** The form of a new password. */
+    record NewPassword(
+            @Nullable String current,
+            @Nullable String password,
+            @Nullable String repeated) {}
+
+    @GetMapping("/inbox/account")
+    String account(@AuthenticationPrincipal StaffUser user, @RequestParam(defaultValue = "") String said, Model model) {
+        model.addAttribute("user", user);
+        model.addAttribute("said", said);
+        return "inbox/account";
+    }
+
+    @PostMapping("/inbox/account")
+    Mono<String> changePassword(
+            @AuthenticationPrincipal StaffUser user, @ModelAttribute NewPassword form, ServerWebExchange exchange) {
+        String password = form.password();
+        if (password == null || !PasswordPolicy.isGood(password)) {
+            return refuse("weak", exchange);
+        }
+        if (!password.equals(form.repeated())) {
+            return refuse("different", exchange);
+        }
+        String current = form.current() == null ? "" : form.current();
+        return reauthentication
+                .check(user, current, exchange)
+                .flatMap(result -> result == Reauthentication.Result.RIGHT
+                        ? change(user, password, exchange)
+                        : refuse(result.code(), exchange));
+    }
+
+    private static Mono<String> refuse(String why, ServerWebExchange exchange) {
+        AuditLog.tell(exchange, "refused: " + why);
+        return Mono.just("redirect:/inbox/account?said=" + why);
+    }
+
+    private Mono<String> change(StaffUser user, String password, ServerWebExchange exchange) {
+        return accounts.find(user.id())
+                .flatMap(member -> passwords.change(member, password))
+                .then(exchange.getSession().flatMap(WebSession::invalidate))
+                .thenReturn("redirect:/login?changed");
+    }
+}

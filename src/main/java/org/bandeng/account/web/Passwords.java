@@ -1,0 +1,41 @@
+package org.bandeng.account.web;
+
+import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffMember;
+import org.bandeng.web.FirstAccount;
+import org.springframework.security.crypto.password.PasswordEncoder;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+/** Passwords of the staff, and how they are changed. */
+@Component
+class Passwords {
+
+    private final StaffAccounts accounts;
+    private final PasswordEncoder encoder;
+    private final FirstAccount firstAccount;
+
+    Passwords(StaffAccounts accounts, PasswordEncoder encoder, FirstAccount firstAccount) {
+        this.accounts = accounts;
+        this.encoder = encoder;
+        this.firstAccount = firstAccount;
+    }
+
+    /** What is kept of it. */
+    Mono<String> hash(String password) {
+        return Mono.fromCallable(() -> String.valueOf(encoder.encode(password)))
+                .subscribeOn(Schedulers.boundedElastic());
+    }
+
+    /** Gives somebody another one; that of the first account is shown at the start no more. */
+    Mono<Void> change(StaffMember member, String password) {
+        return hash(password)
+                .flatMap(hash -> accounts.changePassword(member.id(), hash))
+                .then(Mono.fromRunnable(() -> {
+                    if (member.username().equals(FirstAccount.USERNAME)) {
+                        firstAccount.forget();
+                    }
+                }));
+    }
+}

@@ -1,0 +1,134 @@
+package org.bandeng.account.web;
+
+import org.bandeng.community.StaffAccounts;
+import org.bandeng.ui.QrPicture;
+import org.bandeng.web.AuditLog;
+import org.bandeng.web.Reauthentication;
+import org.bandeng.web.RequiredSecondFactor;
+import org.bandeng.web.SecondFactor;
+import org.bandeng.web.StaffUser;
+import org.jspecify.annotations.Nullable;
+import org.springframework.security.core.annotation.AuthenticationPrincipal;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.ModelAttribute;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.server.ServerWebExchange;
+import org.springframework.web.server.WebSession;
+import reactor.core.publisher.Mono;
+
+/** 两步验证: an own code of the phone beside the password, begun and ended by each for themselves. */
+@Controller
+class SecondFactorController {
+
+    private static final String VIEW = "inbox/second-factor";
+
+    /** The key that is being set up, in the session: it counts only once a code of it was typed. */
+    private static final String PENDING = "second-factor-key";
+
+    private final StaffAccounts accounts;
+    private final SecondFactor secondFactor;
+    private final RequiredSecondFactor required;
+    private final Reauthentication reauthentication;
+
+    SecondFactorController(
+            StaffAccounts accounts,
+            SecondFactor secondFactor,
+            RequiredSecondFactor required,
+            Reauthentication reauthentication) {
+        this.accounts = accounts;
+        this.secondFactor = secondFactor;
+        this.required = required;
+        this.reauthentication = reauthentication;
+    }
+
+    /** What the forms send. */
+    record Typed(@Nullable String code, @Nullable String password) {
+
+        String typedCode() {
+            return code == null ? "" : code;
+        }
+
+        String typedPassword() {
+            return password == null ? "" : password;
+        }
+    }
+
+    @GetMapping("/inbox/account/second-factor")
+    Mono<String> page(
+            @AuthenticationPrincipal StaffUser user,
+            @RequestParam(defaultValue = "") String said,
+            WebSession session,
+            Model model) {
+        model.addAttribute("user", user);
+        model.addAttribute("said", said);
+        model.addAttribute("missing", required.isMissing(user));
+        return accounts.totpKey(user.id()).hasElement().map(begun -> {
+            model.addAttribute("begun", begun);
+            if (!begun) {
+                byte[] key = pending(session);
+                model.addAttribute("qr", QrPicture.of(SecondFactor.address(key, user.getUsername())));
+                model.addAttribute("key", SecondFactor.base32(key));
+            }
+            return VIEW;
+        });
+    }
+
+    private byte[] pending(WebSession session) {
+        byte[] key = session.getAttribute(PENDING);
+        if (key != null) {
+            return key;
+        }
+        byte[] made = secondFactor.key();
+        session.getAttributes().put(PENDING, made);
+        return made;
+    }
+
+    @PostMapping("/inbox/account/second-factor")
+    Mono<String> begin(
+            @AuthenticationPrincipal StaffUser user,
+            WebSession session,
+            @ModelAttribute Typed typed,
+            ServerWebExchange exchange) {
+        byte[] key = session.getAttribute(PENDING);
+        if (key == null || !secondFactor.isRight(key, typed.typedCode())) {
+            return refuse("wrong", exchange);
+        }
+        // A page left open must not let a stranger put their own phone in the place of another.
+        return accounts.totpKey(user.id())
+                .hasElement()
+                .flatMap(begun -> begun
+                        ? refuse("wrong", exchange)
+                        : reauthentication
+                                .check(user, typed.typedPassword(), exchange)
+                                .flatMap(result -> change(user, key, "redirect:/login?factor", result, exchange)));
+    }
+
+    /** Ends it for who knows the password and still has the phone; for everybody else an administrator does. */
+    @PostMapping("/inbox/account/second-factor/end")
+    Mono<String> end(@AuthenticationPrincipal StaffUser user, @ModelAttribute Typed typed, ServerWebExchange exchange) {
+        return reauthentication
+                .check(user, typed.typedPassword(), typed.typedCode(), exchange)
+                .flatMap(result -> change(user, null, "redirect:/login?changed", result, exchange));
+    }
+
+    private Mono<String> change(
+            StaffUser user,
+            byte @Nullable [] key,
+            String done,
+            Reauthentication.Result result,
+            ServerWebExchange exchange) {
+        return result == Reauthentication.Result.RIGHT
+                ? accounts.changeTotpKey(user.id(), key)
+                        .then(exchange.getSession().flatMap(WebSession::invalidate))
+                        .thenReturn(done)
+                : refuse(result.code(), exchange);
+    }
+
+    private static Mono<String> refuse(String why, ServerWebExchange exchange) {
+        AuditLog.tell(exchange, "refused: " + why);
+        return Mono.just("redirect:/inbox/account/second-factor?said=" + why);
+    }
+}

@@ -1,0 +1,192 @@
+package org.bandeng.account.web;
+
+import java.time.Duration;
+import java.util.List;
+import org.bandeng.community.AreaRole;
+import org.bandeng.community.AreaRoles;
+import org.bandeng.community.BusinessCalendar;
+import org.bandeng.community.DirectoryImport;
+import org.bandeng.community.DirectoryMistakesException;
+import org.bandeng.community.Grid;
+import org.bandeng.community.LinkCodes;
+import org.bandeng.community.Place;
+import org.bandeng.community.PlaceDirectory;
+import org.bandeng.community.Places;
+import org.bandeng.community.RoleAssignments;
+import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffId;
+import org.bandeng.community.StaffMember;
+import org.bandeng.inbox.TicketActions;
+import org.bandeng.ui.Times;
+import org.bandeng.web.StaffUser;
+import org.jspecify.annotations.Nullable;
+import org.springframework.security.core.annotation.AuthenticationPrincipal;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.ModelAttribute;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import reactor.core.publisher.Mono;
+
+/** The people who look after the community: what they are where, and how they bind their WeChat. */
+@Controller
+class StaffController {
+
+    private static final int SHOWN = 100;
+    private static final Duration RECENTLY = Duration.ofDays(30);
+    private static final String VIEW = "inbox/people";
+
+    private final StaffAccounts staff;
+    private final AreaRoles areaRoles;
+    private final Places places;
+    private final LinkCodes linkCodes;
+    private final DirectoryImport files;
+    private final TicketActions ticketActions;
+    private final Times times;
+
+    StaffController(
+            StaffAccounts staff,
+            AreaRoles areaRoles,
+            Places places,
+            LinkCodes linkCodes,
+            DirectoryImport files,
+            TicketActions ticketActions,
+            Times times) {
+        this.staff = staff;
+        this.areaRoles = areaRoles;
+        this.places = places;
+        this.linkCodes = linkCodes;
+        this.files = files;
+        this.ticketActions = ticketActions;
+        this.times = times;
+    }
+
+    /** Somebody with what they are. */
+    record Person(StaffMember member, List<Held> posts) {
+        private boolean fits(String text) {
+            return member.name().contains(text)
+                    || posts.stream()
+                            .anyMatch(held ->
+                                    held.scope().contains(text) || held.role().contains(text));
+        }
+    }
+
+    /**
+     * A post as the page shows it.
+     *
+     * @param duty when they are on duty; empty: always
+     */
+    record Held(String role, String scope, int rank, String duty) {}
+
+    @GetMapping("/inbox/directory/people")
+    Mono<String> page(
+            @AuthenticationPrincipal StaffUser user, @RequestParam(defaultValue = "") String text, Model model) {
+        return fill(user, text.strip(), model).thenReturn(VIEW);
+    }
+
+    private Mono<Void> fill(StaffUser user, String text, Model model) {
+        return Mono.defer(() -> Mono.zip(
+                        staff.present().collectList(),
+                        areaRoles.crew(),
+                        places.directory(),
+                        staff.leftSince(times.now().minus(RECENTLY)).collectList()))
+                .doOnNext(all -> {
+                    List<Person> found = all.getT1().stream()
+                            .map(member -> person(member, all.getT2(), all.getT3()))
+                            .filter(person -> person.fits(text))
+                            .toList();
+                    model.addAttribute("user", user);
+                    model.addAttribute("text", text);
+                    model.addAttribute("people", found.stream().limit(SHOWN).toList());
+                    model.addAttribute("count", found.size());
+                    model.addAttribute("gone", all.getT4());
+                })
+                .then();
+    }
+
+    private static Person person(StaffMember member, RoleAssignments roleAssignments, PlaceDirectory placeDirectory) {
+        return new Person(
+                member,
+                roleAssignments.of(member.id()).stream()
+                        .map(areaRole -> new Held(
+                                areaRole.role(), scope(areaRole, placeDirectory), areaRole.rank(), duty(areaRole)))
+                        .toList());
+    }
+
+    private static String duty(AreaRole areaRole) {
+        return areaRole.duty().equals(BusinessCalendar.always())
+                ? ""
+                : areaRole.duty().inWords();
+    }
+
+    private static String scope(AreaRole areaRole, PlaceDirectory placeDirectory) {
+        if (areaRole.place() != null) {
+            return placeDirectory.place(areaRole.place()).map(Place::fullName).orElse("");
+        }
+        return areaRole.grid() == null
+                ? ""
+                : placeDirectory.grid(areaRole.grid()).map(Grid::fullName).orElse("");
+    }
+
+    /** The form of a post for somebody, known or new. */
+    record NewPost(
+            @Nullable String name,
+            @Nullable String code,
+            @Nullable String role,
+            @Nullable String scope,
+            @Nullable Integer rank,
+            @Nullable String duty) {}
+
+    @PostMapping("/inbox/directory/people")
+    Mono<String> add(@AuthenticationPrincipal StaffUser user, @ModelAttribute NewPost form, Model model) {
+        return files.appoint(
+                        text(form.name()),
+                        text(form.code()),
+                        text(form.role()),
+                        text(form.scope()),
+                        form.rank() == null ? 1 : form.rank(),
+                        text(form.duty()))
+                .then(fill(user, text(form.name()), model))
+                .onErrorResume(DirectoryMistakesException.class, mistakes -> {
+                    model.addAttribute("mistakes", mistakes.mistakes());
+                    return fill(user, "", model);
+                })
+                .thenReturn(VIEW);
+    }
+
+    private static String text(@Nullable String typed) {
+        return typed == null ? "" : typed.strip();
+    }
+
+    /** A code by which somebody binds their WeChat; shown once. */
+    @PostMapping("/inbox/directory/people/{id}/invitation")
+    Mono<String> invite(@AuthenticationPrincipal StaffUser user, @PathVariable long id, Model model) {
+        return Mono.zip(staff.find(new StaffId(id)), linkCodes.invite(new StaffId(id)))
+                .doOnNext(both -> {
+                    model.addAttribute("invited", both.getT1().name());
+                    model.addAttribute("code", both.getT2());
+                })
+                .then(fill(user, "", model))
+                .thenReturn(VIEW);
+    }
+
+    /** Somebody works here no longer; the next in line is asked to take what they had. */
+    @PostMapping("/inbox/directory/people/{id}/left")
+    Mono<String> left(@AuthenticationPrincipal StaffUser user, @PathVariable long id) {
+        StaffId who = new StaffId(id);
+        return who.equals(user.id())
+                ? Mono.just("redirect:/inbox/directory/people")
+                : staff.left(who)
+                        .then(areaRoles.refresh())
+                        .then(ticketActions.passOn(who))
+                        .thenReturn("redirect:/inbox/directory/people");
+    }
+
+    /** It was the wrong one, or they have come back. */
+    @PostMapping("/inbox/directory/people/{id}/back")
+    Mono<String> back(@PathVariable long id) {
+        return staff.returned(new StaffId(id)).then(areaRoles.refresh()).thenReturn("redirect:/inbox/directory/people");
+    }
+}

@@ -1,0 +1,7 @@
+/** The page of the directory of places. */
+@ApplicationModule(allowedDependencies = {"community", "conversation", "ticket", "web"})
+@NullMarked
+package org.bandeng.community.web;
+
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

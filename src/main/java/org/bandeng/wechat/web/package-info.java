@@ -1,0 +1,7 @@
+/** The pages of the official account and its QR codes. */
+@ApplicationModule(allowedDependencies = {"community", "notification", "ui", "web", "wechat"})
+@NullMarked
+package org.bandeng.wechat.web;
+
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

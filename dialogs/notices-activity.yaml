@@ -4,7 +4,7 @@
 activity-invitation: |-
   {title}：{time}，{place}。
   {summary}
-  您来吗？来就说一声“我参加”。
+  愿意参加，就说一声“我参加”。
 activity-sign-up-options: |-
   我参加/报名/我来/我去/算我一个/加我一个/我捐
   不参加/不去/不来/去不了/没空/没时间
@@ -75,6 +75,7 @@ duty-roster: |-
   {due}还没有人，您能替就说“我来”。
   哪天去不了，说上日子，例如“下周三去不了”。
 duty-nobody: 还没有人
+duty-member-left: "{name}退出了“{title}”，那几天的班空出来了，请您另找一位。"
 duty-left: 好的，您退出轮值了。谢谢您这段时间的照看。
 
 works-announced: |-

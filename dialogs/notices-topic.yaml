@@ -10,7 +10,7 @@ topic-meeting: |-
 poll-single: |-
   {name}想听您的意见：{text}
   {options}
-  回个数字，或者直接说都行。{note}，{due}截止。
+  回个数字，或者说选哪一个。后面加的理由会公开，不写名字。{note}，{due}截止。
   {time}在{place}开会，欢迎您来。
   <a href="{page}">点这里看大家怎么说</a>
 poll-multiple: |-
@@ -62,7 +62,6 @@ topic-unknown: 没有找到这个议题。回复“议题”看正在商量的�
 topic-commented: 放进“{title}”的讨论里了，不写名字，谢谢您。要是您说的是别的事，回复“别的事”。
 topic-feedback-noted: 记在“{title}”下面了，召集人看得到，谢谢您直说。要是您说的是别的事，回复“别的事”。
 topic-not-meant-options: 别的事/是别的事/这是别的事/另外的事/报修/我要报修
-topic-not-meant: 好的，这句话另外办。
 topic-rated: “{title}”，{count} 分，记下了，谢谢您。
 topic-rated-low: “{title}”，{count} 分，记下了。对不起，没让您满意。哪里没办好？您说说，召集人看得到。
 topic-responsibility: 按支部、业委会、物业说好的分工，“{text}”归{name}管。出了问题直接跟我说在哪里、怎么了，我转给他们。
@@ -80,7 +79,7 @@ poll-closed: |-
   <a href="{page}">点这里看结果</a>
 poll-address-needed: 还差一步：您住几号楼几单元几室？例如 3号楼2单元501。说了我就把这一票记上。
 poll-not-asked: 这次问的不是您这里的住户，或者没有抽到您，这一票没有算进去。谢谢您愿意参加。
-poll-home-has-voted: 您这个门牌已经投过票了，一户一票，原来那一票不变。想改，请投票的家人回复“改票”；不是您家投的，回复“人工”，工作人员核实以后给您改。
+poll-home-has-voted: 您这个门牌已经投过票了，一户一票，原来那一票不变。想改，请投票的家人回复“改票”；不是您家投的，回复“人工”，请工作人员核实。
 poll-full: 收到的票数已经和总户数一样多了，您这一票还没有算进去。请回复“人工”，工作人员会核对。
 poll-none: 现在没有要您投票的事。回复“议题”看大家在商量什么。
 poll-none-without-home: 还不知道您住在哪里。告诉我“我住3号楼2单元501”，再回复“投票”，我看看有没有您那里的事。
@@ -104,7 +103,7 @@ meeting-photo: 照片存进纪要了。
 meeting-danger: 记进纪要了。要是现在正有危险，请马上打 119、110 或 120，再回复“是急事”，我登记成紧急工单。
 meeting-deleted: 删掉了上一条。
 meeting-no-line: 上一条没有内容，或者已经立过单了。请先把事情发给我。
-meeting-ticket: 立了工单，编号 {number}，归{name}。
+meeting-ticket: 立了工单，编号 {number}，归{name}：{text}
 meeting-signed-in: 签到了，“{title}”现在到了 {count} 位。
 meeting-not-now: 这场会现在不在签到的时间。回复“议题”看什么时候开。
 meeting-resolved: |-
@@ -122,7 +121,7 @@ meeting-ended: 散会了，“{title}”到会 {count} 位，纪要存好了。�
 meeting-decided: |-
   散会了，“{title}”到会 {count} 位。定下的事都派了单：
   {summary}
-meeting-awaits-poll: 散会了，“{title}”到会 {count} 位。表决还没有截止，定下的事先不派单，都留在议题页面的“决定”里。
+meeting-awaits-poll: 散会了，“{title}”到会 {count} 位。表决还没有截止，或者没有照原样通过，定下的事先不派单。请到议题页面的“决定”里核对。
 meeting-timed-out: “{title}”开了四个小时，我先当作散会了，您后面发的话不再记进纪要。会上定下的事还没有派单，要派就发“开会”，再发“散会”。
 
 # 调解、协商，只对参加的人说
@@ -144,7 +143,7 @@ negotiation-share: |-
   记在“{title}”里了。要作为您的方案给对方看吗？
   {options}
 negotiation-share-options: |-
-  给对方看/可以/好/好的/行/要/是/给他看/给她看/告诉他/告诉她/发给对方/转给对方
+  给对方看/可以/好/好的/行/要/是/给他看/给她看/告诉他/告诉她/发给对方/发给他/发给她/转给对方
   不给，只让主持人知道/不给/不要/不用/先不/别给他看/别告诉他
   我说的是别的事/别的事/报修
 negotiation-offer-line: "{name}（第 {count} 轮）：{text}"

@@ -40,6 +40,10 @@ visit-alarm: |-
 visit-well: |-
   {name}联系上了，这次不用再上门、打电话了。人要是不舒服，先打 120，再告诉社区。
   微信发不到{staff.name}那里，请您转告一声。
+visit-remark: 看望{name}（{place}）的同事说：{summary}
+visit-remark-noted: |-
+  {name}的情况我转给一起负责的同事。人要是不舒服，先打 120。确定没事了，再告诉我“见到人了”。
+  微信发不到{staff.name}那里，请您现在就给{staff.name}打电话！
 visit-orphaned: 看望 {number} 过了时间还没有消息，负责的同事：{name}。请马上联系他们；都不在岗的，请管理员打开“看望”页面接手。
 visit-which: |-
   您说的是哪一位？

@@ -69,6 +69,13 @@ answer-unclear: |-
   {title}
   没听准您选哪一个，还没有记。请回个数字：
   {options}
+  要是您说的是别的事，回复“别的事”，我另外办。
+answer-unchanged: |-
+  {title}
+  您刚才选的还算数。想改，请回个数字：
+  {options}
+  要是您说的是别的事，回复“别的事”，我另外办。
+answer-not-meant: 好的，这句话另外办。
 mine: |-
   您最近的记录：
   {list}

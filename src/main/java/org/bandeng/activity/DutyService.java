@@ -103,6 +103,9 @@ public class DutyService implements JobHandler {
                         && Objects.equals(shift.residentId(), signUp.residentId())
                         && shift.name().equals(signUp.name()))
                 .concatMap(shift -> giveUp(duty, shift))
+                .then(notifications.sendToStaff(
+                        duty.organizerId(),
+                        notices.notice("duty-member-left", duty).with("name", signUp.name())))
                 .then();
     }
 

@@ -86,6 +86,7 @@ public class WorksService implements TicketListener, JobHandler {
         boolean quiet = works.mustBeQuiet(LocalDateTime.ofInstant(ticket.openedAt(), clock.getZone()));
         Notice complaint = notices.notice("works-complaint", works)
                 .with("text", PersonalData.anonymous(ticket.words().isEmpty() ? ticket.title() : ticket.words()))
+                .with("ticket.number", ticket.number())
                 .with("note", quiet ? works.noiseHours() : "")
                 .inConfidence();
         return activities.link(works.id(), ticket.number()).flatMap(linked -> notifications

@@ -10,6 +10,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Rating;
@@ -51,9 +52,13 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
             Pattern.compile("(?:不?(?:好|行|可以|要|用|是|对|能)|不|ok|嗯|没问题|没有|算|取消){1,3}[的啊呀吧了嘞]?");
     private static final Pattern OPINION = Pattern.compile("我.{0,2}(?:选|投(?!诉)|觉得|倾向)|最好|比较好|第[一二三四1-4][个项种]");
     private static final Pattern FILLER = Pattern.compile(
-            "我们?家?|俺们?家?|咱们?|觉得|认为|还是|那就|当然|肯定|坚决|完全|非常|举双手|双手|比较|最好|挺好|建议|希望|应该|愿意|可以|方案|合适|方便|一票|改成|改为|改选|改投|选择|投给|[这那]个|报名|参加|预约|[装放建设安]在|谢谢|[选投报要想就也都很早该好行在用的了吧啊呀哈呗嘛哦啦嗯]");
+            "给我?(?:[爸妈]|老伴)报?个?|有空|有时间|换成|我来|^是|我们?家?|俺们?家?|咱们?|觉得|认为|还是|那就|当然|肯定|坚决|完全|非常|举双手|双手|比较|最好|挺好|建议|希望|应该|愿意|可以|方案|合适|方便|一票|改成|改为|改选|改投|选择|投给|[这那]个|报名|参加|预约|[装放建设安]在|谢谢|[选投报要想就也都很早该好行在用的了吧啊呀哈呗嘛哦啦嗯]");
+    private static final Pattern CHOOSES = Pattern.compile("^(?:我?[选就]|还是)|(?:吧|可以|有空)$");
+    private static final Pattern CONDITION = Pattern.compile("如果|要是|只要|的话|除非|说|可以");
+    private static final Pattern HESITATES = Pattern.compile(
+            "都(?:行|可以|不?要)|或者|随[便大]|不一定|想想|算了|撤回|取消|[发选说投]错|再加|前.个|最后一|同[意义]|赞成|反对|票|投的|算我|报[上名]|没空|不[去装]|我[来去捐]|早该|^[A-Da-d]$|^[1-9]到[1-9]|周[一二三四五六日]");
     private static final Pattern ALL = Pattern.compile("其[他它余]|别的|剩下|[两二三四五六七八九2-9][个项条样件](?=都|全)|全部|所有|全");
-    private static final Pattern VERDICT = Pattern.compile("(?:不太?)?(?:同意|赞成|赞同|支持|需?要|可以|行|选)|反对|不用|算了|没必要");
+    private static final Pattern VERDICT = Pattern.compile("(?:不太?)?(?:同意|赞成|赞同|支持|需?要|可以|行|选)|反对|不用|算了|没必要|免了");
 
     /** Returns the number of the one option that words name; 0 if they name none. */
     public static int optionOf(ChatQuestion question, String words) {
@@ -61,6 +66,36 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
                 .single(plain(words))
                 .map(Integer::parseInt)
                 .orElse(0);
+    }
+
+    /** Whether words share a word of two characters with the options or the subject of a question. */
+    static boolean mentions(ChatQuestion question, String text) {
+        String words = plain(text).replaceAll("小区|社区|是否|什么|怎么|我们|[0-9]+号?楼?", " ");
+        String asked = question.context()
+                + question.options().stream().map(ChatQuestion.Option::caption).toList();
+        return !question.options().isEmpty()
+                && !question.context().isEmpty()
+                && IntStream.range(1, words.length())
+                        .mapToObj(i -> words.substring(i - 1, i + 1))
+                        .anyMatch(pair -> !pair.contains(" ") && asked.contains(pair));
+    }
+
+    /** Whether words sound like a choice that is open or taken back. */
+    static boolean hesitates(ChatQuestion question, String text) {
+        return !question.options().isEmpty() && has(HESITATES, plain(text));
+    }
+
+    /** Whether 同意 or 反对 is among the options. */
+    static boolean takesStance(ChatQuestion question) {
+        return question.options().stream().anyMatch(option -> has(STANCE, option.caption()));
+    }
+
+    /** Whether words are the number or a wording of the first option, with nothing but courtesy beside it. */
+    static boolean isExactlyFirst(ChatQuestion question, String text) {
+        String words = plain(text).replaceAll("^(?:好的?)?(?:我们?)?也?|谢谢$", "");
+        return words.equals("1")
+                || question.options().get(0).wordings().stream()
+                        .anyMatch(each -> plain(each).equals(words));
     }
 
     Optional<Match> match(String text) {
@@ -82,8 +117,8 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
         for (int i = pauses.size() - 1; i >= 0; i--) {
             String before = text.substring(0, pauses.get(i).start());
             String after = text.substring(pauses.get(i).end());
-            Optional<Match> match =
-                    commented(before, after).or(() -> commented(after, before).filter(found -> has(STANCE, after)));
+            Optional<Match> match = commented(before, after).or(() -> commented(after, before)
+                    .filter(found -> has(STANCE, after) || has(CHOOSES, after) && !has(CONDITION, before)));
             if (match.isPresent()) {
                 return match;
             }
@@ -98,7 +133,7 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
                 .isPresent();
         boolean report = !has(STANCE, answer)
                 && !phrase
-                && (AnswerPatterns.namesTrouble(comment)
+                && (AnswerPatterns.namesTrouble(comment) && !answer.matches("我?选.+")
                         || ADDRESS_GOES_ON.matcher(comment).lookingAt()
                                 && NUMBER.matcher(answer).matches());
         boolean goesOn = question.type() == ChatQuestion.Type.MULTIPLE_CHOICE && has(NEGATION, comment);
@@ -197,7 +232,7 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
         Map<String, Boolean> verdicts = new TreeMap<>();
         for (String clause : clauses(clauses)) {
             String named = ALL.matcher(clause).replaceAll("");
-            boolean approves = !has(NEGATION, named) && !named.contains("算了");
+            boolean approves = !has(NEGATION, named) && !named.matches(".*[算免]了.*");
             List<String> items = Stream.of(VERDICT.matcher(named)
                             .replaceAll("")
                             .split("[、,和跟与只 ]|还有|(?<=[1-9一二三四五六七八九个项])(?=[1-9一二三四五六七八九第])"))
@@ -226,6 +261,10 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
                     Matcher verdict = VERDICT.matcher(part);
                     boolean leading =
                             verdict.find() && part.substring(0, verdict.start()).matches("[我们家只就 ]*");
+                    // In 门禁不用换 the verdict stands inside its option.
+                    if (VERDICT.matcher(part).results().count() == 1 && !leading) {
+                        return Stream.of(part);
+                    }
                     return Stream.of(verdict.replaceAll(leading ? "\n$0" : "$0\n")
                             .replace("只\n", "只")
                             .split("\n"));

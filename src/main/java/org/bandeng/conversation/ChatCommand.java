@@ -17,6 +17,9 @@ import reactor.core.publisher.Mono;
  */
 public record ChatCommand(String name, @Nullable Pattern line, Set<Flag> flags, Action action) {
 
+    /** The blank of a reply whose words are then handled as an ordinary message. */
+    public static final String FORWARD = "forward";
+
     /** How the conversation treats a command. */
     public enum Flag {
         /** The inbox shows neither the message nor the reply. */
@@ -25,8 +28,8 @@ public record ChatCommand(String name, @Nullable Pattern line, Set<Flag> flags, 
         URGENT,
         /** A picture answers its question, too. The words are then empty. */
         PICTURES,
-        /** The blank {@code text} of its reply is then handled as an ordinary message. */
-        FORWARDS,
+        /** Its first option has grave consequences. An answer in other words than the option's comes whole as the comment. */
+        STRICT,
         /** A QR code may run it. A tap may not. */
         SCANNED
     }

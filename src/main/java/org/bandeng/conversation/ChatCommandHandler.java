@@ -11,6 +11,7 @@ import org.bandeng.conversation.AnswerMatcher.Recency;
 import org.bandeng.conversation.ChatCommand.Arguments;
 import org.bandeng.conversation.ChatCommand.Flag;
 import org.bandeng.conversation.ChatQuestionRepository.Asked;
+import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Scripts;
 import org.bandeng.notification.ChatQuestion;
@@ -28,7 +29,8 @@ import reactor.core.publisher.Mono;
 class ChatCommandHandler {
 
     private static final Pattern CHOICE = Pattern.compile("([a-z-]{1,40}):([0-9]{1,18})(?::(.{0,40}))?");
-    private static final Pattern OTHER_SUBJECT = Pattern.compile("另外|对了|顺便");
+    private static final Pattern OTHER_SUBJECT = Pattern.compile("另外|对了|顺便|还有我家");
+    private static final Pattern NOT_MEANT = Pattern.compile("(?:不是[,，]?)?(?:我?[说问]的)?是?(?:别|另外)的事[。!！]?");
 
     private final List<ChatCommand> commands;
     private final ChatQuestionRepository questions;
@@ -101,6 +103,7 @@ class ChatCommandHandler {
                         input.text(),
                         command -> !command.is(Flag.URGENT)
                                 && !(danger && String.valueOf(command.line()).contains("<words>")))))
+                .switchIfEmpty(Mono.defer(() -> unclear(context, input, open, otherQuestion)))
                 .switchIfEmpty(Flux.fromIterable(open)
                         .filter(asked -> !danger && takesText(context, asked, input))
                         .concatMap(asked -> answer(
@@ -124,9 +127,22 @@ class ChatCommandHandler {
     }
 
     private Mono<Handled> choice(MessageContext context, Input.Words input, List<Asked> open, Instant otherQuestion) {
+        // Words that are about an earlier question do not answer the latest.
+        List<Asked> mentioned = open.stream()
+                .filter(asked -> AnswerMatcher.mentions(asked.question(), input.text()))
+                .toList();
         boolean latest = true;
         for (Asked asked : open) {
             ChatQuestion question = asked.question();
+            String unclear = question.unclear();
+            if (unclear != null
+                    && asked.adjacent()
+                    && NOT_MEANT.matcher(input.text()).matches()) {
+                return Mono.just(new Handled(
+                        MessageContext.TurnResult.of(
+                                notifications.text(Notice.of("answer-not-meant")), context.before()),
+                        unclear));
+            }
             if (question.options().isEmpty()) {
                 latest &= question.continuous();
                 continue;
@@ -138,15 +154,43 @@ class ChatCommandHandler {
                     : asked.adjacent() ? Recency.ADJACENT : Recency.LAST;
             AnswerMatcher.Match match =
                     new AnswerMatcher(question, recency).match(input.text()).orElse(null);
+            if (match != null
+                    && !mentioned.isEmpty()
+                    && !mentioned.contains(asked)
+                    && match.comment().isEmpty()
+                    && !AnswerMatcher.takesStance(question)) {
+                latest = false;
+                continue;
+            }
             if (match != null && !match.value().isEmpty()) {
                 return answer(context, question, match, input);
             }
             if (match != null && input.reading().alarm().isEmpty()) {
-                return askAgain(context, question);
+                return askAgain(context, question, input);
             }
             latest &= question.followUp();
         }
         return Mono.empty();
+    }
+
+    /** Asks again after words that are probably meant for a question. Otherwise an opinion would become a repair ticket. */
+    private Mono<Handled> unclear(MessageContext context, Input.Words input, List<Asked> open, Instant otherQuestion) {
+        String words = input.text();
+        if (open.isEmpty()
+                || context.isInDialog()
+                || !input.reading().alarm().isEmpty()
+                || AnswerPatterns.namesTrouble(words)
+                || words.matches(".*(?:[号栋幢]楼?|单元|投诉|报修|人工).*")) {
+            return Mono.empty();
+        }
+        return Flux.fromIterable(open)
+                .filter(asked -> isLast(context, asked, otherQuestion)
+                        && !asked.question().context().isEmpty()
+                        && !words.equals(asked.question().unclear()))
+                .filter(asked -> AnswerMatcher.mentions(asked.question(), words)
+                        || asked.adjacent() && AnswerMatcher.hesitates(asked.question(), words))
+                .next()
+                .flatMap(asked -> askAgain(context, asked.question(), input));
     }
     /** Whether no dialog, survey or person has asked anything since. */
     private static boolean isLast(MessageContext context, Asked asked, Instant otherQuestion) {
@@ -167,10 +211,29 @@ class ChatCommandHandler {
     /** A report or a danger beside the answer must not be lost as a comment. */
     private Mono<Handled> answer(
             MessageContext context, ChatQuestion question, AnswerMatcher.Match match, Input.Words input) {
+        if (match.value().equals("1")
+                && commands.stream()
+                        .anyMatch(command ->
+                                command.is(Flag.STRICT) && command.name().equals(question.command()))) {
+            return answer(
+                            context,
+                            question,
+                            "1",
+                            AnswerMatcher.isExactlyFirst(question, input.text()) ? "" : input.text())
+                    .map(handled -> handled.rest.isEmpty()
+                                    && (context.isReport(match.comment())
+                                            || !match.comment().isEmpty()
+                                                    && !input.reading().alarm().isEmpty())
+                            ? new Handled(handled.result, match.comment())
+                            : handled);
+        }
         String comment = match.comment();
         boolean report = OTHER_SUBJECT.matcher(comment).lookingAt()
                 || !input.reading().alarm().isEmpty()
-                || context.isReport(comment);
+                || context.isReport(comment)
+                || AnswerPatterns.namesTrouble(comment)
+                        && input.text().matches(".{0,3}\\p{Nd}.*")
+                        && context.release().soundsLikeMatter(comment);
         return answer(context, question, match.value(), report ? "" : comment)
                 .map(handled -> report && !comment.isEmpty() ? new Handled(handled.result, comment) : handled);
     }
@@ -183,14 +246,14 @@ class ChatCommandHandler {
                         .then(Mono.empty()));
     }
 
-    private Mono<Handled> askAgain(MessageContext context, ChatQuestion question) {
+    private Mono<Handled> askAgain(MessageContext context, ChatQuestion question, Input.Words input) {
         return named(question.command())
                 .flatMap(command -> context.change(() -> reply(
                         context,
                         command,
-                        Notice.of("answer-unclear")
+                        Notice.of(question.followUp() ? "answer-unchanged" : "answer-unclear")
                                 .with("title", question.context())
-                                .asking(question))));
+                                .asking(question.askedAgainAfter(input.text())))));
     }
 
     private Mono<Handled> typed(MessageContext context, String words, Predicate<ChatCommand> allowed) {
@@ -234,7 +297,6 @@ class ChatCommandHandler {
                         alone
                                 ? Mono.just(MessageContext.TurnResult.of(reply.text(), context.before()))
                                 : dialogs.say(context, reply.text()))
-                .map(result -> new Handled(
-                        result, command.is(Flag.FORWARDS) ? notice.facts().getOrDefault("text", "") : ""));
+                .map(result -> new Handled(result, notice.facts().getOrDefault(ChatCommand.FORWARD, "")));
     }
 }

@@ -282,11 +282,4 @@ public class Transcript {
     private static String orEmpty(@Nullable String text) {
         return text == null ? "" : text;
     }
-
-    /** Erases the confidential replies to staff that contain a name. */
-    public Mono<Void> eraseConfidential(String name) {
-        return database.sql("""
-                update message m set content = '' from message q where q.id = m.reply_to and q.kind = 'sealed'
-                    and position(:name in m.content) > 0 and m.resident_id in (select resident_id from staff)""").bind("name", name).then();
-    }
 }

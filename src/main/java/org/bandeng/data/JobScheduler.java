@@ -36,6 +36,11 @@ public class JobScheduler {
                 on conflict (name, subject_id) do update set due_at = excluded.due_at""", name, subjectId, dueAt);
     }
 
+    /** Locks a job until the caller's transaction ends. Call it before you lock what the job locks, or the two can deadlock. */
+    public Mono<Void> lock(String name, long subjectId) {
+        return sql.execute("update job set due_at = due_at where name = $1 and subject_id = $2", name, subjectId);
+    }
+
     @DueJob
     Mono<Void> runDue() {
         return Mono.defer(this::claim)

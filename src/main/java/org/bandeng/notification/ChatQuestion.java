@@ -2,6 +2,7 @@ package org.bandeng.notification;
 
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A question that a feature asks in the chat. The answer runs a chat command, whether it is tapped or typed.
@@ -11,9 +12,16 @@ import java.util.List;
  * @param options none: those of the notice {@code COMMAND-options}, or none at all for free text
  * @param context words that an answer may repeat, such as a title; for free text, what the command gets back as comment
  * @param followUp whether only the next message can answer it
+ * @param unclear the words after which it is asked again; null: it is asked for the first time
  */
 public record ChatQuestion(
-        String command, long subject, Type type, List<Option> options, String context, boolean followUp) {
+        String command,
+        long subject,
+        Type type,
+        List<Option> options,
+        String context,
+        boolean followUp,
+        @Nullable String unclear) {
 
     /** What counts as an answer. */
     public enum Type {
@@ -45,7 +53,7 @@ public record ChatQuestion(
     }
 
     public static ChatQuestion of(Type type, String command, long subject) {
-        return new ChatQuestion(command, subject, type, List.of(), "", type == Type.TEXT);
+        return new ChatQuestion(command, subject, type, List.of(), "", type == Type.TEXT, null);
     }
 
     public static ChatQuestion choice(String command, long subject) {
@@ -53,15 +61,19 @@ public record ChatQuestion(
     }
 
     public ChatQuestion withOptions(List<Option> others) {
-        return new ChatQuestion(command, subject, type, others, context, followUp);
+        return new ChatQuestion(command, subject, type, others, context, followUp, unclear);
     }
 
     public ChatQuestion withContext(String words) {
-        return new ChatQuestion(command, subject, type, options, words, followUp);
+        return new ChatQuestion(command, subject, type, options, words, followUp, unclear);
     }
 
     public ChatQuestion asFollowUp() {
-        return new ChatQuestion(command, subject, type, options, context, true);
+        return new ChatQuestion(command, subject, type, options, context, true, unclear);
+    }
+
+    public ChatQuestion askedAgainAfter(String words) {
+        return new ChatQuestion(command, subject, type, options, context, followUp, words);
     }
     /** Whether it stays open after an answer. */
     public boolean continuous() {

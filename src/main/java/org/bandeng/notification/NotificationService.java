@@ -145,4 +145,11 @@ public class NotificationService {
                         String.valueOf(i + 1), List.of(lines.get(i).split("/"))))
                 .toList();
     }
+
+    /** Erases the confidential replies that contain these words. */
+    public Mono<Void> eraseReplies(String words) {
+        return sql.execute(
+                "update message m set content = '' from message q where q.id = m.reply_to and q.kind = 'sealed' and position($1 in m.content) > 0",
+                words);
+    }
 }

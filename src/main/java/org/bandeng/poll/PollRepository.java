@@ -12,7 +12,7 @@ import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Stores polls, who has answered, and the ballots. Closing a poll removes the link from voter to ballot. */
+/** Stores polls, who has answered, and the ballots. Closing a secret poll removes the link from voter to ballot. */
 @Repository
 public class PollRepository implements PersonalDataStore, ParticipationSource {
 
@@ -62,7 +62,8 @@ public class PollRepository implements PersonalDataStore, ParticipationSource {
     /** Closes a poll; empty if it was closed before. */
     public Mono<Poll> close(long id) {
         return sql.queryFirst(Poll.class, "update poll set closed = true where id = $1 and not closed returning *", id)
-                .delayUntil(poll -> sql.execute("update poll_voter set ballot_id = null where poll_id = $1", id));
+                .delayUntil(poll -> sql.execute(
+                        "update poll_voter set ballot_id = null where poll_id = $1 and not $2", id, poll.named()));
     }
 
     Mono<Poll> lock(long id) {
@@ -150,7 +151,8 @@ public class PollRepository implements PersonalDataStore, ParticipationSource {
     @Override
     public Mono<Void> erase(long resident) {
         return sql.execute("""
-                with drawn as (delete from poll_sample where resident_id = $1)
+                with drawn as (delete from poll_sample where resident_id = $1),
+                    named as (update poll_ballot b set origin = '' from poll_voter v where v.resident_id = $1 and b.id = v.ballot_id and v.household like 'r:%')
                 update poll_voter set resident_id = null, household = case when household like 'r:%' then gen_random_uuid()::text else household end
                 where resident_id = $1""", resident);
     }

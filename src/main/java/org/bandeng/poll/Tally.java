@@ -47,6 +47,11 @@ public record Tally(Poll poll, List<Ballot> ballots) {
                 .boxed()
                 .toList();
     }
+    /** Whether the first option has won; of a multiple choice, every option. */
+    public boolean approved() {
+        return poll.multiple() ? passed().size() == poll.options().size() : passed().contains(1);
+    }
+
     /** Whether the counts may be shown. Those of a binding poll would sway the remaining voters. */
     public boolean published() {
         return poll.closed() || !poll.binding();

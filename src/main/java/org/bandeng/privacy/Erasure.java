@@ -177,7 +177,8 @@ public class Erasure {
                         .then())
                 // What they said was told to who worked on it, too.
                 .then(database.sql("""
-                                update message set content = '', facts = '{}' where ticket_id = :id and notice like 'work-%'""").bind("id", done.ticket).then())
+                                update message set content = '', facts = '{}' where ticket_id = :id and notice like 'work-%'
+                            or facts ->> 'ticket.number' = (select number::text from ticket where id = :id) and kind = 'sealed'""").bind("id", done.ticket).then())
                 // What was written about it since is not left behind either.
                 .then(rowsOf(done.resident)));
     }

@@ -119,7 +119,7 @@ public class NegotiationService implements JobHandler {
                 .filterWhen(topic -> terms(topic).map(present -> present == terms))
                 .flatMap(topic -> agrees
                         ? participants
-                                .confirm(id, party)
+                                .confirm(id, party, true)
                                 .then(participants.of(id, PARTY).all(Participant::confirmed))
                                 .flatMap(all -> all ? agree(topic) : Mono.just(topic))
                         : withdrawTerms(id)

@@ -95,8 +95,9 @@ public class ParticipantRepository implements PersonalDataStore, ParticipationSo
         return sql.execute("update topic_participant set resident_id = $2, code = null where id = $1", id, resident);
     }
 
-    Mono<Void> confirm(long topic, long id) {
-        return sql.execute("update topic_participant set confirmed = true where topic_id = $1 and id = $2", topic, id);
+    public Mono<Void> confirm(long topic, long id, boolean yes) {
+        return sql.execute(
+                "update topic_participant set confirmed = $3 where topic_id = $1 and id = $2", topic, id, yes);
     }
 
     Mono<Void> clearConfirmations(long topic) {

@@ -61,13 +61,9 @@ public record Topic(
     public boolean isActive() {
         return status == Status.OPEN || status == Status.DECIDED;
     }
-    /** Whether residents may get one more notification. */
+    /** Whether residents may get one more notification. The last one is kept for the result. */
     public boolean mayNotify() {
-        return notified < MOST_NOTIFICATIONS;
-    }
-    /** The decision leaves the last notification for the result. */
-    public boolean mayNotifyDecision() {
-        return notified < MOST_NOTIFICATIONS - 1;
+        return !isActive() || notified < MOST_NOTIFICATIONS - 1;
     }
     /** Whether people can sign in: during the meeting, or within three hours of its time. */
     public boolean meets(Instant now) {

@@ -178,6 +178,12 @@ public class TopicRepository {
         return sql.execute(
                 "update topic_entry set kind = 'minutes' where topic_id = $1 and kind = 'resolution'", topic);
     }
+
+    /** A reason names the option that its writer chose. */
+    Mono<Void> forgetVoters(long topic) {
+        return sql.execute("update topic_entry set resident_id = null where topic_id = $1 and author <> ''", topic);
+    }
+
     /** Attaches reports. Their reporters hear of the topic first. */
     public Mono<Void> attach(long topic, List<Ticket> tickets) {
         return sql.execute(

@@ -116,7 +116,6 @@ public class TopicService implements JobHandler {
                             .flatMap(poll -> pollService.open(id, poll))
                             .delayUntil(poll -> scheduler.schedule(CLOSE_POLL, poll.id(), poll.closesAt()))
                             .filter(poll -> poll.audience() != Poll.Audience.MEETING)
-                            .doOnNext(poll -> require(topic.mayNotify(), "notifications-used", "audience"))
                             .map(poll -> notices.question(topic, poll))
                             .switchIfEmpty(Mono.just(notices.notice(
                                             topic.closed() ? "negotiation-meeting" : "topic-meeting", topic))
@@ -129,6 +128,9 @@ public class TopicService implements JobHandler {
     public Mono<Tally> closePoll(long poll) {
         return polls.close(poll)
                 .delayUntil(closed -> notifications.withdraw(TopicNotifications.VOTE, poll))
+                .delayUntil(closed -> topics.forgetVoters(closed.topicId())
+                        .then(topics.find(closed.topicId()))
+                        .flatMap(topic -> notifications.eraseReplies("“" + topic.title() + "”")))
                 .flatMap(polls::tally);
     }
     /** Adds a resident's words to the discussion and returns their id; empty if the resident has said enough. */
@@ -168,7 +170,7 @@ public class TopicService implements JobHandler {
                             .then(topics.fileResolutions(id))
                             .then(topics.setChair(id, null))
                             .then(topics.setDecision(id, DECIDED, decision))
-                            .delayUntil(decided -> topic.status() == OPEN && topic.mayNotifyDecision()
+                            .delayUntil(decided -> topic.status() == OPEN
                                     ? notices.announce(decided, notices.status(decided))
                                     : Mono.empty());
                 });

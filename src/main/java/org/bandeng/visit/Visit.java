@@ -61,10 +61,15 @@ public record Visit(long id, long recipientId, LocalDate dueOn, Status status, I
     public boolean isUrgent() {
         return status == Status.CALL || status == Status.OVERDUE || status == Status.ALARM;
     }
+    /** Whether bad news still counts. A wrong tap must not end the search for a week. */
+    public boolean isCorrectable(Instant now) {
+        return !isOver() || now.isBefore(since.plus(SECOND_KNOCK));
+    }
+
     /** The status after a finding. */
     public Status after(Finding finding, Instant now) {
         return isOver()
-                ? status
+                ? finding.isGood() || !isCorrectable(now) ? status : Status.CALL
                 : switch (finding) {
                     case SEEN -> Status.SEEN;
                     case REACHED -> Status.REACHED;

@@ -13,7 +13,6 @@ import java.util.stream.Collectors;
 import org.bandeng.community.StaffAccounts;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
-import org.bandeng.conversation.Transcript;
 import org.bandeng.data.JobHandler;
 import org.bandeng.data.JobScheduler;
 import org.bandeng.data.Rows;
@@ -46,7 +45,6 @@ public class VisitService implements JobHandler {
     private final VisitRepository visits;
     private final NotificationService notifications;
     private final StaffAccounts staff;
-    private final Transcript transcript;
     private final JobScheduler scheduler;
     private final Clock clock;
 
@@ -54,13 +52,11 @@ public class VisitService implements JobHandler {
             VisitRepository visits,
             NotificationService notifications,
             StaffAccounts staff,
-            Transcript transcript,
             JobScheduler scheduler,
             Clock clock) {
         this.visits = visits;
         this.notifications = notifications;
         this.staff = staff;
-        this.transcript = transcript;
         this.scheduler = scheduler;
         this.clock = clock;
     }
@@ -92,30 +88,42 @@ public class VisitService implements JobHandler {
                 .map(Visit::id)
                 .collectList()
                 .flatMap(ids -> notifications.erase("visit-", ids))
-                .then(transcript.eraseConfidential(recipient.details().name()))
+                .then(notifications.eraseReplies(recipient.details().name()))
                 .then(visits.delete(recipient));
     }
     /** Records a finding and returns the reply. The reply names a colleague whom WeChat cannot reach. */
     @Transactional
     public Mono<Notice> report(Recipient recipient, long id, Visit.Finding finding, StaffId by) {
-        return visits.lock(id)
+        return scheduler
+                .lock(SILENCE, id)
+                .then(visits.lock(id))
                 .filter(visit -> visit.recipientId() == recipient.id())
                 .flatMap(before -> {
                     Visit.Status next = before.after(finding, clock.instant());
                     if (next == before.status()) {
                         return Mono.just(notice(recipient, before));
                     }
-                    return move(before, next, by)
-                            .flatMap(visit -> (before.status() == Visit.Status.ASKED && by.equals(recipient.stewardId())
-                                            ? Mono.just("")
-                                            : tell(recipient, visit, by))
-                                    .map(unreached -> (visit.status() == Visit.Status.CALL
-                                                            && !by.equals(recipient.coordinatorId())
-                                                    ? notice("visit-passed-on", recipient, visit)
-                                                    : notice(recipient, visit))
-                                            .with("staff.name", unreached)));
+                    return move(before, next, by).flatMap(visit -> (before.status() == Visit.Status.ASKED
+                                            && !visit.isUrgent()
+                                            && by.equals(recipient.stewardId())
+                                    ? Mono.just("")
+                                    : tell(recipient, visit, by))
+                            .map(unreached -> (visit.status() == Visit.Status.CALL
+                                                    && !by.equals(recipient.coordinatorId())
+                                            ? notice("visit-passed-on", recipient, visit)
+                                            : notice(recipient, visit))
+                                    .with("staff.name", unreached)));
                 });
     }
+    /** Passes words that are no finding to the other colleague, and returns the reply. The visit stays open. */
+    public Mono<Notice> remark(Recipient recipient, Visit visit, String words, StaffId by) {
+        Notice remark = notice("visit-remark", recipient, visit).with("summary", words);
+        return names(colleagues(recipient).filter(each -> !each.equals(by)).filterWhen(each -> notifications
+                        .sendToStaff(each, remark)
+                        .map(told -> !told)))
+                .map(unreached -> notice("visit-remark-noted", recipient, visit).with("staff.name", unreached));
+    }
+
     /** The notice that says what is to be done now. */
     public Notice notice(Recipient recipient, Visit visit) {
         if (visit.isOver()) {

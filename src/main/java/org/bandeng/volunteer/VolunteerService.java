@@ -61,8 +61,11 @@ public class VolunteerService implements TicketListener {
     /** Gives a ticket that needs a photo to a volunteer who has agreed before. */
     public Mono<Void> assign(Ticket ticket, ResidentId volunteer) {
         return volunteers
-                .assign(volunteer, ticket.number(), ticket.title(), TAKEN, true)
-                .then(notifications.send(List.of(volunteer), task(TASK, ticket)));
+                .confirmed(Scope.EVERYWHERE)
+                .filter(each -> each.residentId().equals(volunteer))
+                .next()
+                .flatMap(still -> volunteers.assign(volunteer, ticket.number(), ticket.title(), TAKEN, true))
+                .flatMap(id -> notifications.send(List.of(volunteer), task(TASK, ticket)));
     }
     /** Invites a confirmed volunteer as adviser, and lists it among their assignments. */
     public Mono<Volunteer> advise(ResidentId resident, Scope scope, String title, Notice invitation) {
@@ -133,6 +136,7 @@ public class VolunteerService implements TicketListener {
     public static Notice task(String name, Ticket ticket) {
         return notice(name, ticket)
                 .with("place", ticket.placeText())
+                .with("ticket.number", ticket.number())
                 .with("summary", ticket.summary())
                 .asking(ChatQuestion.choice(TASK, ticket.number().value()));
     }

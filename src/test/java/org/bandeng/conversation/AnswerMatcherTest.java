@@ -50,6 +50,10 @@ class AnswerMatcherTest {
                 改成充电桩/留着种花 | 同意 | ?
                 南门/北门 | 南门 路灯坏了 |
                 周一/周三 | 我星期三可以 | 2
+            周一/周三 | 我周三有空 | 2
+            周一/周三 | 礼拜三我来 | 2
+            理发/量血压 | 给我妈报个量血压 | 2
+            理发/量血压 | 不理发，就量血压 | 2 不理发
                 """)
     void oneOption(String options, String words, String expected) {
         assertThat(answer(ChatQuestion.Type.SINGLE_CHOICE, options, AnswerMatcher.Recency.ADJACENT, words))
@@ -69,7 +73,9 @@ class AnswerMatcherTest {
                 赞成第一项反对第三项 | 1,-3
                 只要新椅 | -1,2,-3,-4
                 补绿不要了 | -3
-                3号楼 |
+                新椅不用换 | -2
+            补绿要，新椅不用换 | -2,3
+            3号楼 |
                 """)
     void severalOptions(String words, String expected) {
         assertThat(answer(ChatQuestion.Type.MULTIPLE_CHOICE, "服务日/换新椅/补绿/冬装回收", AnswerMatcher.Recency.ADJACENT, words))

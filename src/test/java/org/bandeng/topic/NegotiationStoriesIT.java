@@ -50,6 +50,9 @@ class NegotiationStoriesIT extends TownStories {
         sends(topic, "/terms", "terms=周先生一周内赔4000元");
         hears(li, "4000元");
         assertThat(li.says("同意，但是要先道歉")).contains("一字一句");
+        assertThat(li.says("同意，另外他得先付3000")).contains("一字一句");
+        assertThat(li.says("同意")).contains("等各方都确认");
+        assertThat(li.says("等等，我反悔了")).contains("一字一句");
         assertThat(li.says("同意")).contains("等各方都确认");
         assertThat(zhou.taps(outdated, "同意")).contains("已经改过");
         taps(zhou, "4000元", "同意");
@@ -103,7 +106,8 @@ class NegotiationStoriesIT extends TownStories {
     @Test
     void aPartyCanStillReportAndCallForHelp() throws Exception {
         TestResident li = joins(sends("/inbox/topics", "/closed", "title=漏水赔偿", "parties=楼上\n楼下"), "楼下");
-        assertThat(li.says("2号楼2单元楼道灯坏了")).contains("别的事");
+        assertThat(li.says("2号楼2单元楼道灯坏了")).contains("编号");
+        assertThat(li.says("我家在2号楼2单元301，马桶堵了")).contains("别的事");
         assertThat(li.says("别的事")).contains("编号");
         assertThat(li.says("我要他赔2000")).contains("漏水赔偿");
         assertThat(li.says("2号楼着火了")).contains("119");

@@ -67,7 +67,7 @@ class TopicStoriesIT extends TownStories {
         assertThat(publicText(topic)).contains("同意装 9 票", "晚上走路害怕", "办好了", "居民评分 5.0");
         assertThat(publicText("/r/measures?year=" + today().getYear())).contains("装六盏太阳能灯");
         assertThat(auntLi.says("我参加过什么")).contains("反映：编号 " + stairwell, "投票：东门外", "评价：东门外");
-        assertThat(shown(phoneOf(auntLi), "/r/me").text()).contains("投票：东门外", "发言：东门外");
+        assertThat(shown(phoneOf(auntLi), "/r/me").text()).contains("投票：东门外").doesNotContain("发言：东门外");
         assertThat(program.rows("select 1 from doorstep_task"))
                 .as("nobody must ring up the forum")
                 .isEmpty();
@@ -338,5 +338,18 @@ class TopicStoriesIT extends TownStories {
                         .toList();
         assertThat(replies).filteredOn(reply -> reply.contains("您选的是")).hasSize(4);
         assertThat(publicText(topic)).contains("收到 4 票");
+    }
+
+    @Test
+    void anOpinionBecomesNoTicketUnlessTheResidentSaysSo() throws Exception {
+        TestResident resident = livingAt("11号楼1单元101");
+        String topic = sends(TOPICS, "", "title=空地改成什么", "place=11号楼", "options=充电桩\n健身器材");
+        hears(resident, "空地改成什么");
+        assertThat(resident.says("充电桩太危险了")).contains("还没有记");
+        assertThat(resident.says("2，我是302的王芳，501老李总占地方")).contains("您选的是：健身器材");
+        assertThat(shown(phoneOf(resident), topic.replace("/inbox", "/r")).text())
+                .doesNotContain("老李");
+        assertThat(resident.says("健身器材旁边垃圾好几天了")).contains("刚才选的还算数");
+        assertThat(resident.says("别的事")).contains("另外办").doesNotContain("还算数");
     }
 }

@@ -128,4 +128,31 @@ class VisitStoriesIT extends TownStories {
         weChat.awaitPush(resident.openId(), "卫奶奶");
         assertThat(weChat.pushesTo(resident.openId())).hasSize(5);
     }
+
+    @Test
+    void willDoIsNoFindingAndAWrongFindingCanBeCorrected() throws Exception {
+        theVisitIsDue("卫奶奶");
+        assertThat(stewardChen.says("行")).contains("今天请去看看");
+        assertThat(stewardChen.says("见到人了")).contains("联系上了");
+        assertThat(stewardChen.says("点错了，没人应")).contains("由负责的同事打电话");
+        hears(convenor, "还没有人见到卫奶奶");
+    }
+
+    @Test
+    void theCoordinatorHearsOfIllnessAndAFallIsAnEmergencyAtThatDoor() throws Exception {
+        theVisitIsDue("蒋爷爷");
+        assertThat(stewardChen.says("他两天没吃饭了")).contains("120");
+        hears(convenor, "他两天没吃饭了");
+        stewardChen.says("见到人了，大爷摔倒了起不来");
+        assertThat(program.value("select place_text from ticket where urgent and resident_id = " + idOf(stewardChen)))
+                .asString()
+                .contains("5号楼1单元301");
+    }
+
+    @Test
+    void theCoordinatorCallsAtOnceIfDoorAndTelephoneAreSilent() throws Exception {
+        theVisitIsDue("沈奶奶");
+        stewardChen.says("敲门没人应，电话也打不通");
+        hears(convenor, "还没有人见到沈奶奶");
+    }
 }

@@ -58,7 +58,7 @@ class ActivityCommands implements ChatFeature {
                         "轮值报名|我也?[想要来]?(?:报名|参加)(?:轮值|值班)",
                         (arguments, context) -> list(context, activity -> activity.kind() == Activity.Kind.DUTY)),
                 typed(
-                        "施工(?:通知|信息)?|(?:附近|小区)?有(?:什么|哪些)施工|(?:施工|装修)要?(?:到)?(?:什么时候|啥时候|多久)(?:能|才)?(?:结束|完工?)?[啊呀呢]?",
+                        "施工(?:通知|信息)?|(?:什么|啥)时候完工|.{2,4}施工吗|(?:附近|小区)?有(?:什么|哪些)施工|(?:施工|装修)要?(?:到)?(?:什么时候|啥时候|多久)(?:能|才)?(?:结束|完工?)?[啊呀呢]?",
                         (arguments, context) -> list(context, activity -> activity.kind() == Activity.Kind.WORKS)),
                 ChatCommand.of("activity", (arguments, context) -> activities
                         .find(arguments.option())

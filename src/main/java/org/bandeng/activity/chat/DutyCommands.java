@@ -70,7 +70,7 @@ class DutyCommands implements ChatFeature {
                 typed(
                         "我的班|轮值表?|[值排]班表|我(?:哪天|什么时候)值班|(?:今天|明天|这周)?谁值班",
                         (arguments, context) -> own(context).next().flatMap(duty -> roster(duty, context))),
-                typed("我?(?:[想要]?退出|以后不参加)(?:轮值|值班)了?|我?以后不值班?了", this::leave),
+                typed("我?(?:[想要]?退出|以后不参加)(?:轮值|值班)了?|我?以后不(?:值班?|参加)了", this::leave),
                 ChatCommand.of(
                         "duty-name",
                         (arguments, context) -> rename(arguments.number(), arguments.words(), context.sender())),

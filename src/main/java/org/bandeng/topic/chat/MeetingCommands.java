@@ -51,12 +51,12 @@ import reactor.core.publisher.Mono;
 class MeetingCommands implements ChatFeature {
 
     private static final Pattern ENDS =
-            Pattern.compile("(?:好了?|那|今天|我们|就到这[里儿]?|[,，\\s]){0,6}(?:散会|会议?(?:结束|开完)|结束会议|开完会?)[了吧啦]?[。!！]?");
+            Pattern.compile("(?:好了?|那|今天|我们|就到这[里儿]?|[,，\\s]){0,6}(?:散会|就到这[里儿]?|会议?(?:结束|开完)|结束会议|开完会?)[了吧啦]?[。!！]?");
     private static final Pattern UNDOES =
-            Pattern.compile("(?:删掉|删除|撤回|去掉)(?:上|刚才那?)一?[条句]|(?:上|刚才那?)一?[条句](?:不算|删掉|删了|[写记说]错了)");
-    private static final Pattern REPORTS = Pattern.compile("(?:这[条个件]事?)?(?:立个?单|派个?单|开个?工?单|报修|是急事)[吧。]?");
+            Pattern.compile("(?:删掉|删除|撤回|去掉)(?:上|刚才那?)一?[条句]|(?:上|刚才那?)一?[条句](?:不算|不要记|别记|删掉|删了|[写记说]错了)");
+    private static final Pattern REPORTS = Pattern.compile("(?:这[条个件]事?)?给?(?:立个?单|派个?单|开个?工?单|报修|是急事)(?:一下)?[吧。]?");
     private static final Pattern GUESTS =
-            Pattern.compile("(?:签到|到会|到场|来)(?:的人?有|的|了|人员)?[:：\\s]+(.+)|(?:到会|到场|来)的人?有(.+)");
+            Pattern.compile("(?:签到|到会|到场|来)(?:的人?有|的|了|人员)?[:：\\s]+(.+)|(?:今天来了|(?:到会|到场|来)的人?还?有)(.+)");
 
     private final MeetingService meetings;
     private final TopicService service;
@@ -106,9 +106,11 @@ class MeetingCommands implements ChatFeature {
                                 .defaultIfEmpty(Notice.of("meeting-not-now")),
                         SCANNED),
                 typed(
-                        "签个?到|我们?(?:到|来)了|我来开会了?",
+                        "签个?到|我们?(?:到|来)[了啦]|到楼下了|我来开会了?",
                         (arguments, context) -> signIn(
-                                topics.meetingToday().filter(topic -> context.livesAt(topic.placeId())), context)));
+                                topics.meetingToday()
+                                        .filter(topic -> context.home() == null || context.livesAt(topic.placeId())),
+                                context)));
     }
 
     private Mono<Notice> signIn(Flux<Topic> candidates, MessageContext context) {
@@ -194,12 +196,13 @@ class MeetingCommands implements ChatFeature {
                             .thenReturn(Notice.of("meeting-deleted").with("text", entry.content())))
                     .defaultIfEmpty(Notice.of("meeting-no-line"));
         }
-        if (REPORTS.matcher(line).matches()) {
+        if (REPORTS.matcher(line).matches() && (!topic.closed() || line.contains("急"))) {
             return last(topic)
                     .flatMap(entry -> meetings.report(topic, entry, Actor.of(chair), line.contains("急")))
                     .map(ticket -> Notice.of("meeting-ticket")
                             .with("number", ticket.number())
-                            .with("name", ticket.office()))
+                            .with("name", ticket.office())
+                            .with("text", ticket.summary()))
                     .defaultIfEmpty(Notice.of("meeting-no-line"));
         }
         Matcher guests = GUESTS.matcher(line);
@@ -274,7 +277,12 @@ class MeetingCommands implements ChatFeature {
                 .then(meetings.resolutions(topic, chair))
                 .flatMap(measures -> measures.isEmpty()
                         ? counting("meeting-ended", topic)
-                        : service.decide(topic.id(), "", measures, Actor.of(chair))
+                        : polls.ofTopic(topic.id())
+                                .next()
+                                .filter(Poll::binding)
+                                .flatMap(polls::tally)
+                                .doOnNext(tally -> ValidationException.require(tally.approved(), "poll-open", ""))
+                                .then(service.decide(topic.id(), "", measures, Actor.of(chair)))
                                 .flatMap(decided -> counting("meeting-decided", decided))
                                 .onErrorResume(
                                         ValidationException.class, pollOpen -> counting("meeting-awaits-poll", topic)));

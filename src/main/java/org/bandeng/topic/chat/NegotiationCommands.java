@@ -1,7 +1,6 @@
 package org.bandeng.topic.chat;
 
 import static org.bandeng.conversation.ChatCommand.Flag.CONFIDENTIAL;
-import static org.bandeng.conversation.ChatCommand.Flag.FORWARDS;
 import static org.bandeng.conversation.ChatCommand.Flag.PICTURES;
 import static org.bandeng.conversation.ChatCommand.Flag.SCANNED;
 import static org.bandeng.conversation.ChatCommand.typed;
@@ -36,6 +35,7 @@ class NegotiationCommands implements ChatFeature {
 
     private static final String STATEMENT = "negotiation-statement";
     private static final String SHARE = "negotiation-share";
+    private static final Pattern DOUBT = Pattern.compile("[不别撤改]|反悔|等[等一]|再想|取消|算了|错了");
     private static final Pattern AMOUNT =
             Pattern.compile("(?<![元楼栋\\p{Nd}])\\p{Nd}{3}|[\\p{Nd}一二两三四五六七八九十][百千万块元%]|方案");
 
@@ -71,8 +71,8 @@ class NegotiationCommands implements ChatFeature {
                         CONFIDENTIAL,
                         SCANNED),
                 ChatCommand.of(STATEMENT, this::state, CONFIDENTIAL, PICTURES),
-                ChatCommand.of(SHARE, this::share, CONFIDENTIAL, FORWARDS),
-                ChatCommand.of(NegotiationService.TERMS, this::confirm, CONFIDENTIAL),
+                ChatCommand.of(SHARE, this::share, CONFIDENTIAL),
+                ChatCommand.of(NegotiationService.TERMS, this::confirm, CONFIDENTIAL, ChatCommand.Flag.STRICT),
                 ChatCommand.of(NegotiationService.FOLLOW_UP, this::followUp, CONFIDENTIAL));
     }
 
@@ -117,12 +117,23 @@ class NegotiationCommands implements ChatFeature {
     /** An amount may be a party's secret limit. The other side sees it only if the party says so. */
     private Mono<Notice> state(Arguments arguments, MessageContext context) {
         String words = arguments.words();
+        if (context.isReport(words) && words.matches("[^我他她赔]*(?:号楼|单元|楼道|电梯|路灯)[^我他她赔]*")) {
+            return Mono.just(Notice.of("answer-not-meant").with(ChatCommand.FORWARD, words));
+        }
         return topics.find(arguments.number())
                 .filter(topic -> topic.closed()
                         && (topic.status() == Topic.Status.OPEN
                                 || topic.isActive() && !arguments.comment().isEmpty()))
                 .flatMap(
                         topic -> participants.find(topic.id(), context.sender()).flatMap(participant -> {
+                            if (participant.confirmed()
+                                    && topic.status() == Topic.Status.OPEN
+                                    && DOUBT.matcher(words).find()) {
+                                return participants
+                                        .confirm(topic.id(), participant.id(), false)
+                                        .then(note(participant, "negotiation-entry-conditional", words))
+                                        .then(service.question(topic));
+                            }
                             boolean offer = participant.role() == PARTY
                                     && topic.status() == Topic.Status.OPEN
                                     && AMOUNT.matcher(words).find();
@@ -157,26 +168,26 @@ class NegotiationCommands implements ChatFeature {
                                         .then(withOffers("negotiation-offered", topic));
                             case 3 ->
                                 topics.deleteEntry(topic.id(), entry.id())
-                                        .thenReturn(Notice.of(TopicCommands.NOT_MEANT)
-                                                .with("text", entry.content()));
+                                        .thenReturn(Notice.of("answer-not-meant")
+                                                .with(ChatCommand.FORWARD, entry.content()));
                             default -> Mono.just(notices.notice("negotiation-noted", topic));
                         }));
     }
     /** 同意，但是要先付钱 is no confirmation of these terms. */
     private Mono<Notice> confirm(Arguments arguments, MessageContext context) {
         boolean agrees = arguments.option() == 1;
-        boolean conditional = agrees && arguments.comment().matches("(?s).*(?:但|不过|只要|除非|前提|得|必须|可是|\\d).*");
+        boolean conditional = agrees && !arguments.comment().isEmpty();
         return topics.entry(arguments.number())
                 .flatMap(terms -> party(terms.topicId(), context))
                 .flatMap(party -> (conditional
-                                ? note(party, "negotiation-entry-conditional", arguments)
+                                ? note(party, "negotiation-entry-conditional", arguments.comment())
                                         .then(topics.find(party.topicId()))
                                         .flatMap(service::question)
                                 : service.answer(party.topicId(), party.id(), arguments.number(), agrees)
                                         .delayUntil(topic -> note(
                                                 party,
                                                 agrees ? "negotiation-entry-confirmed" : "negotiation-entry-refused",
-                                                arguments))
+                                                arguments.comment()))
                                         .map(topic -> topic.status() == Topic.Status.OPEN
                                                 ? notices.notice(
                                                                 agrees
@@ -191,7 +202,8 @@ class NegotiationCommands implements ChatFeature {
     private Mono<Notice> followUp(Arguments arguments, MessageContext context) {
         boolean kept = arguments.option() == 1;
         return party(arguments.number(), context)
-                .flatMap(party -> note(party, kept ? "negotiation-entry-kept" : "negotiation-entry-broken", arguments))
+                .flatMap(party ->
+                        note(party, kept ? "negotiation-entry-kept" : "negotiation-entry-broken", arguments.comment()))
                 .flatMap(entry -> topics.find(arguments.number()))
                 .flatMap(topic -> kept
                         ? Mono.just(notices.notice("negotiation-noted", topic))
@@ -205,13 +217,13 @@ class NegotiationCommands implements ChatFeature {
         return participants.find(topic, context.sender()).filter(participant -> participant.role() == PARTY);
     }
 
-    private Mono<Long> note(Participant party, String notice, Arguments arguments) {
+    private Mono<Long> note(Participant party, String notice, String words) {
         return topics.addEntry(
                 party.topicId(),
                 TopicEntry.Kind.STATEMENT,
                 null,
                 party.name(),
-                notifications.text(Notice.of(notice)) + arguments.comment(),
+                notifications.text(Notice.of(notice)) + words,
                 null);
     }
 }

@@ -21,9 +21,11 @@ import org.bandeng.poll.PollRepository;
 import org.bandeng.poll.PollService;
 import org.bandeng.poll.Tally;
 import org.bandeng.topic.Topic;
+import org.bandeng.topic.TopicEntry;
 import org.bandeng.topic.TopicNotifications;
 import org.bandeng.topic.TopicRepository;
 import org.bandeng.topic.TopicService;
+import org.bandeng.understanding.PersonalData;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
@@ -139,9 +141,12 @@ class PollCommands implements ChatFeature {
                         topic)
                 .with("text", chosen)
                 .asking(TopicNotifications.questionOf(poll).asFollowUp());
+        // Words about a person or a flat are for the convenor alone.
+        boolean personal = !PersonalData.in(reason).isEmpty() || reason.matches(".*(?:\\d{3}|我是|我家|错了).*");
+        TopicEntry.Kind kind = personal ? TopicEntry.Kind.FEEDBACK : TopicCommands.stance(chosen);
         return topicService
-                .comment(topic.id(), resident.id(), TopicCommands.stance(chosen), chosen, reason)
-                .map(entry -> reply.with("note", reason))
+                .comment(topic.id(), resident.id(), kind, personal ? "" : chosen, reason)
+                .map(entry -> reply.with("note", personal ? "" : reason))
                 .defaultIfEmpty(reply);
     }
     /** Takes the address, and then the vote that waited for it. */

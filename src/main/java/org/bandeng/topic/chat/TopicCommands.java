@@ -1,7 +1,6 @@
 package org.bandeng.topic.chat;
 
 import static org.bandeng.conversation.ChatCommand.Flag.CONFIDENTIAL;
-import static org.bandeng.conversation.ChatCommand.Flag.FORWARDS;
 import static org.bandeng.conversation.ChatCommand.typed;
 import static org.bandeng.notification.ChatQuestion.Type.TEXT;
 
@@ -65,11 +64,11 @@ class TopicCommands implements ChatFeature {
                         this::propose),
                 ChatCommand.of("topic-proposal", this::propose),
                 typed(
-                        "(?:看看?|查查?)?(?:议题|议事)|(?:最近|现在|小区|社区|大家|都){0,3}(?:有(?:什么|啥|哪些)议题|正?在(?:议|商量|讨论)些?(?:什么|啥)事?)[啊呀呢]?|(?:投票|表决)的?结果.{0,5}|(?:什么时候|啥时候|几点|在哪[里儿]?)开会[啊呀呢]?",
+                        "(?:看看?|查查?)?(?:议题|议事)|(?:最近|现在|小区|社区|大家|都){0,3}(?:有(?:什么|啥|哪些)议题|正?在(?:议|商量|讨论)些?(?:什么|啥)事?)[啊呀呢]?|(?:投票|表决)的?结果.{0,5}|(?:什么时候|啥时候|几点|在哪[里儿]?)开会[啊呀呢]?|在哪[里儿]?开",
                         (arguments, context) -> list(context, topic -> true),
                         CONFIDENTIAL),
                 typed(
-                        "(?:我的)?(?:协商|调解)(?:得?怎么样了?|进度|到哪一?步了)?",
+                        "(?:我的)?(?:协商|调解)(?:得?怎么样了?|进度|到哪一?步了)?|对方怎么说",
                         (arguments, context) -> list(context, Topic::closed)
                                 .filter(reply -> !reply.name().equals("topic-none")),
                         CONFIDENTIAL),
@@ -77,7 +76,7 @@ class TopicCommands implements ChatFeature {
                 ChatCommand.of("topic", this::show),
                 ChatCommand.of("topic-comment", this::comment),
                 ChatCommand.of("topic-rating", this::rate),
-                ChatCommand.of(NOT_MEANT, this::takeBack, FORWARDS),
+                ChatCommand.of(NOT_MEANT, this::takeBack),
                 typed("(?<words>.{2,8}?)(?:归谁管|谁负责|归谁负责)[啊呀呢]?", (arguments, context) -> Mono.justOrEmpty(
                                 notices.forums().responsibleFor(arguments.words()))
                         .map(found -> Notice.of("topic-responsibility")
@@ -198,6 +197,6 @@ class TopicCommands implements ChatFeature {
         return topics.entry(arguments.number())
                 .filter(entry -> context.sender().equals(entry.residentId()) && entry.kind() != TopicEntry.Kind.OFFER)
                 .flatMap(entry -> topics.deleteEntry(entry.topicId(), entry.id())
-                        .thenReturn(Notice.of(NOT_MEANT).with("text", entry.content())));
+                        .thenReturn(Notice.of("answer-not-meant").with(ChatCommand.FORWARD, entry.content())));
     }
 }

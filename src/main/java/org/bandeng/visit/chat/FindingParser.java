@@ -9,15 +9,18 @@ final class FindingParser {
 
     private static final String NOT_REACHED = "没有?打通|打不通|[没无]有?人接|不接电话|电话.{0,3}(?:[没不]接|不通)|关机|停机|联系不[上到]|没有?联系[上到]";
     private static final String NO_ANSWER =
-            "没有?人(?:应|答|开门|在)|[没不]开门|敲.{0,8}(?:没|不)有?(?:人|动静|反应|应|开)|没有?[见看][到着]人?|家里没人|不在家";
+            "[没无]有?人(?:应|答|开门|在)|[没不]开门|敲.{0,8}(?:没|不)有?(?:人|动静|反应|应|开)|没有?[见看][到着]人?|家里没人|不在家";
     private static final String REACHED = "打通了|电话通了|联系[上到]了|接电话了";
-    private static final String SEEN = "已经?看望|看望过?了|[见看][到着](?:人|她|他|老人)了|见[到着过]了|去看过了";
+    private static final String SEEN = "已经?看望|看望过?了|[见看][到着](?:人|她|他|老人)了|见[到着过]了|去看?过了|找到人?了";
+
+    private static final String REMARK = "[他她](?!们)|老人|.?(?:大爷|大妈|爷爷|奶奶).|.{0,3}(?:去不了|没去)";
 
     /** Matches every line that may contain a finding. */
-    static final String ANY =
-            "(?<words>(?=.{0,60}?(?:" + String.join("|", NOT_REACHED, NO_ANSWER, REACHED, SEEN) + ")).{2,200})";
+    static final String ANY = "(?<words>(?=.{0,60}?(?:" + String.join("|", NOT_REACHED, NO_ANSWER, REACHED, SEEN) + ")|"
+            + REMARK + ").{2,200})";
 
-    private static final Pattern DOUBT = Pattern.compile("[吗?？]|了没|[没不未](?!事|问题|错|用担心|啥|什么)|儿子|女儿|家属|家里人|邻居|但|等|要是|如果");
+    private static final String HARMLESS =
+            "(?:[\\p{P}\\s&&[^?？]]|本人|老人|人|[他她我都也的了呢啊着]|刚刚?|已经|今天|电话|一切|身体|精神|[挺很还]?好|正常|平安|不错|没(?:啥|什么)?(?:事|问题)|放心|不用担心|在家|出?去?(?:买菜|散步|遛弯))*";
     private static final Pattern OTHER_SUBJECT = Pattern.compile("物业|师傅|下水|管道|马桶|电梯|门禁|编号|工单|业主|车主");
 
     private FindingParser() {}
@@ -27,8 +30,12 @@ final class FindingParser {
     }
     /** Empty if the words leave a doubt, such as 打通了她儿子的电话 or 刚才没人应，现在见到人了. */
     static Optional<Visit.Finding> parse(String words) {
-        if (has(REACHED + "|" + SEEN, words.replaceAll(NOT_REACHED + "|" + NO_ANSWER + "|去看过了(?=.*[没不](?!事|错))", ""))) {
-            return DOUBT.matcher(words).find()
+        if (has(
+                REACHED + "|" + SEEN,
+                words.replaceAll(NOT_REACHED + "|" + NO_ANSWER + "|去看?过了(?=.*[没不无](?!事|错))", ""))) {
+            return !besides(words).matches(HARMLESS)
+                            || has(NOT_REACHED + "|" + NO_ANSWER, words)
+                            || words.matches("我?去过了")
                     ? Optional.empty()
                     : Optional.of(has(SEEN, words) ? Visit.Finding.SEEN : Visit.Finding.REACHED);
         }
@@ -42,8 +49,8 @@ final class FindingParser {
         return Pattern.compile(regex).matcher(words).find();
     }
 
-    /** What is said besides the good news, such as 倒在地上. */
+    /** What is said besides the finding, such as 倒在地上. */
     static String besides(String words) {
-        return words.replaceFirst("(?s).*?(?:" + REACHED + "|" + SEEN + ")\\p{P}*", "");
+        return words.replaceAll(String.join("|", NOT_REACHED, NO_ANSWER, REACHED, SEEN), "");
     }
 }

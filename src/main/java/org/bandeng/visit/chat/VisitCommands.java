@@ -4,6 +4,7 @@ import static org.bandeng.conversation.ChatCommand.Flag.CONFIDENTIAL;
 import static org.bandeng.conversation.ChatCommand.Flag.URGENT;
 import static org.bandeng.conversation.ChatCommand.typed;
 
+import java.time.Clock;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bandeng.community.StaffAccounts;
@@ -32,11 +33,13 @@ class VisitCommands implements ChatFeature {
     private final VisitService service;
     private final VisitRepository visits;
     private final StaffAccounts staff;
+    private final Clock clock;
 
-    VisitCommands(VisitService service, VisitRepository visits, StaffAccounts staff) {
+    VisitCommands(VisitService service, VisitRepository visits, StaffAccounts staff, Clock clock) {
         this.service = service;
         this.visits = visits;
         this.staff = staff;
+        this.clock = clock;
     }
 
     /** A recipient's latest visit, and the colleague who writes. */
@@ -47,22 +50,8 @@ class VisitCommands implements ChatFeature {
         return List.of(
                 typed("(?:今天)?看望(?:谁|名单)?", this::said, URGENT, CONFIDENTIAL),
                 typed(FindingParser.ANY, this::said, URGENT, CONFIDENTIAL),
-                ChatCommand.of(
-                        VisitService.DOOR,
-                        (arguments, context) -> report(
-                                arguments.number(),
-                                arguments.option() == 1 ? Visit.Finding.SEEN : Visit.Finding.NO_ANSWER,
-                                context),
-                        URGENT,
-                        CONFIDENTIAL),
-                ChatCommand.of(
-                        VisitService.PHONE,
-                        (arguments, context) -> report(
-                                arguments.number(),
-                                arguments.option() == 1 ? Visit.Finding.REACHED : Visit.Finding.NOT_REACHED,
-                                context),
-                        URGENT,
-                        CONFIDENTIAL),
+                answer(VisitService.DOOR, Visit.Finding.SEEN, Visit.Finding.NO_ANSWER),
+                answer(VisitService.PHONE, Visit.Finding.REACHED, Visit.Finding.NOT_REACHED),
                 ChatCommand.of(
                         WHICH,
                         (arguments, context) -> report(
@@ -74,6 +63,13 @@ class VisitCommands implements ChatFeature {
                                 context),
                         URGENT,
                         CONFIDENTIAL));
+    }
+
+    /** 行 only says that the colleague will go, so good news needs the option's own words. */
+    private ChatCommand answer(String name, Visit.Finding good, Visit.Finding bad) {
+        ChatCommand.Action action = (said, context) ->
+                report(said.number(), said.option() != 1 ? bad : said.comment().isEmpty() ? good : null, context);
+        return ChatCommand.of(name, action, URGENT, CONFIDENTIAL, ChatCommand.Flag.STRICT);
     }
 
     private Flux<Latest> latest(MessageContext context) {
@@ -88,17 +84,40 @@ class VisitCommands implements ChatFeature {
             List<Latest> named = all.stream()
                     .filter(each -> words.contains(each.recipient.details().name()))
                     .toList();
+            String rest = named.isEmpty()
+                    ? words
+                    : words.replace(named.get(0).recipient.details().name(), "");
+            Visit.Finding finding = FindingParser.parse(rest)
+                    .filter(found -> !named.isEmpty() || !FindingParser.isAboutWork(words))
+                    .orElse(null);
+            boolean danger = context.isDanger(FindingParser.besides(rest));
+            boolean corrects = finding != null
+                    && !finding.isGood()
+                    && (!named.isEmpty() || all.stream().allMatch(each -> each.visit.isOver()));
             List<Latest> open = (named.isEmpty() ? all : named)
-                    .stream().filter(each -> !each.visit.isOver()).toList();
+                    .stream()
+                            .filter(each ->
+                                    !each.visit.isOver() || corrects && each.visit.isCorrectable(clock.instant()))
+                            .toList();
             if (named.isEmpty()
-                    && (FindingParser.isAboutWork(words) && open.stream().noneMatch(each -> each.visit.isUrgent())
-                            || open.isEmpty() && (words.length() > 5 || context.isAtWork()))) {
+                            && (FindingParser.isAboutWork(words)
+                                            && open.stream().noneMatch(each -> each.visit.isUrgent())
+                                    || open.isEmpty() && (words.length() > 5 || context.isAtWork()))
+                    || danger && open.size() != 1) {
                 return Mono.empty();
             }
-            Visit.Finding finding = FindingParser.parse(words)
-                    .filter(found -> !named.isEmpty() || !FindingParser.isAboutWork(words))
-                    .filter(found -> !found.isGood() || !context.isDanger(FindingParser.besides(words)))
-                    .orElse(null);
+            if (open.size() == 1
+                    && (danger
+                            || finding == null
+                                    && !words.contains("看望")
+                                    && !open.get(0).visit.isUrgent())) {
+                Latest own = open.get(0);
+                String place = context.placeIn(rest).isPresent()
+                        ? ""
+                        : own.recipient.details().place() + "，";
+                return service.remark(own.recipient, own.visit, words, own.colleague)
+                        .map(reply -> reply.with(ChatCommand.FORWARD, danger ? place + rest : ""));
+            }
             return switch (open.size()) {
                 case 0 -> Mono.just(Notice.of("visit-none"));
                 case 1 -> report(open.get(0).visit.id(), finding, context);

@@ -53,7 +53,9 @@ class VolunteerCommands implements ChatFeature {
                 typed(
                         "(?:我[想要愿意来也]{1,3}(?:报名)?[当做]个?(?:志愿者|能人)|(?:能人|志愿者)报名|报名(?:能人|志愿者)|我(?=[会是懂](?!投诉|在家)[^?？]{1,40}(?:(?:可以|愿意|能)(?:给大家|给邻居)?(?:帮忙|帮大家|帮邻居)|可以找我|义务)))[:：,，\\s]*(?<words>.{0,80}?)",
                         this::offer),
-                ChatCommand.of("volunteer-skills", this::offer),
+                ChatCommand.of(
+                        "volunteer-skills",
+                        (said, context) -> context.isReport(said.words()) ? Mono.empty() : offer(said, context)),
                 typed("我?(?:要?退出|不想?[当做])(?:志愿者|能人)了?", (arguments, context) -> volunteers
                         .remove(context.sender())
                         .map(left -> Notice.of("volunteer-left"))),
@@ -118,7 +120,8 @@ class VolunteerCommands implements ChatFeature {
 
     private Mono<Notice> report(Ticket ticket, VolunteerAssignment own, Arguments arguments, MessageContext context) {
         Long photo = context.media();
-        if (own.status() != TAKEN && own.status() != DONE
+        if (context.isReport(arguments.words())
+                || own.status() != TAKEN && own.status() != DONE
                 || arguments.words().isEmpty() && !ticket.status().isOpen()) {
             return Mono.empty();
         }

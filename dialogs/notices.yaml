@@ -75,6 +75,7 @@ answer-unchanged: |-
   您刚才选的还算数。想改，请回个数字：
   {options}
   要是您说的是别的事，回复“别的事”，我另外办。
+resolved-with-photo: 已经处理好了，拍了现场照片
 answer-not-meant: 好的，这句话另外办。
 mine: |-
   您最近的记录：

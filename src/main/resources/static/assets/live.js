@@ -11,7 +11,7 @@
   }
   document.addEventListener('scroll', function (event) {
     const element = event.target;
-    if (element.dataset && 'bottom' in element.dataset) {
+    if (element.dataset && 'bottom' in element.dataset && element.clientHeight) {
       const below = element.scrollHeight - element.clientHeight - element.scrollTop;
       element.dataset.bottom = below < 20 ? '' : 'left';
     }
@@ -19,16 +19,20 @@
   // A picture has its height only when it is there.
   document.addEventListener('load', toBottom, true);
 
+  // The workbench's first stream tells by itself whether the page has missed something.
+  let first = !!document.getElementById('matter');
   function connect(url) {
     const lost = document.getElementById('lost');
-    const source = new EventSource(url);
-    source.addEventListener('changed', function () { htmx.trigger(document.body, 'changed'); });
+    const source = new EventSource(first ? url + '?age=' + Math.ceil(performance.now() + 200) : url);
+    source.addEventListener('changed', function (event) { htmx.trigger(document.body, 'changed', { resident: event.data }); });
     source.addEventListener('open', function () {
       if (lost) { lost.hidden = true; }
       // Whatever happened while nobody listened.
-      htmx.trigger(document.body, 'changed');
+      if (!first) { htmx.trigger(document.body, 'changed', { resident: '0' }); }
+      first = false;
     });
     source.addEventListener('error', function () {
+      first = false;
       if (lost) { lost.hidden = false; }
       if (source.readyState === EventSource.CLOSED) {
         hasEnded();
@@ -79,7 +83,7 @@
   });
   // What was refused comes back with its text.
   document.querySelectorAll('textarea').forEach(function (field) {
-    if (field.value && field.form) { ignore(field.form); }
+    if (field.value && field.form && location.search.includes('problem=')) { ignore(field.form); }
   });
   Object.assign(Idiomorph.defaults.callbacks, {
     beforeNodeMorphed: function (node, update) {
@@ -95,9 +99,10 @@
       return !node.matches || !(node.matches(IGNORED) || node.querySelector(IGNORED));
     },
     // What somebody has unfolded stays open.
-    beforeAttributeUpdated: function (name) { return name !== 'open'; }
+    beforeAttributeUpdated: function (name) { return name !== 'open' && name !== 'data-bottom'; }
   });
-  document.addEventListener('htmx:afterSwap', toBottom);
+  document.addEventListener('htmx:afterSwap', function () { htmx.trigger(document.body, 'rendered'); });
+  document.addEventListener('rendered', toBottom);
   document.addEventListener('htmx:afterRequest', function (event) {
     if (event.detail.successful && event.target.matches && event.target.matches('form[data-clear]')) {
       event.target.reset();
@@ -146,7 +151,7 @@
   // Ctrl+Enter sends, as in other inboxes.
   document.addEventListener('keydown', function (event) {
     if (event.key === 'Enter' && (event.ctrlKey || event.metaKey) && event.target.form
-        && event.target.matches('textarea')) {
+        && event.target.matches('textarea') && !event.target.form.querySelector('button[name=assignee]')) {
       event.target.form.requestSubmit();
     }
   });

@@ -40,7 +40,7 @@ class BrowserTourIT {
             desk.go(program.address() + "/inbox");
             desk.photograph("login-desktop");
             desk.logIn("admin");
-            desk.awaitWords("main", "没有符合条件的工单");
+            desk.awaitWords("main", "这里没有要看的事");
             desk.script("window.sameWindow = true");
 
             phone.says("3号楼2单元楼道灯坏了");
@@ -58,7 +58,7 @@ class BrowserTourIT {
                     .as("without reloading")
                     .isEqualTo(true);
             desk.photograph("inbox-desktop");
-            desk.click("tr[data-ticket='%s'] a".formatted(number));
+            desk.click("li[data-ticket='%s'] a".formatted(number));
             desk.awaitWords("#thread", "3号楼2单元楼道灯坏了");
             desk.awaitWords("#panel", "幸福里3号楼2单元");
             desk.awaitPicture("#thread .said-resident img");
@@ -69,6 +69,8 @@ class BrowserTourIT {
             phone.awaitWords("#chat", "管理员：您好，师傅半小时内到。");
             desk.press("接单");
             phone.awaitWords("#chat", "已接单");
+            desk.awaitWords(".panel-title", "已接单");
+            desk.press("办结…");
             desk.type("#resolve-note", "楼道灯已换新灯泡");
             desk.photograph("ticket-desktop");
             desk.press("办结");
@@ -91,6 +93,7 @@ class BrowserTourIT {
             phone.photograph("phone-progress");
             desk.go(program.address() + "/inbox");
             desk.awaitWords("#rows", "等待人工");
+            desk.click("#views a[href$=all]");
             desk.awaitWords("#rows", "★ 5");
             desk.photograph("inbox-waiting-desktop");
 
@@ -117,7 +120,8 @@ class BrowserTourIT {
             clerk.logIn("admin");
             clerk.awaitWords("#rows", number);
             clerk.photograph("inbox-phone");
-            clerk.click("tr[data-ticket='%s'] a".formatted(number));
+            clerk.click("li[data-ticket='%s'] a".formatted(number));
+            clerk.press("工单 " + number);
             clerk.awaitWords("#panel", "停车问题");
             clerk.photograph("ticket-phone");
             assertThat((Long) clerk.script("return document.documentElement.scrollWidth"))
@@ -134,6 +138,7 @@ class BrowserTourIT {
         try (Browser window = Browser.open(Browser.DESKTOP)) {
             window.go(program.address() + "/inbox/staff");
             window.logIn("admin");
+            window.click("#new-account summary");
             window.type("#new-username", "wangfang");
             window.type("#new-name", "王芳");
             window.type("#new-password", Staff.PASSWORD);

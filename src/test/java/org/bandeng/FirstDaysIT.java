@@ -100,6 +100,7 @@ class FirstDaysIT {
 
     private static void aColleagueGetsAnAccount(Browser desk) {
         desk.go(program.address() + "/inbox/staff");
+        desk.click("#new-account summary");
         desk.type("#new-username", "liuyang");
         desk.type("#new-name", "刘洋");
         desk.type("#new-password", Staff.PASSWORD);
@@ -112,7 +113,7 @@ class FirstDaysIT {
     }
 
     private static String aStewardIsInvited(Browser desk) {
-        desk.go(program.address() + "/inbox/directory/people?text=陈秀英");
+        desk.go(program.address() + "/inbox/staff?text=陈秀英");
         desk.press("邀请码");
         return desk.awaitWords(".invitation", "绑定").replaceAll("(?s).*绑定 ([A-Z0-9-]{9}).*", "$1");
     }

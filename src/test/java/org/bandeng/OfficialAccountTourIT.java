@@ -52,7 +52,7 @@ class OfficialAccountTourIT {
                     TestResident.numberIn(phone.awaitWords("#chat", "登记好了")).toString();
 
             desk.go(program.address() + "/inbox/tickets/" + number);
-            desk.awaitWords(".reach-now", "现在写的话能直接送到");
+            desk.awaitWords(".reach-now", "能直接送到");
             desk.press("接单");
             phone.awaitWords("#chat", "已接单");
             desk.awaitWords("#panel", "已接单");
@@ -115,6 +115,7 @@ class OfficialAccountTourIT {
             desk.press("发送");
             desk.awaitWords("#thread", "等居民下次说话时再发");
             desk.go(program.address() + "/inbox");
+            desk.click("[data-reason=DOORSTEP] a");
             desk.awaitWords(".doorstep", "请存水");
             desk.photograph("inbox-doorstep-desktop");
 
@@ -144,7 +145,7 @@ class OfficialAccountTourIT {
 
             desk.go(program.address() + "/inbox");
             desk.logIn("admin");
-            desk.click(".waiting li:last-child a");
+            desk.click("[data-reason=WAITING] a");
             desk.press("▶ 播放语音");
             desk.awaitPlayable("#thread audio");
             assertThat(desk.complaints()).isEmpty();

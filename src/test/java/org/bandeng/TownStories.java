@@ -66,6 +66,8 @@ public abstract class TownStories {
                 House.arguments(
                         "--bandeng.wechat.compatible=true",
                         "--bandeng.session.longest=3650d",
+                        "--bandeng.robot.url=" + weChat.address() + "/robot/send?access_token=T",
+                        "--bandeng.robot.secret=SEC0",
                         "--bandeng.conversation.most-at-once=1000",
                         "--bandeng.dialogs.path=" + dialogs));
         started.bean(DirectoryImport.class)
@@ -81,6 +83,7 @@ public abstract class TownStories {
     @BeforeEach
     void aNewWeekBegins() throws Exception {
         weChat.works();
+        weChat.answers("/robot/send", 0, "ok");
         clock.becomes(today().with(TemporalAdjusters.next(DayOfWeek.MONDAY)) + "T09:00");
         clerk.logIn("admin", Staff.PASSWORD);
         Stream.of(stewardChen, fitterZhao, convenor).forEach(colleague -> colleague.says("取消"));
@@ -91,6 +94,8 @@ public abstract class TownStories {
         program.rows("update topic set status = 'dropped', chair_id = null, updated_at = '2000-01-01'");
         program.rows("update activity set status = 'done'");
         program.rows("delete from visit_recipient");
+        program.rows("update resident set with_staff_since = null");
+        program.rows("delete from conversation_wait");
         program.rows(
                 "update resident set followed = id in (select resident_id from staff where resident_id is not null)");
         program.rows("update message set question_until = null where question_until is not null");

@@ -2,8 +2,11 @@ package org.bandeng.community;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.util.HexFormat;
 import java.util.concurrent.atomic.AtomicReference;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.crypto.encrypt.BytesEncryptor;
 import org.springframework.security.crypto.encrypt.Encryptors;
@@ -19,6 +22,7 @@ public final class Encryption {
     private final Secrets secrets;
     private final String name;
     private final AtomicReference<@Nullable BytesEncryptor> encryptor = new AtomicReference<>();
+    private volatile byte[] hashKey = {};
 
     /** @param name of the key among the {@link Secrets} */
     public Encryption(Secrets secrets, String name) {
@@ -30,6 +34,7 @@ public final class Encryption {
     public Mono<Void> ready() {
         return secrets.key(name, KEY_BYTES + SALT_BYTES)
                 .publishOn(Schedulers.boundedElastic())
+                .doOnNext(key -> hashKey = hmac(key, "search"))
                 .doOnNext(key -> encryptor.set(encryptor(HexFormat.of().formatHex(key))))
                 .then();
     }
@@ -55,5 +60,21 @@ public final class Encryption {
     private static BytesEncryptor encryptor(String key) {
         int salt = key.length() - 2 * SALT_BYTES;
         return Encryptors.stronger(key.substring(0, salt), key.substring(salt));
+    }
+
+    /** Returns a keyed hash, by which equal words are found without decrypting them. */
+    public String hash(String words) {
+        return HexFormat.of().formatHex(hmac(hashKey, words));
+    }
+
+    /** Returns the HMAC-SHA256 of a text in UTF-8. */
+    public static byte[] hmac(byte[] key, String text) {
+        try {
+            Mac mac = Mac.getInstance("HmacSHA256");
+            mac.init(new SecretKeySpec(key, mac.getAlgorithm()));
+            return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("Every Java has HmacSHA256", e);
+        }
     }
 }

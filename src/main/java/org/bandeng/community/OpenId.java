@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  */
 public record OpenId(String value) {
 
-    static final String OFFICE = "caller-office-";
+    public static final String OFFICE = "caller-office-";
 
     /** Openids have 28 characters; this is room enough and a bound for keys. */
     private static final Pattern FORM = Pattern.compile("[A-Za-z0-9_-]{1,64}");

@@ -3,10 +3,13 @@ package org.bandeng.community;
 import io.r2dbc.spi.Parameters;
 import io.r2dbc.spi.R2dbcType;
 import java.nio.ByteBuffer;
+import java.text.Normalizer;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
+import org.bandeng.data.Sql;
+import org.jspecify.annotations.Nullable;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Mono;
@@ -24,16 +27,24 @@ public class PhoneContacts {
     private final DatabaseClient database;
     private final Clock clock;
     private final Encryption encryption;
+    private final Sql sql;
 
-    PhoneContacts(DatabaseClient database, Secrets secrets, Clock clock) {
+    PhoneContacts(DatabaseClient database, Secrets secrets, Clock clock, Sql sql) {
         this.database = database;
         this.encryption = new Encryption(secrets, "phone");
         this.clock = clock;
+        this.sql = sql;
     }
 
     /** Fetches the key, or makes it when there is none; nobody can be added or found before. */
     public Mono<Void> ready() {
-        return encryption.ready();
+        // Earlier releases stored no hashes.
+        return encryption
+                .ready()
+                .thenMany(sql.query(
+                        ResidentId.class, "select id from resident where phone is not null and phone_hash is null"))
+                .concatMap(id -> contact(id).flatMap(known -> update(id, known.name, known.phone)))
+                .then();
     }
 
     /**
@@ -44,11 +55,12 @@ public class PhoneContacts {
      */
     public Mono<ResidentId> add(String name, String phone) {
         return Mono.defer(() -> database.sql("""
-                        insert into resident (open_id, account, followed, name, phone, erase_at)
-                        values (:openId, '', false, :name, :phone, :erase)
+                        insert into resident (open_id, account, followed, name, phone, phone_hash, erase_at)
+                        values (:openId, '', false, :name, :phone, nullif(:hash, ''), :erase)
                         returning id""")
                 .bind("openId", OpenId.ofCaller(UUID.randomUUID()).value())
                 .bind("name", name)
+                .bind("hash", hash(phone))
                 .bind("erase", Instant.now(clock).plus(KEPT))
                 .bind("phone", Parameters.in(R2dbcType.VARBINARY, phone.isEmpty() ? null : encryption.encrypted(phone)))
                 .mapValue(Long.class)
@@ -71,15 +83,48 @@ public class PhoneContacts {
         }
     }
 
-    /** Who somebody is; empty: they have WeChat. */
+    /** Finds a resident who has no WeChat. */
     public Mono<Caller> find(ResidentId resident) {
-        return database.sql("select name, phone from resident where id = :id and open_id like 'caller-%'")
-                .bind("id", resident.value())
-                .map(row -> {
-                    ByteBuffer kept = row.get("phone", ByteBuffer.class);
-                    return new Caller(row.get("name", String.class), kept == null ? "" : encryption.decrypted(kept));
-                })
-                .one();
+        return read(resident, "caller-");
+    }
+
+    /** Returns the name and the telephone number of any resident. Both may be empty. */
+    public Mono<Caller> contact(ResidentId resident) {
+        return read(resident, "");
+    }
+
+    private record Row(String name, @Nullable ByteBuffer phone) {}
+
+    private Mono<Caller> read(ResidentId resident, String prefix) {
+        return sql.queryFirst(
+                        Row.class,
+                        "select name, phone from resident where id = $1 and starts_with(open_id, $2)",
+                        resident,
+                        prefix)
+                .map(row -> new Caller(row.name, row.phone == null ? "" : encryption.decrypted(row.phone)));
+    }
+
+    /** Changes a contact card. An erased resident and an office stay as they are. */
+    public Mono<Void> update(ResidentId resident, String name, String phone) {
+        return sql.execute(
+                "update resident set name = $2, phone = $3, phone_hash = nullif($4, '') where id = $1 and erased_at is null and not starts_with(open_id, $5)",
+                resident,
+                name,
+                phone.isEmpty() ? null : encryption.encrypted(phone),
+                hash(phone),
+                OpenId.OFFICE);
+    }
+
+    /** Returns the value of {@code phone_hash} for a number in any spelling; empty for an empty number. */
+    public String hash(String phone) {
+        return phone.isEmpty() ? "" : encryption.hash(digits(phone));
+    }
+
+    /** Removes separators and China's country code. */
+    public static String digits(String phone) {
+        return Normalizer.normalize(phone, Normalizer.Form.NFKC)
+                .replaceAll("[-+()\\s]", "")
+                .replaceFirst("^(?:00)?86(?=1[0-9]{10}$)", "");
     }
 
     /** Adds a reporter that is no person, such as a forum. Nobody notifies it, and it is never erased. */

@@ -3,12 +3,8 @@ package org.bandeng.community;
 import io.r2dbc.spi.Readable;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Repository;
-import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** All residents who ever wrote or followed. */
@@ -95,32 +91,6 @@ public class Residents {
                 .mapValue(Long.class)
                 .one()
                 .map(ResidentId::new);
-    }
-
-    /** Residents whom a person answers, who waits longest first. */
-    public Flux<Resident> withStaff(int limit) {
-        return database.sql("select" + COLUMNS
-                        + "from resident where with_staff_since is not null order by with_staff_since limit :limit")
-                .bind("limit", limit)
-                .map(Residents::resident)
-                .all();
-    }
-
-    /** Those of them whom a person answers. */
-    public Mono<Set<ResidentId>> withStaffAmong(List<ResidentId> residents) {
-        return residents.isEmpty()
-                ? Mono.just(Set.of())
-                : database.sql("select id from resident where id = any(:ids) and with_staff_since is not null")
-                        .bind(
-                                "ids",
-                                residents.stream()
-                                        .distinct()
-                                        .map(ResidentId::value)
-                                        .toArray(Long[]::new))
-                        .mapValue(Long.class)
-                        .all()
-                        .map(ResidentId::new)
-                        .collect(Collectors.toSet());
     }
 
     /** From now on a person answers. */

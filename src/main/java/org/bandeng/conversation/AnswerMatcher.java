@@ -133,7 +133,9 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
                 .isPresent();
         boolean report = !has(STANCE, answer)
                 && !phrase
-                && (AnswerPatterns.namesTrouble(comment) && !answer.matches("我?选.+") && !(recency == Recency.ADJACENT && answer.matches("[1-9]") && !question.followUp())
+                && (AnswerPatterns.namesTrouble(comment)
+                                && !answer.matches("我?选.+")
+                                && !(recency == Recency.ADJACENT && answer.matches("[1-9]") && !question.followUp())
                         || ADDRESS_GOES_ON.matcher(comment).lookingAt()
                                 && NUMBER.matcher(answer).matches());
         boolean goesOn = question.type() == ChatQuestion.Type.MULTIPLE_CHOICE && has(NEGATION, comment);

@@ -54,9 +54,7 @@ class MentionNotifications implements TicketListener {
 
     @Override
     public Mono<Void> onEvent(Ticket ticket, TicketEvent event) {
-        boolean calls = event.action() == TicketAction.NOTE
-                && event.isPrivate()
-                && event.note().indexOf('@') >= 0;
+        boolean calls = event.action() == TicketAction.NOTE && event.isPrivate() && Mentions.isIn(event.note());
         return calls
                 ? Mono.zip(
                                 ticketViewers.whoMayKnow(ticket).collectList(),

@@ -84,16 +84,6 @@ public class Transcript {
                 .all();
     }
 
-    /** What the resident wrote last; empty if it was no words. */
-    public Mono<String> lastWordsOf(ResidentId resident) {
-        return database.sql("""
-                        select content from message where resident_id = :resident and direction = 'in' and kind in ('text', 'voice')
-                        order by id desc limit 1""")
-                .bind("resident", resident.value())
-                .mapValue(String.class)
-                .one();
-    }
-
     /** What somebody votes, or says in confidence: their words are wiped out, and the answer to them is shown to nobody. */
     public Mono<Void> seal(long messageId) {
         return database.sql("update message set kind = 'sealed', content = '' where id = :id")
@@ -107,16 +97,6 @@ public class Transcript {
                 .filter(id -> id.matches("[0-9]{1,18}"))
                 .map(Long::valueOf)
                 .toList();
-    }
-
-    /** Whether a person wrote to a resident after the last thing that they sent. */
-    public Mono<Boolean> isAnswered(ResidentId resident) {
-        return database.sql("""
-                        select coalesce((select max(id) from message where resident_id = :resident and author = 'staff'), 0)
-                             > coalesce((select max(id) from message where resident_id = :resident and direction = 'in'), 0)""")
-                .bind("resident", resident.value())
-                .mapValue(Boolean.class)
-                .one();
     }
 
     /** What a resident who waits for a person has said since a person last wrote to them, the latest first. */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param opened how many there are; withdrawn and merged ones are not among them
  * @param open those of them that are not done yet
  * @param done 办结率: those that were said to be done, of all
- * @param onTime 按时率: those never late, of those done
+ * @param onTime 按时率: those never late, of those that are done or late
  * @param satisfied 满意率: marks of four and five, of all marks
  * @param untilAccepted the median by the clock, from the first word; null: none was accepted
  * @param untilResolved the same until it was first said to be done
@@ -40,7 +40,11 @@ public record Summary(
                 cases.size(),
                 cases.stream().filter(TicketTimes::open).count(),
                 percent(resolved.size(), cases.size()),
-                percent(resolved.stream().filter(each -> !each.late()).count(), resolved.size()),
+                percent(
+                        resolved.stream().filter(each -> !each.late()).count(),
+                        cases.stream()
+                                .filter(each -> each.resolvedAt() != null || each.late())
+                                .count()),
                 percent(marks.stream().filter(mark -> mark >= CONTENT).count(), marks.size()),
                 median(cases, TicketTimes::untilAccepted),
                 median(cases, TicketTimes::untilResolved));

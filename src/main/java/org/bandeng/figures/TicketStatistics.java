@@ -33,14 +33,14 @@ public class TicketStatistics {
                         select t.title, t.place_id, t.assignee_id, t.opened_at, t.open,
                             (select min(e.at) from ticket_event e where e.ticket_id = t.id and e.type = 'accept') as accepted_at,
                             (select min(e.at) from ticket_event e where e.ticket_id = t.id and e.type = 'resolve') as resolved_at,
-                            exists (select 1 from ticket_event e where e.ticket_id = t.id and (e.type = 'overdue'
-                                or e.type in ('escalate', 'dispatch') and e.cause in ('not-accepted', 'not-resolved'))) as late,
+                            first_missed(t, :now) is not null as late,
                             (select s.score from survey s where s.ticket_id = t.id and s.score is not null order by s.id desc limit 1) as mark
                         from ticket t
                         where t.opened_at >= :from and t.opened_at < :until and t.status not in ('withdrawn', 'merged')
                           and (:everywhere or t.place_id = any(:seen))
                         order by t.opened_at limit :most""")
                 .bind("from", from)
+                .bind("now", clock.instant())
                 .bind("until", until)
                 .bind("everywhere", ticketVisibility.scope().isEverywhere())
                 .bind("seen", ticketVisibility.scope().ids())

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.Scopes;
+import org.bandeng.data.Rows;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ticket.Tickets;
@@ -87,5 +88,17 @@ public class Access {
     /** The same for a sight that is known already. */
     public Mono<Boolean> sees(TicketVisibility ticketVisibility, ResidentId resident) {
         return seen(ticketVisibility, List.of(resident)).map(seen -> !seen.isEmpty());
+    }
+
+    Mono<QueueRepository.Reader> reader(StaffUser user) {
+        return sight(user).map(visibility -> new QueueRepository.Reader(visibility, user.isHandler()));
+    }
+
+    /** Whether they may see and change a telephone number: dispatchers, and whoever has one of the resident's latest tickets. */
+    Mono<Boolean> mayCall(StaffUser user, ResidentId resident) {
+        return user.isDispatcher()
+                ? Mono.just(true)
+                : tickets.of(resident, 20).transform(Rows::readAll).any(ticket -> user.id()
+                        .equals(ticket.assignee()));
     }
 }

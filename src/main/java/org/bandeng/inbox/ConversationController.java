@@ -1,11 +1,18 @@
 package org.bandeng.inbox;
 
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.bandeng.community.PhoneContacts;
+import org.bandeng.community.Places;
 import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.Residents;
+import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffMember;
 import org.bandeng.conversation.OpenDialogs;
 import org.bandeng.conversation.StaffReplies;
 import org.bandeng.conversation.TicketFormatter;
@@ -13,6 +20,7 @@ import org.bandeng.conversation.Transcript;
 import org.bandeng.media.Media;
 import org.bandeng.media.MediaSource;
 import org.bandeng.notification.Attempts;
+import org.bandeng.notification.HomeVisitTasks;
 import org.bandeng.notification.MessageQuota;
 import org.bandeng.ticket.Mentions;
 import org.bandeng.ticket.Ticket;
@@ -33,6 +41,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.server.ResponseStatusException;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** The conversation with a resident: to read, to take part in, to give back to the bot. */
@@ -56,6 +65,11 @@ public class ConversationController {
     private final OpenDialogs openDialogs;
     private final TicketFormatter words;
     private final Times times;
+    private final NoteRepository notes;
+    private final PhoneContacts contacts;
+    private final Places places;
+    private final StaffAccounts staff;
+    private final HomeVisitTasks homeVisits;
 
     ConversationController(
             Residents residents,
@@ -71,7 +85,12 @@ public class ConversationController {
             CannedAnswerController answers,
             OpenDialogs openDialogs,
             TicketFormatter words,
-            Times times) {
+            Times times,
+            NoteRepository notes,
+            PhoneContacts contacts,
+            Places places,
+            StaffAccounts staff,
+            HomeVisitTasks homeVisits) {
         this.messageQuota = messageQuota;
         this.attempts = attempts;
         this.media = media;
@@ -86,6 +105,11 @@ public class ConversationController {
         this.transcript = transcript;
         this.replies = replies;
         this.times = times;
+        this.notes = notes;
+        this.contacts = contacts;
+        this.places = places;
+        this.staff = staff;
+        this.homeVisits = homeVisits;
     }
 
     /** What the reply form sends; {@code ticket} is the page that it was written on. */
@@ -94,6 +118,7 @@ public class ConversationController {
             @Nullable String ticket,
             @Nullable Long answer,
             @Nullable Boolean important,
+            @Nullable Boolean keepDraft,
             @Nullable FilePart picture) {}
 
     @GetMapping("/inbox/residents/{id}")
@@ -104,6 +129,11 @@ public class ConversationController {
             Model model) {
         model.addAttribute("problem", problem);
         model.addAttribute("categories", corrections.categories());
+        model.addAttribute(
+                "callable",
+                staff.withAccounts()
+                        .filter(member -> !member.id().equals(user.id()) && member.role() != StaffMember.Role.VIEWER)
+                        .map(StaffMember::name));
         return Mono.zip(resident(id), access.sight(user))
                 .flatMap(both -> Mono.zip(
                         fill(user, both.getT1(), null, model),
@@ -119,14 +149,15 @@ public class ConversationController {
 
     /** The changing part of the page, here and on the page of a ticket. */
     @GetMapping("/inbox/residents/{id}/thread")
-    Mono<String> thread(@AuthenticationPrincipal StaffUser user, @PathVariable long id, Model model) {
-        return resident(id).flatMap(resident -> lines(user, resident, model)).thenReturn("inbox/parts :: thread-lines");
-    }
-
-    /** How the resident can be reached now. */
-    @GetMapping("/inbox/residents/{id}/reach")
-    Mono<String> reach(@AuthenticationPrincipal StaffUser user, @PathVariable long id, Model model) {
-        return resident(id).flatMap(resident -> lines(user, resident, model)).thenReturn("inbox/parts :: reach");
+    Mono<String> thread(
+            @AuthenticationPrincipal StaffUser user,
+            @PathVariable long id,
+            @RequestParam(defaultValue = "") String ticket,
+            Model model) {
+        model.addAttribute("beside", ticket);
+        return resident(id)
+                .flatMap(resident -> lines(user, resident, model))
+                .thenReturn("inbox/conversation :: update");
     }
 
     /**
@@ -137,44 +168,73 @@ public class ConversationController {
     public Mono<Resident> fill(StaffUser user, Resident resident, @Nullable Ticket ticket, Model model) {
         Map<String, String> facts = ticket == null ? new HashMap<>() : words.facts(ticket);
         facts.put("staff.name", user.displayName());
-        return Mono.zip(
-                        lines(user, resident, model),
-                        drafts.of(user.id(), resident.id()).defaultIfEmpty(""),
+        model.addAttribute("beside", ticket == null ? "" : ticket.number().toString())
+                .addAttribute("maxLength", StaffReplies.MAX_LENGTH)
+                .addAttribute("draft", drafts.of(user.id(), resident.id()))
+                .addAttribute(
+                        "answers",
                         answers.of(ticket == null ? "" : ticket.category())
-                                .map(answer -> answer.filled(facts))
-                                .collectList())
-                .map(all -> {
-                    model.addAttribute("draft", all.getT2());
-                    model.addAttribute("answers", all.getT3());
-                    return resident;
-                });
+                                .filter(answer ->
+                                        ticket != null || !answer.content().matches("(?s).*\\{(?:ticket|due).*"))
+                                .map(answer -> answer.filled(facts)));
+        return notes.markRead(resident.id(), user.id()).then(lines(user, resident, model));
     }
 
-    /** Puts the conversation into the model; what a colleague is told of their work only for who sees all tickets. */
+    /** What a colleague is told of their work is shown only to those who see all tickets. */
     private Mono<Resident> lines(StaffUser user, Resident resident, Model model) {
+        model.addAttribute("resident", resident)
+                .addAttribute("times", times)
+                .addAttribute("doorstep", homeVisits.open(resident.id()))
+                .addAttribute(
+                        "reach", messageQuota.of(resident.id()).map(quota -> QuotaView.of(resident, quota, times)))
+                .addAttribute("underWay", resident.openId().isCaller() ? List.of() : openDialogs.of(resident.openId()));
         return access.sight(user)
-                .flatMap(ticketVisibility ->
-                        lines(resident, ticketVisibility.scope().isEverywhere(), model));
+                .flatMap(visibility -> transcript
+                        .last(resident.id(), visibility.scope().isEverywhere(), LINES)
+                        .collectList()
+                        .doOnNext(lines -> model.addAttribute("card", card(user, resident, lines))
+                                .addAttribute(
+                                        "items",
+                                        Flux.fromIterable(lines)
+                                                .map(line -> new Item(line.at(), ThreadLine.of(line, times), null))
+                                                .concatWith(notes.of(resident.id(), visibility)
+                                                        .map(note -> new Item(note.at(), null, note)))
+                                                .sort(Comparator.comparing(Item::at)))))
+                .thenReturn(resident);
     }
 
-    private Mono<Resident> lines(Resident resident, boolean work, Model model) {
-        return Mono.zip(
-                        transcript
-                                .last(resident.id(), work, LINES)
-                                .map(line -> ThreadLine.of(line, times))
-                                .collectList(),
-                        messageQuota.of(resident.id()),
-                        resident.openId().isCaller()
-                                ? Mono.just(List.<OpenDialogs.Unfinished>of())
-                                : openDialogs.of(resident.openId()))
-                .map(both -> {
-                    model.addAttribute("underWay", both.getT3());
-                    model.addAttribute("resident", resident);
-                    model.addAttribute("lines", both.getT1());
-                    model.addAttribute("reach", QuotaView.of(resident, both.getT2(), times));
-                    model.addAttribute("maxLength", StaffReplies.MAX_LENGTH);
-                    return resident;
-                });
+    /** A message or a note. */
+    record Item(Instant at, @Nullable ThreadLine message, NoteRepository.@Nullable Note note) {}
+
+    private Mono<ContactCard> card(StaffUser user, Resident resident, List<Transcript.Line> lines) {
+        Instant since = Objects.requireNonNullElse(resident.withStaffSince(), Instant.MAX);
+        Mono<String> owner = Flux.fromIterable(lines)
+                .filter(line -> !line.at().isBefore(since))
+                .mapNotNull(Transcript.Line::staff)
+                .takeLast(1)
+                .next()
+                .filter(id -> !id.equals(user.id()))
+                .flatMap(staff::find)
+                .map(StaffMember::name)
+                .defaultIfEmpty("");
+        List<String> said = lines.stream()
+                .filter(Transcript.Line::inbound)
+                .map(Transcript.Line::text)
+                .toList();
+        return contacts.contact(resident.id())
+                .flatMap(known -> access.mayCall(user, resident.id()).flatMap(mayCall -> places.directory()
+                        .zipWith(
+                                owner,
+                                (directory, name) -> new ContactCard(
+                                        known.name(),
+                                        mayCall ? known.phone() : known.masked(),
+                                        directory.nameOf(resident.home()),
+                                        resident.homeRoom(),
+                                        mayCall
+                                                && !resident.isErased()
+                                                && !resident.openId().isOffice(),
+                                        ContactCard.suggest(known, said),
+                                        name))));
     }
 
     /** What was tried to bring one message to the resident. */
@@ -185,7 +245,7 @@ public class ConversationController {
                 .collectList()
                 .map(tried -> {
                     model.addAttribute("tried", tried);
-                    return "inbox/parts :: attempts";
+                    return "inbox/conversation :: attempts";
                 });
     }
 
@@ -223,7 +283,7 @@ public class ConversationController {
                             ? words
                             : show(resident, user, picture, about).then(words);
                 }))
-                .then(drafts.drop(user.id(), new ResidentId(id)))
+                .then(written.keepDraft() != null ? Mono.empty() : drafts.drop(user.id(), new ResidentId(id)))
                 .then(written.answer() == null ? Mono.empty() : answers.used(written.answer()))
                 .thenReturn(back(id, written.ticket(), ""))
                 .onErrorReturn(Media.UnfitMediaException.class, back(id, written.ticket(), "no-picture"))
@@ -267,7 +327,7 @@ public class ConversationController {
                 .switchIfEmpty(Mono.error(() -> new ResponseStatusException(HttpStatus.NOT_FOUND)));
     }
 
-    private static String back(long resident, @Nullable String ticket, String problem) {
+    static String back(long resident, @Nullable String ticket, String problem) {
         String page = ticket != null && ticket.matches("[0-9]+") ? "tickets/" + ticket : "residents/" + resident;
         return "redirect:/inbox/" + page + (problem.isEmpty() ? "" : "?problem=" + problem);
     }

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -35,6 +36,7 @@ import org.springframework.web.util.UriComponentsBuilder;
  * @param until the last
  * @param order {@code due}: by deadline
  * @param after where the page begins
+ * @param rows how many rows of the queue are shown
  */
 public record ListFilter(
         @Nullable String view,
@@ -49,13 +51,14 @@ public record ListFilter(
         @Nullable String tag,
         @Nullable String order,
         @Nullable String text,
-        @Nullable String after) {
+        @Nullable String after,
+        @Nullable Integer rows) {
 
     static final String MINE = "mine";
     private static final String DUE = "due";
 
     /** The list for somebody, as far as {@code sight} reaches. */
-    public TicketFilter asTicketFilter(
+    public TicketFilter.Builder asTicketFilter(
             StaffUser user, TicketVisibility ticketVisibility, PlaceDirectory placeDirectory, ZoneId zone) {
         boolean mine = MINE.equals(view);
         TicketFilter.View part = mine
@@ -81,11 +84,34 @@ public record ListFilter(
                 .mark(mark)
                 .opened(day(from, zone, 0), last)
                 .tag(text(tag))
-                .text(text(text))
+                .text(searchText())
                 .byReporter(user.isHandler())
                 .mask(user.isHandler() ? UnaryOperator.identity() : PersonalData::masked)
-                .byDeadline(DUE.equals(order))
-                .build();
+                .byDeadline(DUE.equals(order));
+    }
+
+    String searchText() {
+        return SearchText.normalize(text(text));
+    }
+
+    public boolean isHot() {
+        return "hot".equals(view);
+    }
+
+    /** The view of the queue; empty if a list of tickets is asked for. */
+    Optional<QueueRepository.View> queueView() {
+        return Stream.of(QueueRepository.View.values())
+                .filter(each -> each.name().equalsIgnoreCase(shownView())
+                        && !isNarrowed()
+                        && searchText().isEmpty())
+                .findFirst();
+    }
+
+    /** The view whose tab is marked. Without one, a search or a filter looks at all tickets. */
+    public String shownView() {
+        return !text(view).isEmpty()
+                ? text(view)
+                : isNarrowed() || !searchText().isEmpty() ? "all" : "open";
     }
 
     /** The places that are meant, with all that is in them; null: any. */
@@ -95,7 +121,9 @@ public record ListFilter(
             return null;
         }
         Set<Place> outer = placeDirectory.places().stream()
-                .filter(each -> each.fullName().equals(wanted))
+                .filter(each -> each.fullName().equals(wanted)
+                        || placeDirectory.gridsOf(each).stream()
+                                .anyMatch(grid -> grid.fullName().endsWith(wanted)))
                 .collect(Collectors.toSet());
         Set<Place> meant = outer.isEmpty()
                 ? placeDirectory.places().stream()
@@ -131,7 +159,7 @@ public record ListFilter(
 
     /** Whether more than a view and words is asked for. */
     public boolean isNarrowed() {
-        return Stream.of(status, category, place, level, from, until, tag)
+        return Stream.of(status, category, place, level, from, until, tag, order)
                         .anyMatch(each -> !text(each).isEmpty())
                 || person != null
                 || mark != null;
@@ -140,7 +168,7 @@ public record ListFilter(
     /** The same list as an address; with where it goes on. */
     public String query(@Nullable TicketCursor next) {
         Map<String, String> parts = new TreeMap<>();
-        put(parts, "view", view);
+        put(parts, "view", shownView());
         put(parts, "status", status);
         put(parts, "category", category);
         put(parts, "place", place);
@@ -152,6 +180,7 @@ public record ListFilter(
         put(parts, "tag", tag);
         put(parts, "order", order);
         put(parts, "text", text);
+        put(parts, "rows", rows == null ? null : rows.toString());
         put(parts, "after", next == null ? null : next.toString());
         UriComponentsBuilder query = UriComponentsBuilder.newInstance();
         parts.forEach((name, value) -> query.queryParam(name, "{" + name + "}"));

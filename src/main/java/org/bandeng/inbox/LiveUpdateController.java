@@ -1,5 +1,7 @@
 package org.bandeng.inbox;
 
+import java.time.Duration;
+import org.bandeng.community.ResidentId;
 import org.bandeng.live.ChangeFeed;
 import org.bandeng.web.ChangedEvents;
 import org.bandeng.web.StaffUser;
@@ -9,7 +11,9 @@ import org.springframework.security.core.annotation.AuthenticationPrincipal;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
+import reactor.core.publisher.BufferOverflowStrategy;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 /** Tells an open page that it is out of date; what is new it fetches itself, with the rights that it has then. */
 @RestController
@@ -23,12 +27,14 @@ class LiveUpdateController {
         this.access = access;
     }
 
-    /** @param resident whose changes are of interest; 0: everybody's */
+    /** Sends the id of each resident who changes. It begins with 0, anybody, if something changed in the {@code age} milliseconds since the page was requested. */
     @GetMapping(path = "/inbox/live", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
     Flux<ServerSentEvent<String>> live(
-            @AuthenticationPrincipal StaffUser user, @RequestParam(defaultValue = "0") long resident) {
+            @AuthenticationPrincipal StaffUser user, @RequestParam(defaultValue = "0") int age) {
         return ChangedEvents.of(live.changes()
-                .filter(changed -> resident == 0 || changed.value() == resident)
-                .filterWhen(changed -> access.seesResident(user, changed)));
+                .onBackpressureBuffer(1_000, BufferOverflowStrategy.DROP_OLDEST)
+                .filterWhen(changed -> access.seesResident(user, changed))
+                .map(ResidentId::value)
+                .mergeWith(Mono.just(0L).filter(anybody -> live.changedWithin(Duration.ofMillis(age)))));
     }
 }

@@ -14,7 +14,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import reactor.core.publisher.Mono;
 
-/** Who else has the same ticket open, and who is typing: so that two do not answer at once. */
+/** Who else has the same conversation open, and who is typing: so that two do not answer at once. */
 @Controller
 class PresenceController {
 
@@ -37,13 +37,13 @@ class PresenceController {
     /** A colleague. */
     record Colleague(String name, boolean typing) {}
 
-    @PostMapping("/inbox/tickets/{number}/here")
+    @PostMapping("/inbox/residents/{resident}/here")
     Mono<String> here(
             @AuthenticationPrincipal StaffUser user,
-            @PathVariable String number,
+            @PathVariable long resident,
             @ModelAttribute Looking looking,
             Model model) {
-        String key = "bandeng:here:" + number;
+        String key = "bandeng:here:" + resident;
         long now = Instant.now(clock).getEpochSecond();
         String me = "%d%s%s%s%s".formatted(now, SEPARATOR, looking.typing(), SEPARATOR, user.displayName());
         String id = String.valueOf(user.id().value());
@@ -60,7 +60,7 @@ class PresenceController {
                 .onErrorReturn(List.of())
                 .map(colleagues -> {
                     model.addAttribute("colleagues", colleagues);
-                    return "inbox/parts :: here";
+                    return "inbox/conversation :: here";
                 });
     }
 }

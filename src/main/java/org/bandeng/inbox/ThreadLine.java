@@ -14,10 +14,11 @@ import org.springframework.web.util.UriUtils;
  * @param time when, for people
  * @param canResend whether somebody may send it again
  */
-record ThreadLine(Transcript.Line line, String time, boolean canResend) {
+public record ThreadLine(Transcript.Line line, String time, boolean canResend) {
 
     /** A shared position, as the transcript has it. */
-    private static final Pattern POSITION = Pattern.compile("(.*) \\((-?[0-9.]+), (-?[0-9.]+)\\)", Pattern.DOTALL);
+    private static final Pattern POSITION =
+            Pattern.compile("(.*?) ?[(（]?(-?\\d{1,2}\\.\\d+)[,，] ?(-?\\d{1,3}\\.\\d+)[)）]?", Pattern.DOTALL);
 
     /** Counts in GCJ-02, as WeChat does (腾讯位置服务, 调起地图 URI API, 标记点). */
     private static final String MAP =
@@ -39,8 +40,13 @@ record ThreadLine(Transcript.Line line, String time, boolean canResend) {
 
     /** Where a shared position is on a map; empty: it is none. */
     public String map() {
-        Matcher position = POSITION.matcher(line.text());
-        if (!line.kind().equals("position") || !position.matches()) {
+        return line.kind().equals("position") ? mapOf(line.text()) : "";
+    }
+
+    /** Returns the link to a map for a text that ends with latitude and longitude; empty for any other. */
+    public static String mapOf(String text) {
+        Matcher position = POSITION.matcher(text);
+        if (!position.matches()) {
             return "";
         }
         String title = position.group(1).isBlank() ? position.group(2) + "," + position.group(3) : position.group(1);

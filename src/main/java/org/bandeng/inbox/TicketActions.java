@@ -57,8 +57,8 @@ public class TicketActions {
      * @param name what residents call the place, to be learned; empty: nothing is
      */
     public Mono<Ticket> relocate(TicketNumber number, int version, Place place, String name, StaffId staff) {
-        return told(transaction.transactional(
-                        desk.relocate(number, version, place, staff).flatMap(ticket -> (name.isEmpty()
+        return told(transaction.transactional(desk.relocate(number, version, place.id(), place.fullName(), staff)
+                        .flatMap(ticket -> (name.isEmpty()
                                         ? Mono.<Void>empty()
                                         : staffCorrections.learnName(name, place, ticket, staff))
                                 .thenReturn(ticket))))

@@ -30,6 +30,7 @@ public class ChangeFeed implements SmartLifecycle {
     private final ReactiveStringRedisTemplate redis;
     private final Sinks.Many<ResidentId> changes = Sinks.many().multicast().directBestEffort();
     private final AtomicReference<@Nullable Disposable> listening = new AtomicReference<>();
+    private volatile long lastChange = System.nanoTime();
 
     ChangeFeed(ReactiveStringRedisTemplate redis) {
         this.redis = redis;
@@ -45,6 +46,11 @@ public class ChangeFeed implements SmartLifecycle {
         return changes.asFlux();
     }
 
+    /** Whether anything has changed in the time up to now. */
+    public boolean changedWithin(Duration time) {
+        return System.nanoTime() - lastChange < time.toNanos();
+    }
+
     /** Tells the change. Never fails: a page that is not refreshed is no reason to undo what was done. */
     public Mono<Void> changed(ResidentId resident) {
         return redis.convertAndSend(CHANNEL, messageFor(resident))
@@ -57,6 +63,7 @@ public class ChangeFeed implements SmartLifecycle {
     public void start() {
         listening.set(redis.listenToChannel(CHANNEL)
                 .map(ReactiveSubscription.Message::getMessage)
+                .doOnNext(id -> lastChange = System.nanoTime())
                 .map(id -> new ResidentId(Long.parseLong(id)))
                 .retryWhen(Retry.backoff(Long.MAX_VALUE, Duration.ofMillis(200)).maxBackoff(Duration.ofSeconds(5)))
                 .subscribe(resident -> changes.emitNext(resident, Sinks.EmitFailureHandler.busyLooping(BUSY))));

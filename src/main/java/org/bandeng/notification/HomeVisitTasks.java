@@ -21,28 +21,15 @@ public class HomeVisitTasks {
         this.clock = clock;
     }
 
-    /**
-     * A message to be told at the door.
-     *
-     * @param place where the resident lives, as far as that is known
-     */
-    public record Task(long messageId, ResidentId resident, String text, String place, Instant since) {}
+    /** A message to be told at the door. */
+    public record Task(long messageId, String text) {}
 
-    /** What is still to be told, oldest first. */
-    public Flux<Task> open(int limit) {
-        return database.sql("""
-                        select t.message_id, t.resident_id, t.created_at, m.content, coalesce((
-                                select k.place_text from ticket k where k.resident_id = t.resident_id order by k.id desc limit 1
-                            ), '') as place
-                        from doorstep_task t join message m on m.id = t.message_id
-                        where t.done_at is null order by t.created_at limit :limit""")
-                .bind("limit", limit)
-                .map(row -> new Task(
-                        row.get("message_id", Long.class),
-                        new ResidentId(row.get("resident_id", Long.class)),
-                        row.get("content", String.class),
-                        row.get("place", String.class),
-                        row.get("created_at", Instant.class)))
+    /** Returns what a resident must still be told, oldest first. */
+    public Flux<Task> open(ResidentId resident) {
+        return database.sql(
+                        "select m.id, m.content from doorstep_task t join message m on m.id = t.message_id where t.resident_id = :id and t.done_at is null order by m.id")
+                .bind("id", resident.value())
+                .map(row -> new Task(row.get("id", Long.class), row.get("content", String.class)))
                 .all();
     }
 

@@ -127,7 +127,7 @@ public class Erasure {
     private Mono<Void> tombstone(ResidentId resident) {
         return database.sql("""
                         update resident set open_id = 'erased-' || id, account = '', followed = false, with_staff_since = null,
-                            last_message_at = null, home_id = null, home_room = '', name = '', phone = null, erase_at = null, erased_at = :now
+                            last_message_at = null, home_id = null, home_room = '', name = '', phone = null, phone_hash = null, erase_at = null, erased_at = :now
                         where id = :id""")
                 .bind("now", Instant.now(clock))
                 .bind("id", resident.value())

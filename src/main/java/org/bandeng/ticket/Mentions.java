@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.bandeng.community.Scope;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.springframework.r2dbc.core.DatabaseClient;
@@ -35,7 +34,8 @@ public class Mentions {
      * Those of the staff whom a note calls. Names follow each other without blanks, so the longest that fits is meant: with a 王芳 and
      * a 王芳芳, {@code @王芳芳请看} calls the second alone. All who have the same name are called.
      */
-    public static List<StaffMember> called(String note, List<StaffMember> staff) {
+    public static List<StaffMember> called(String typed, List<StaffMember> staff) {
+        String note = typed.replace('＠', '@');
         List<StaffMember> longestFirst = staff.stream()
                 .filter(member -> !member.name().isBlank())
                 .sorted(Comparator.comparing(
@@ -65,19 +65,5 @@ public class Mentions {
                 .bind("staff", called.value())
                 .bind("at", at)
                 .then();
-    }
-
-    /** To how many of the tickets that somebody sees they were called since they looked at them last. */
-    public Mono<Long> unseen(StaffId staff, Scope scope) {
-        return database.sql("""
-                        select count(*) from ticket_mention m join ticket t on t.id = m.ticket_id
-                        left join ticket_seen s on s.staff_id = m.staff_id and s.ticket_id = m.ticket_id
-                        where m.staff_id = :staff and (s.at is null or s.at < m.at)
-                          and (:everywhere or t.place_id = any(:seen) or t.assignee_id = :staff)""")
-                .bind("staff", staff.value())
-                .bind("everywhere", scope.isEverywhere())
-                .bind("seen", scope.ids())
-                .mapValue(Long.class)
-                .one();
     }
 }

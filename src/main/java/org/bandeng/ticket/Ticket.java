@@ -111,28 +111,30 @@ public record Ticket(
     /** With more that its resident said, for who must go there; what is longer stands in the history alone. */
     Ticket saying(String more) {
         String all = more.isBlank() ? summary : summary + "；" + more.strip();
-        return all.length() > LONGEST_SUMMARY
-                ? this
-                : new Ticket(
-                        id,
-                        number,
-                        resident,
-                        category,
-                        title,
-                        all,
-                        words,
-                        place,
-                        placeText,
-                        urgent,
-                        status,
-                        assignment,
-                        outcome,
-                        waiting,
-                        labels,
-                        mergedInto,
-                        version,
-                        openedAt,
-                        updatedAt);
+        return all.length() > LONGEST_SUMMARY ? this : summarized(all);
+    }
+
+    Ticket summarized(String all) {
+        return new Ticket(
+                id,
+                number,
+                resident,
+                category,
+                title,
+                all,
+                words,
+                place,
+                placeText,
+                urgent,
+                status,
+                assignment,
+                outcome,
+                waiting,
+                labels,
+                mergedInto,
+                version,
+                openedAt,
+                updatedAt);
     }
 
     Ticket under(String otherCategory, String otherTitle) {

@@ -78,6 +78,8 @@ public enum TicketAction {
     TAG(Sets.ALIVE, null, by(STAFF)),
     /** 优先级: it comes earlier or later than others. */
     PRIORITIZE(Sets.OPEN, null, by(STAFF)),
+    /** 改内容: staff describe it in other words. */
+    EDIT(Sets.OPEN, null, by(STAFF)),
     /** 改类别: it is about something else than was understood. */
     RECATEGORIZE(Sets.ALIVE, null, by(STAFF)),
     /** 改地点: it is somewhere else than was understood. */

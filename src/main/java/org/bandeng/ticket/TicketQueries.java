@@ -14,8 +14,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.Scope;
 import org.bandeng.community.StaffId;
+import org.bandeng.data.Sql;
 import org.jspecify.annotations.Nullable;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Repository;
@@ -32,16 +34,19 @@ public class TicketQueries {
     /** As pages call residents who have no name. */
     private static final Pattern RESIDENT = Pattern.compile("居民\\s*([1-9][0-9]{0,17})");
 
-    private static final Long[] NOBODY = {};
     private static final int SHORTEST_NAME = 2;
     private static final int MOST_REPORTERS = 50;
 
     private final DatabaseClient database;
     private final Clock clock;
+    private final PhoneContacts contacts;
+    private final Sql sql;
 
-    TicketQueries(DatabaseClient database, Clock clock) {
+    TicketQueries(DatabaseClient database, Clock clock, PhoneContacts contacts, Sql sql) {
         this.database = database;
         this.clock = clock;
+        this.contacts = contacts;
+        this.sql = sql;
     }
 
     /**
@@ -93,31 +98,39 @@ public class TicketQueries {
 
     private Flux<Ticket> rows(TicketFilter filter, @Nullable TicketCursor after, int limit) {
         return reporters(filter.byReporter() ? filter.text() : "")
-                .flatMapMany(reporters -> rows(filter, reporters, after, limit));
+                .zipWith(
+                        sql.query(
+                                        Long.class,
+                                        "select id from staff where $1 and name ilike $2",
+                                        filter.byReporter() && filter.text().length() >= SHORTEST_NAME,
+                                        like(filter.text()))
+                                .collectList(),
+                        People::new)
+                .flatMapMany(people -> rows(filter, people, after, limit));
     }
 
     /** Those who are called so, or have that number (居民 17): looked up first, so that the lists need no join. */
-    private Mono<Long[]> reporters(String text) {
+    private Mono<List<Long>> reporters(String text) {
         String words = text.strip();
         Matcher number = RESIDENT.matcher(words);
         if (number.matches()) {
-            return Mono.just(new Long[] {Long.valueOf(number.group(1))});
+            return Mono.just(List.of(Long.valueOf(number.group(1))));
         }
         return words.length() < SHORTEST_NAME
-                ? Mono.just(NOBODY)
+                ? Mono.just(List.of())
                 : database.sql(
-                                "select id from resident where name <> '' and name ilike :words order by id desc limit :most")
+                                "select id from resident where name <> '' and name ilike :words or phone_hash = :phone order by id desc limit :most")
                         .bind("words", like(words))
                         .bind("most", MOST_REPORTERS)
+                        .bind("phone", contacts.hash(words))
                         .mapValue(Long.class)
                         .all()
-                        .collectList()
-                        .map(ids -> ids.toArray(Long[]::new));
+                        .collectList();
     }
 
-    private Flux<Ticket> rows(TicketFilter filter, Long[] reporters, @Nullable TicketCursor after, int limit) {
+    private Flux<Ticket> rows(TicketFilter filter, People people, @Nullable TicketCursor after, int limit) {
         Map<String, Object> values = new LinkedHashMap<>();
-        List<String> conditions = conditions(filter, reporters, values);
+        List<String> conditions = conditions(filter, people, values);
         if (after != null) {
             conditions.add(
                     filter.byDeadline()
@@ -175,7 +188,7 @@ public class TicketQueries {
     }
 
     /** Only what is asked for stands in the statement: each list has an index of its own. */
-    private List<String> conditions(TicketFilter filter, Long[] reporters, Map<String, Object> values) {
+    private List<String> conditions(TicketFilter filter, People people, Map<String, Object> values) {
         List<String> conditions = new ArrayList<>();
         boolean whatever = filter.view() == TicketFilter.View.ALL || filter.view() == TicketFilter.View.MENTIONED;
         if (!whatever || filter.byDeadline()) {
@@ -220,7 +233,7 @@ public class TicketQueries {
             conditions.add("tags @> array[:tag]::text[]");
             values.put("tag", filter.tag());
         }
-        containing(filter.text(), reporters, conditions, values);
+        containing(filter.text(), people, conditions, values);
         return conditions;
     }
 
@@ -237,7 +250,7 @@ public class TicketQueries {
                 values.put("now", Instant.now(clock));
             }
             case OVERDUE -> {
-                conditions.add("due_at < :now");
+                conditions.add("first_missed(ticket, :now) is not null");
                 values.put("now", Instant.now(clock));
             }
             case TO_ANSWER ->
@@ -267,7 +280,7 @@ public class TicketQueries {
     }
 
     /** The index finds tickets with all pairs of signs of the words; whether they stand side by side is looked at then. */
-    private static void containing(String text, Long[] reporters, List<String> conditions, Map<String, Object> values) {
+    private static void containing(String text, People people, List<String> conditions, Map<String, Object> values) {
         List<String> words = List.of(text.strip().split("\\s+")).stream()
                 .filter(word -> !word.isEmpty())
                 .toList();
@@ -289,11 +302,13 @@ public class TicketQueries {
             values.put("word" + i, like(words.get(i)));
         }
         String inTheWords = String.join(" and ", all);
-        if (reporters.length == 0) {
+        if (people.reporters.isEmpty() && people.assignees.isEmpty()) {
             conditions.add(inTheWords);
         } else {
-            conditions.add("(%s or resident_id = any(:reporters))".formatted(inTheWords));
-            values.put("reporters", reporters);
+            conditions.add(
+                    "(%s or resident_id = any(:reporters) or assignee_id = any(:assignees))".formatted(inTheWords));
+            values.put("reporters", people.reporters.toArray(Long[]::new));
+            values.put("assignees", people.assignees.toArray(Long[]::new));
         }
     }
 
@@ -313,44 +328,26 @@ public class TicketQueries {
         return pairs;
     }
 
-    /**
-     * How many open tickets of each part there are, of those that somebody sees; {@link TicketFilter.View#ALL} and
-     * {@link TicketFilter.View#MENTIONED} are not counted.
-     */
-    public Mono<Map<TicketFilter.View, Long>> counts(TicketVisibility ticketVisibility) {
-        Map<String, Object> values = new LinkedHashMap<>();
-        List<String> seen = new ArrayList<>(List.of("open"));
-        seenBy(ticketVisibility, seen, values);
-        return database.sql("""
-                        select count(*) as open, count(*) filter (where assignee_id is null) as unassigned,
-                            count(*) filter (where due_at >= :now and remind_at is null) as soon,
-                            count(*) filter (where due_at < :now) as overdue,
-                            count(*) filter (where resident_id in (select id from resident where with_staff_since is not null)) as to_answer
-                        from ticket where""" + " " + String.join(" and ", seen))
-                .bindValues(values)
-                .bind("now", Instant.now(clock))
-                .map(row -> Map.of(
-                        TicketFilter.View.OPEN, row.get("open", Long.class),
-                        TicketFilter.View.UNASSIGNED, row.get("unassigned", Long.class),
-                        TicketFilter.View.SOON, row.get("soon", Long.class),
-                        TicketFilter.View.OVERDUE, row.get("overdue", Long.class),
-                        TicketFilter.View.TO_ANSWER, row.get("to_answer", Long.class)))
-                .one();
-    }
+    /** The residents and the staff whom a search names. */
+    private record People(List<Long> reporters, List<Long> assignees) {}
 
-    /** The categories that there are tickets of: the title of each, by id. Steps from one to the next in the index. */
-    public Mono<Map<String, String>> categories() {
-        return database.sql("""
-                        with recursive each as (
-                            (select category from ticket order by category limit 1)
-                            union all
-                            select (select t.category from ticket t where t.category > e.category order by t.category limit 1)
-                            from each e where e.category is not null)
-                        select e.category, (select t.title from ticket t where t.category = e.category
-                            order by (t.urgent and t.open) desc, t.updated_at desc, t.id desc limit 1) as title
-                        from each e where e.category is not null""")
-                .map(row -> Map.entry(row.get("category", String.class), row.get("title", String.class)))
-                .all()
-                .collect(LinkedHashMap::new, (titles, entry) -> titles.put(entry.getKey(), entry.getValue()));
+    /**
+     * What lists show beside a ticket.
+     *
+     * @param reporter the name on the contact card; empty: none
+     * @param lateSince the first deadline that it missed; null: none
+     * @param resolvedAt null: it is not resolved
+     */
+    public record Details(
+            TicketId id,
+            String reporter,
+            @Nullable Instant lateSince,
+            @Nullable Instant resolvedAt) {}
+
+    public Flux<Details> details(List<Ticket> tickets) {
+        return sql.query(Details.class, """
+                select t.id, r.name as reporter, first_missed(t, $2) as late_since,
+                    (select max(at) from ticket_event where ticket_id = t.id and type = 'resolve' and t.status in ('resolved', 'closed')) as resolved_at
+                from ticket t join resident r on r.id = t.resident_id where t.id = any($1::bigint[])""", tickets.stream().map(Ticket::id).toList(), clock.instant());
     }
 }

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.bandeng.community.AreaRoles;
 import org.bandeng.community.CommunityProperties;
-import org.bandeng.community.Place;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.Places;
 import org.bandeng.community.ResidentId;
@@ -110,7 +109,7 @@ public class TicketService {
     }
 
     /**
-     * Puts a ticket, as somebody of the staff saw it, under another category. If nobody has accepted it yet, whoever the rules
+     * Puts a ticket, as somebody of the staff saw it, under another category. Whoever the rules
      * name for that category is asked.
      *
      * @param version the version they saw
@@ -134,14 +133,17 @@ public class TicketService {
      * @param version the version they saw
      * @return as {@link #change(TicketNumber, int, Command)}
      */
-    public Mono<Ticket> relocate(TicketNumber number, int version, Place place, StaffId staff) {
-        return changed(
-                number,
-                version,
-                ticket -> correct(
-                        ticket,
-                        ticket.located(place.id(), place.fullName()),
-                        TicketCommand.of(TicketAction.RELOCATE, Actor.staff(staff), "→ " + place.fullName())));
+    public Mono<Ticket> relocate(
+            TicketNumber number, int version, @Nullable PlaceId place, String text, StaffId staff) {
+        return Mentions.isIn(text)
+                ? Mono.error(new MentionException())
+                : changed(
+                        number,
+                        version,
+                        ticket -> correct(
+                                ticket,
+                                ticket.located(place, text),
+                                TicketCommand.of(TicketAction.RELOCATE, Actor.staff(staff), "→ " + text)));
     }
 
     /**
@@ -356,21 +358,50 @@ public class TicketService {
                 .orElseGet(() -> because.promising(assignmentPolicy.byHand(ticket, null, null))));
     }
 
-    /** What is put right is dispatched anew, unless somebody has accepted it and would still be the one to ask. */
-    private Mono<Ticket> correct(Ticket before, Ticket corrected, TicketCommand ticketCommand) {
-        return dispatching().flatMap(assignmentPolicy -> {
-            Assignment assignment = assignmentPolicy
-                    .byRule(Matter.of(corrected))
+    private Mono<Ticket> correct(Ticket before, Ticket corrected, TicketCommand command) {
+        return reassignment(before, corrected, command.action())
+                .map(command::promising)
+                .defaultIfEmpty(command)
+                .flatMap(complete -> apply(corrected, complete));
+    }
+
+    /** Returns who would have a ticket after a correction, and until when; empty if that stays as it is. */
+    public Mono<Assignment> preview(Ticket ticket, String category, @Nullable PlaceId place) {
+        return reassignment(
+                ticket,
+                ticket.under(category, "").located(place, ""),
+                category.equals(ticket.category()) ? TicketAction.RELOCATE : TicketAction.RECATEGORIZE);
+    }
+
+    /** A corrected ticket is dispatched anew. Whoever has accepted it keeps it if their office stays, or if it has climbed to them. */
+    private Mono<Assignment> reassignment(Ticket before, Ticket corrected, TicketAction action) {
+        return dispatching().filter(policy -> before.status().isOpen()).mapNotNull(policy -> {
+            Function<Ticket, Assignment> rule = ticket -> policy.byRule(Matter.of(ticket))
                     .map(AssignmentPolicy.Given::promise)
-                    .orElseGet(() -> assignmentPolicy.atDispatchers(Matter.of(corrected)));
-            boolean nobodyYet = before.status() == TicketStatus.OPENED || before.status() == TicketStatus.DISPATCHED;
+                    .orElseGet(() -> policy.atDispatchers(Matter.of(ticket)));
+            Assignment assignment = rule.apply(corrected);
+            Assignment former = rule.apply(before);
             boolean others = !assignment.office().equals(before.office());
-            boolean climbed = assignment.level().compareTo(before.level()) < 0;
-            boolean anew = nobodyYet
-                    ? others || ticketCommand.action() == TicketAction.RELOCATE
-                    : others && !climbed && ticketCommand.action() == TicketAction.RELOCATE;
-            return apply(corrected, anew ? ticketCommand.promising(assignment) : ticketCommand);
+            boolean climbed = before.level().compareTo(former.level()) > 0
+                    && before.level().compareTo(assignment.level()) > 0;
+            boolean anew = before.allows(TicketAction.ACCEPT)
+                    ? others || action == TicketAction.RELOCATE || !assignment.equals(former)
+                    : others && !climbed && !assignment.equals(former);
+            return anew ? assignment : null;
         });
+    }
+
+    /** Changes the summary. The history keeps the first one. Fails like {@link #change(TicketNumber, int, TicketCommand)}. */
+    public Mono<Ticket> edit(TicketNumber number, int version, String summary, StaffId staff) {
+        return Mentions.isIn(summary)
+                ? Mono.error(new MentionException())
+                : changed(
+                        number,
+                        version,
+                        ticket -> apply(
+                                ticket.summarized(summary),
+                                TicketCommand.of(TicketAction.EDIT, Actor.staff(staff), "")
+                                        .inPrivate()));
     }
 
     Mono<AssignmentPolicy> dispatching() {

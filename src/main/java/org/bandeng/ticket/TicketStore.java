@@ -100,7 +100,7 @@ class TicketStore {
     /** Writes the next version; empty if the one before it is no longer the latest. */
     Mono<Ticket> update(Ticket next) {
         return bindState(database.sql("""
-                                update ticket set status = :status, level = :level, office = :office, assignee_id = :assignee,
+                                update ticket set late_since = first_missed(ticket, :now), status = :status, level = :level, office = :office, assignee_id = :assignee,
                                     remind_at = :remind, due_at = :due, resolve_by = :resolve, outcome = :outcome,
                                     waiting_for = :waitingFor, waiting_since = :waitingSince, category = :category, title = :title,
                                     place_id = :place, place_text = :placeText, priority = :priority, tags = :tags,

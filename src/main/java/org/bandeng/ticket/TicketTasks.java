@@ -39,14 +39,6 @@ public class TicketTasks implements TicketListener {
                 .all();
     }
 
-    /** The call-backs that are still to be made, what is due first first. */
-    public Flux<TicketTask> callBacks(int limit) {
-        return database.sql(SELECT + "where done_at is null and kind = 'call-back' order by due_at, id limit :limit")
-                .bind("limit", limit)
-                .map(TicketTasks::task)
-                .all();
-    }
-
     /**
      * Lets another party do something for a ticket, until the ticket itself must be resolved.
      *

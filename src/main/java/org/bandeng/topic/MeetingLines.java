@@ -19,7 +19,7 @@ public final class MeetingLines {
 
     private static final int DEFAULT_DAYS = 14;
     private static final Pattern DECIDES = Pattern.compile(
-            "(?:大家|我们|咱们|会议|会上|最后|一致|那|就|还|另外|这么|这样|商量)*(?:决定|议定|商定|决议|定下来|定了|说定|说好|结论)[了是]?[:：,，\\s]*(?![不了权])(.{3,})",
+            "(?:大家|我们|咱们|会议|会上|最后|一致|那|就|还|另外|这么|这样|商量){0,9}(?:决定|议定|商定|决议|定下来|定了|说定|说好|结论)[了是]?[:：,，\\s]*(?![不了权])(.{3,})",
             Pattern.DOTALL);
     private static final String COUNT = "([0-9]{1,4}|[零一二两三四五六七八九十]{1,3})\\s*(?:个人|[人户票个位])?";
     private static final Pattern COUNT_FIRST = Pattern.compile("\\G" + COUNT + "([^0-9,，、;；。\\s]+)[,，、;；。\\s]*");
@@ -51,7 +51,7 @@ public final class MeetingLines {
                 .filter(clause -> !ChineseDates.DAY
                         .matcher(clause.replace(name, ""))
                         .replaceAll("")
-                        .matches("(?:由|请|让|交给|来|去|负责|牵头|办|做|弄|装|好|完成?|在|于)*"))
+                        .matches("(?:由|请|让|交给|来|去|负责|牵头|办|做|弄|装|好|完成?|在|于){0,9}"))
                 .collect(Collectors.joining("，"));
         return new Measure.Draft(
                 content.isEmpty() ? line : content,
@@ -60,7 +60,7 @@ public final class MeetingLines {
     }
     /** Reads 赞成8 反对1 and 8户同意，2户不同意 as words with their counts; none if the line says anything else. */
     public static Map<String, Integer> hands(String line) {
-        String counts = line.strip().replaceFirst("^(?:数错了|现场|举手|表决|结果)*[:：,，\\s]*", "");
+        String counts = line.strip().replaceFirst("^(?:数错了|现场|举手|表决|结果){0,9}[:：,，\\s]*", "");
         for (Pattern pattern : List.of(COUNT_LAST, COUNT_FIRST)) {
             Map<String, Integer> hands = new LinkedHashMap<>();
             Matcher next = pattern.matcher(counts);

@@ -64,7 +64,7 @@ public record Form(
     /** Returns a required value, such as {@code parsed("day", LocalDate::parse)}. */
     public <T> T parsed(String name, Function<String, T> parser) {
         try {
-            return parser.apply(text(name, 100));
+            return parser.apply(text(name, 100).replaceFirst("(?<=\\d) (?=\\d\\d:)", "T"));
         } catch (DateTimeException | IllegalArgumentException e) {
             throw new ValidationException("invalid", name);
         }

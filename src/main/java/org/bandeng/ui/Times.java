@@ -1,6 +1,7 @@
 package org.bandeng.ui;
 
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -54,5 +55,18 @@ public class Times {
     /** The time on the office's clock. */
     public LocalDateTime local(Instant instant) {
         return LocalDateTime.ofInstant(instant, clock.getZone()).withSecond(0).withNano(0);
+    }
+
+    /** A time span in its largest unit: {@code minutes}, {@code hours} or {@code days}. */
+    public record Elapsed(String unit, long count) {}
+
+    /** Returns how long ago something was; at least a minute. */
+    public Elapsed since(Instant instant) {
+        Duration time = Duration.between(instant, now());
+        return time.toDays() > 1
+                ? new Elapsed("days", time.toDays())
+                : time.toHours() > 1
+                        ? new Elapsed("hours", time.toHours())
+                        : new Elapsed("minutes", Math.max(1, time.toMinutes()));
     }
 }

@@ -35,11 +35,9 @@ class AuditTrail implements WebFilter {
             Rule.of(HttpMethod.GET, "/inbox/tickets/{subject:[0-9]+}/panel", AuditLog.Action.READ_TICKET),
             Rule.of(HttpMethod.GET, "/inbox/residents/{subject}", AuditLog.Action.READ_RESIDENT),
             Rule.of(HttpMethod.GET, "/inbox/residents/{subject}/thread", AuditLog.Action.READ_RESIDENT),
+            Rule.of(HttpMethod.GET, "/inbox/{subject:residents}", AuditLog.Action.READ_RESIDENT),
             Rule.of(HttpMethod.GET, "/inbox/media/{subject}", AuditLog.Action.READ_MEDIUM),
-            Rule.of(
-                    HttpMethod.GET,
-                    "/inbox/{subject:tickets\\.csv|tickets\\.xlsx|promises\\.csv}",
-                    AuditLog.Action.EXPORT),
+            Rule.of(HttpMethod.GET, "/inbox/{subject:tickets\\.csv|tickets\\.xlsx}", AuditLog.Action.EXPORT),
             Rule.of(HttpMethod.GET, "/inbox/directory/{subject:.+\\.csv}", AuditLog.Action.EXPORT),
             Rule.of(HttpMethod.GET, "/inbox/{subject:visits}", AuditLog.Action.READ_CARE),
             Rule.of(HttpMethod.POST, "/inbox/visits/{*subject}", AuditLog.Action.CARE),

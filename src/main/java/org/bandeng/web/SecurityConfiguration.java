@@ -85,6 +85,7 @@ class SecurityConfiguration {
         "/inbox/tickets/*/link",
         "/inbox/tickets/*/category",
         "/inbox/tickets/*/place",
+        "/inbox/tickets/*/summary",
         "/inbox/tickets/*/priority",
         "/inbox/topics/**",
         "/inbox/activities/**",

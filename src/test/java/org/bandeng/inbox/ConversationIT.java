@@ -40,7 +40,7 @@ class ConversationIT {
     }
 
     private boolean isIn(String css) throws Exception {
-        return !page("/inbox")
+        return !page("/inbox?rows=1000")
                 .select(css + " a[href='/inbox/residents/%d']".formatted(resident()))
                 .isEmpty();
     }
@@ -54,10 +54,10 @@ class ConversationIT {
 
         wangFang.does(TicketAction.RESOLVE, number, "换了灯泡");
 
-        assertThat(isIn(".waiting:not(.talking)")).isTrue();
+        assertThat(isIn("[data-reason=WAITING]")).isTrue();
         wangFang.writes(number, "消防通道的事我们马上去看。");
-        assertThat(isIn(".waiting:not(.talking)")).as("she is answered").isFalse();
-        assertThat(isIn(".talking")).isTrue();
+        assertThat(isIn("[data-reason=WAITING]")).as("she is answered").isFalse();
+        assertThat(isIn("[data-reason=TALKING]")).isTrue();
     }
 
     @Test
@@ -127,7 +127,7 @@ class ConversationIT {
         clerk.submit(page(address), address + "/undo", Map.of());
 
         assertThat(page(address).select(".undo")).isEmpty();
-        assertThat(page(address).select(".history").text()).contains("撤销");
+        assertThat(page(address).select(".history").text()).contains("撤回");
         auntLi.says("你好");
         assertThat(weChat.pushesTo(auntLi.openId())).hasSize(told);
     }

@@ -46,7 +46,7 @@ class DeskWorkIT {
 
     private boolean lists(String query, TicketNumber number) throws Exception {
         return !page("/inbox?" + query)
-                .select("tr[data-ticket=%s]".formatted(number))
+                .select("li[data-ticket=%s]".formatted(number))
                 .isEmpty();
     }
 
@@ -78,13 +78,13 @@ class DeskWorkIT {
     @Test
     void whatWasNotLookedAtIsMarkedUntilItIs() throws Exception {
         TicketNumber number = auntLi.reports("12号楼2单元楼道灯坏了");
-        assertThat(page("/inbox?text=" + number).select(".unread")).hasSize(1);
+        assertThat(page("/inbox?text=" + number).select(".is-unread")).hasSize(1);
 
         page("/inbox/tickets/" + number);
-        assertThat(page("/inbox?text=" + number).select(".unread")).isEmpty();
+        assertThat(page("/inbox?text=" + number).select(".is-unread")).isEmpty();
 
         auntLi.says("晚上更看不见");
-        assertThat(page("/inbox?text=" + number).select(".unread")).hasSize(1);
+        assertThat(page("/inbox?text=" + number).select(".is-unread")).hasSize(1);
     }
 
     @Test
@@ -117,16 +117,16 @@ class DeskWorkIT {
                 .contains("/inbox/answers?said=unknown");
 
         Document ticket = page("/inbox/tickets/" + number);
-        var option = ticket.select("#canned option").stream()
+        var option = ticket.select("#quick button").stream()
                 .filter(each -> each.text().equals(title))
                 .findFirst()
                 .orElseThrow();
-        assertThat(option.attr("data-text")).isEqualTo("编号 " + number + " 已派给幸福里物业服务中心。");
+        assertThat(option.val()).isEqualTo("编号 " + number + " 已派给幸福里物业服务中心。");
 
         clerk.submit(
                 ticket,
                 ticket.selectFirst("form.reply").attr("action"),
-                Map.of("text", option.attr("data-text"), "answer", option.val()));
+                Map.of("text", option.val(), "answer", option.attr("data-answer")));
         assertThat(program.value("select used from canned_answer where title = '" + title + "'"))
                 .isEqualTo(1L);
         assertThat(page("/inbox/answers").text()).contains(title, "用过 1 次");
@@ -144,6 +144,7 @@ class DeskWorkIT {
         Document again = page("/inbox/tickets/" + number);
         assertThat(again.selectFirst("#reply").text()).isEqualTo("师傅明天");
 
+        again.select("#quick").remove();
         clerk.submit(again, again.selectFirst("form.reply").attr("action"), Map.of("text", "师傅明天上午到"));
         assertThat(page("/inbox/tickets/" + number).selectFirst("#reply").text())
                 .isEmpty();
@@ -210,7 +211,7 @@ class DeskWorkIT {
         auntLi.says("你好");
         TicketNumber number = wangFang.registersFor(auntLi.openId(), "sanitation", "11号楼1单元", "楼道里堆满了垃圾");
         String address = "/inbox/tickets/" + number;
-        assertThat(page(address).select(".why-not").text()).contains("要先接单");
+
         clerk.submit(page(address), address + "/accept", Map.of());
 
         HttpResponse<String> refused =
@@ -251,10 +252,12 @@ class DeskWorkIT {
         clerk.submit(page(address), address + "/note", Map.of("note", "@王芳 老人家里有台阶，带梯子"));
 
         Document list = Jsoup.parse(wang.get("/inbox?view=mentioned").body());
-        assertThat(list.select("tr[data-ticket=%s]".formatted(number))).hasSize(1);
-        assertThat(list.select(".filter-views a[aria-current] .badge").text()).isNotEmpty();
+        assertThat(list.select("li[data-ticket=%s]".formatted(number))).hasSize(1);
+        String called = "[data-ticket=%s][data-reason=MENTIONED]".formatted(number);
+        assertThat(Jsoup.parse(wang.get("/inbox?view=mine").body()).select(called))
+                .isNotEmpty();
         wang.get(address);
-        assertThat(Jsoup.parse(wang.get("/inbox?view=mentioned").body()).select(".filter-views a[aria-current] .badge"))
+        assertThat(Jsoup.parse(wang.get("/inbox?view=mine").body()).select(called))
                 .as("she has looked at it")
                 .isEmpty();
         assertThat(lists("view=mentioned", number))

@@ -171,9 +171,8 @@ class DirectoryIT {
     void whoLeavesPassesOnWhatTheyHad() throws Exception {
         Map<String, String> post =
                 new LinkedHashMap<>(Map.of("name", "周大姐", "role", "红管家", "scope", "梦园1号楼2单元", "rank", "1"));
-        Document people =
-                Jsoup.parse(clerk.get("/inbox/directory/people?text=王秀英").body());
-        assertThat(clerk.submit(people, "/inbox/directory/people", post).body()).contains("周大姐", "梦园1号楼2单元");
+        Document people = Jsoup.parse(clerk.get("/inbox/staff?text=王秀英").body());
+        assertThat(clerk.submit(people, "/inbox/staff/roles", post).body()).contains("周大姐", "梦园1号楼2单元");
         TestResident zhou = bound("周大姐");
         TestResident xiuying = bound("王秀英");
         TestResident auntLi = TestResident.of(program);
@@ -182,8 +181,8 @@ class DirectoryIT {
         zhou.says("接单");
 
         long id = (long) program.value("select id from staff where name = '周大姐'");
-        Document page = Jsoup.parse(clerk.get("/inbox/directory/people").body());
-        clerk.submit(page, "/inbox/directory/people/%d/left".formatted(id), Map.of());
+        Document page = Jsoup.parse(clerk.get("/inbox/staff").body());
+        clerk.submit(page, "/inbox/staff/%d/left".formatted(id), Map.of());
 
         weChat.awaitPush(xiuying.openId(), "派给您一单，编号 " + number);
         assertThat(program.rows(
@@ -194,14 +193,14 @@ class DirectoryIT {
         assertThat(zhou.says("我的任务")).doesNotContain("手上要办的");
         files.take(List.of(new NamedFile("people.csv", "name,role,scope,rank,duty\n周大姐,红管家,梦园1号楼2单元,1,\n")))
                 .block();
-        Document gone = Jsoup.parse(clerk.get("/inbox/directory/people").body());
-        assertThat(gone.select("table.people").text())
+        Document gone = Jsoup.parse(clerk.get("/inbox/staff").body());
+        assertThat(gone.select(".people").text())
                 .as("an old file brings nobody back")
                 .doesNotContain("周大姐");
 
-        clerk.submit(gone, "/inbox/directory/people/%d/back".formatted(id), Map.of());
-        assertThat(Jsoup.parse(clerk.get("/inbox/directory/people").body())
-                        .select("table.people")
+        clerk.submit(gone, "/inbox/staff/%d/back".formatted(id), Map.of());
+        assertThat(Jsoup.parse(clerk.get("/inbox/staff").body())
+                        .select(".people")
                         .text())
                 .as("it was a slip of the hand")
                 .contains("周大姐", "梦园1号楼2单元");
@@ -219,8 +218,8 @@ class DirectoryIT {
         assertThat(other.get("/inbox").statusCode()).isEqualTo(200);
 
         long id = (long) program.value("select id from staff where username = 'laoqian'");
-        Document people = Jsoup.parse(clerk.get("/inbox/directory/people").body());
-        clerk.submit(people, "/inbox/directory/people/%d/left".formatted(id), Map.of());
+        Document people = Jsoup.parse(clerk.get("/inbox/staff").body());
+        clerk.submit(people, "/inbox/staff/%d/left".formatted(id), Map.of());
 
         await("the login page")
                 .atMost(Duration.ofSeconds(15))
@@ -235,8 +234,8 @@ class DirectoryIT {
     private TestResident bound(String name) throws Exception {
         TestResident person = TestResident.of(program);
         long id = (long) program.value("select id from staff where name = '%s' order by id limit 1".formatted(name));
-        Document people = Jsoup.parse(clerk.get("/inbox/directory/people").body());
-        String shown = Jsoup.parse(clerk.submit(people, "/inbox/directory/people/%d/invitation".formatted(id), Map.of())
+        Document people = Jsoup.parse(clerk.get("/inbox/staff").body());
+        String shown = Jsoup.parse(clerk.submit(people, "/inbox/staff/%d/invitation".formatted(id), Map.of())
                         .body())
                 .selectFirst(".invitation")
                 .text();

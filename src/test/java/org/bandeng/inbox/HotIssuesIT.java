@@ -40,7 +40,7 @@ class HotIssuesIT {
 
         await().atMost(SOON).untilAsserted(() -> assertThat(same(first)).contains(second.toString()));
         assertThat(same(first)).doesNotContain(dog.toString());
-        Document page = page("/inbox/issues");
+        Document page = page("/inbox?view=hot");
         String issue = page.select(".issue:contains(" + first + ")").text();
         assertThat(issue).contains("噪音扰民", "2 件", "2 人", second.toString()).doesNotContain("李桂芳", dog.toString());
     }

@@ -84,7 +84,7 @@ class LearningIT {
         correct(number, "place", Map.of("place", "幸福里5号楼1单元", "name", "东门"), "problem=name");
         correct(number, "place", Map.of("place", "幸福里5号楼1单元", "name", "3号公寓"), "problem=name");
         correct(number, "place", Map.of("place", "幸福里5号楼1单元", "name", "单元门"), "problem=name");
-        correct(number, "place", Map.of("place", "月亮湾9号楼", "name", ""), "problem=place");
+        correct(number, "place", Map.of("place", "月亮湾9号楼", "name", "月亮楼"), "problem=place");
         correct(number, "category", Map.of("category", "moonlight"), "problem=category");
 
         assertThat(page("/inbox/tickets/" + number).select(".panel-place").text())

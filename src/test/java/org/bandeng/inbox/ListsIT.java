@@ -1,7 +1,6 @@
 package org.bandeng.inbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.net.URI;
 import java.net.URLEncoder;
@@ -70,25 +69,21 @@ class ListsIT {
     @Test
     void everyTicketStandsOnOnePageAndNoneOnTwo() throws Exception {
         List<String> numbers = new ArrayList<>();
-        String query = "?view=open";
+        String query = "?view=all";
         int pages = 0;
         while (!query.isEmpty()) {
             Document page = list(query);
             pages++;
-            numbers.addAll(page.select("tr[data-ticket]").eachAttr("data-ticket"));
-            Element next = page.selectFirst(".list-more a:contains(再往后看)");
+            numbers.addAll(page.select("li[data-ticket]").eachAttr("data-ticket"));
+            Element next = page.selectFirst("#more");
             query = next == null ? "" : URI.create(next.attr("href")).toString().replace("/inbox", "");
         }
 
-        Document scrolled = Jsoup.parse("<table>%s</table>"
-                .formatted(clerk.get(list("?view=open")
-                                .selectFirst(".list-more[hx-get]")
-                                .attr("hx-get"))
-                        .body()));
-        assertThat(scrolled.select("tr[data-ticket]").eachAttr("data-ticket"))
-                .as("what is fetched while somebody scrolls")
-                .isEqualTo(numbers.subList(100, 200));
-        assertThat(pages).isEqualTo(3);
+        assertThat(list(list("").select("#more").attr("href").replace("/inbox", ""))
+                        .select(".entry"))
+                .as("the queue grows")
+                .hasSize(2 * QueueController.ROWS);
+        assertThat(pages).isEqualTo(8);
         assertThat(numbers).hasSize(TICKETS).doesNotHaveDuplicates();
         assertThat(list(query = "?view=open").select(".list-end").text())
                 .contains("Excel", "CSV")
@@ -101,7 +96,7 @@ class ListsIT {
         "电梯, 1",
         "2号楼 电梯, 1",
         "停在7楼, 1",
-        "灯, 100",
+        "灯, 30",
         "灯亮, 0",
         "'2号楼 灯', 0",
         "HYPERLINK(, 1",
@@ -111,30 +106,13 @@ class ListsIT {
     void wordsAreFoundFromOneSignOn(String words, int found) throws Exception {
         Document page = list("?text=" + URLEncoder.encode(words, StandardCharsets.UTF_8));
 
-        assertThat(page.select("tr[data-ticket]")).hasSize(found);
+        assertThat(page.select("li[data-ticket]")).hasSize(found);
     }
 
     @Test
     void aNumberIsFoundByItsDigits() throws Exception {
-        assertThat(list("?text=" + lift).select("tr[data-ticket]").eachAttr("data-ticket"))
+        assertThat(list("?text=" + lift).select("li[data-ticket]").eachAttr("data-ticket"))
                 .contains(lift.toString());
-    }
-
-    @Test
-    void whatIsOverdueStandsTheLongestFirst() throws Exception {
-        program.rows("update ticket set due_at = now() - id * interval '1 minute', remind_at = null,"
-                + " urgent = false where id in (5, 9, 7) returning id");
-        // Before the timers come by, which is within a second, or after: what they let climb is due later again.
-        List<String> overdue = list("?view=overdue").select("tr[data-ticket]").eachAttr("data-ticket");
-
-        List<String> longest = program.rows("select number from ticket where id in (5, 9, 7) order by id desc").stream()
-                .map(row -> String.valueOf(row.get("number")))
-                .filter(overdue::contains)
-                .toList();
-        assertThat(overdue).containsExactlyElementsOf(longest);
-        await("what time brings about").until(() -> program.value(
-                        "select count(*) from ticket_event where type = 'escalate' and ticket_id in (5, 9, 7)")
-                .equals(3L));
     }
 
     @Test
@@ -171,12 +149,9 @@ class ListsIT {
     void promisesAreListedByWhoMustKeepThem() throws Exception {
         wangFang.does(TicketAction.ACCEPT, lift, "");
 
-        Document byPerson = Jsoup.parse(clerk.get("/inbox/promises?by=person").body());
-        assertThat(byPerson.select(".promises h2").eachText().get(0)).contains("王芳 1");
-        assertThat(byPerson.select(".promises h2").eachText().get(1)).contains("还没有人接单", String.valueOf(TICKETS - 1));
-        assertThat(clerk.get("/inbox/promises.csv?by=person").body())
-                .contains("王芳," + lift + ",电梯故障,幸福里2号楼3单元,幸福里物业服务中心 王芳,1,");
-        assertThat(Jsoup.parse(clerk.get("/inbox/promises?by=branch").body()).text())
-                .contains("不在哪个支部");
+        assertThat(list("?view=open&order=due&person=" + wangFang.id().value())
+                        .select(".entry")
+                        .eachAttr("data-ticket"))
+                .containsExactly(lift.toString());
     }
 }

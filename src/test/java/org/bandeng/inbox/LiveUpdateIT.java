@@ -34,6 +34,7 @@ class LiveUpdateIT {
                 case 'file': field.files = photo.files; break;
                 case 'select-one': field.selectedIndex = field.options.length - 1; break;
                 case 'date': field.value = '2030-01-31'; break;
+                case 'search': return; // It would change the queue.
                 default: field.value = '写到一半';
               }
               field.dispatchEvent(new Event('input', { bubbles: true }));
@@ -57,7 +58,7 @@ class LiveUpdateIT {
         resident = (long) program.value("select id from resident where open_id = '" + auntLi.openId() + "'");
         wangFang.does(TicketAction.ACCEPT, number, "");
         desk = Browser.open(Browser.DESKTOP);
-        desk.go(program.address() + "/inbox");
+        desk.go(program.address() + "/inbox?text=" + number);
         desk.logIn("admin");
         desk.awaitWords("#rows", number.toString());
     }
@@ -86,6 +87,7 @@ class LiveUpdateIT {
     })
     void everyFormStaysAsItIs(String page, String part, String news) {
         opens(page);
+        desk.find("#rows");
         desk.script(FILL_IN);
         Object before = desk.script(WHAT_STANDS_IN_THE_FIELDS);
 
@@ -99,28 +101,28 @@ class LiveUpdateIT {
     @Test
     void theNextLettersFollowTheCursor() {
         opens("/inbox/tickets/{number}");
-        desk.press("写备注");
-        desk.type("#note-note", "ring first" + Keys.HOME);
+        desk.press("内部备注");
+        desk.type("#note", "ring first" + Keys.HOME);
 
         aColleagueStarts();
         desk.awaitWords("#panel", "处理中");
         desk.keys("r: ");
 
-        assertThat(desk.find("#note-note").getDomProperty("value")).isEqualTo("r: ring first");
-        assertThat(desk.find("#reply").getDomProperty("value"))
+        assertThat(desk.find("#note").getDomProperty("value")).isEqualTo("r: ring first");
+        assertThat((String) desk.script("return reply.value"))
                 .as("r is also the key that leads here")
                 .isEmpty();
     }
 
     @Test
-    void aNoteIsSentWithTheVersionThatTheClerkSees() {
+    void aNoteIsSavedAlthoughTheTicketHasChanged() {
         opens("/inbox/tickets/{number}");
-        desk.press("写备注");
-        desk.type("#note-note", "先打电话");
+        desk.press("内部备注");
+        desk.type("#note", "先打电话");
 
         aColleagueStarts();
         desk.awaitWords("#panel", "处理中");
-        desk.click("#more-note button");
+        desk.click("#note-form button");
 
         desk.awaitWords(".history-private", "先打电话");
     }

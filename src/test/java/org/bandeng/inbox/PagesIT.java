@@ -69,8 +69,8 @@ class PagesIT {
         pages.put("ticket", "/inbox/tickets/" + number);
         pages.put("resident", "/inbox/residents/" + resident);
         pages.put("report", "/inbox/report");
-        pages.put("promises", "/inbox/promises");
-        pages.put("issues", "/inbox/issues");
+        pages.put("residents", "/inbox/residents");
+        pages.put("issues", "/inbox?view=hot");
         pages.put("figures", "/inbox/figures");
         pages.put("week", "/inbox/figures/week");
         pages.put("lessons", "/inbox/lessons");
@@ -78,7 +78,7 @@ class PagesIT {
         pages.put("faq", "/inbox/faq");
         pages.put("staff", "/inbox/staff");
         pages.put("directory", "/inbox/directory");
-        pages.put("people", "/inbox/directory/people");
+        pages.put("settings", "/inbox/settings");
         pages.put("dialogs", "/inbox/dialogs");
         pages.put("dialog", "/inbox/dialogs/lighting.yaml");
         pages.put("wechat", "/inbox/wechat");
@@ -124,7 +124,7 @@ class PagesIT {
                 browser.go(program.address() + "/login");
                 look(browser, "login", screen, found, weights);
                 browser.logIn("admin");
-                browser.find("main.list");
+                browser.find("main.workbench");
                 pages.forEach((name, address) -> {
                     browser.go(program.address() + address);
                     look(browser, name, screen, found, weights);
@@ -146,6 +146,9 @@ class PagesIT {
     private static void look(
             Browser browser, String name, Dimension screen, Map<String, String> found, List<String> weights) {
         browser.find("main");
+        if (browser.text("body").contains("??")) {
+            found.put(name, "a text is missing");
+        }
         browser.photograph(name + "-" + screen.width);
         weights.add("%s\t%d\t%s".formatted(name, screen.width, browser.weight()));
         // The same elements are on a phone; only the pages that are laid out anew there are looked at again.
@@ -236,7 +239,9 @@ class PagesIT {
     void aLostConnectionLosesNothing() throws Exception {
         try (Cable cable = new Cable(program);
                 Browser desk = Browser.open(PC)) {
-            desk.go(cable.address() + "/inbox?view=open").logIn("admin");
+            desk.go(cable.address() + "/inbox?view=all&category=lighting").logIn("admin");
+            desk.awaitWords("#rows", number.toString());
+            desk.go(cable.address() + "/inbox/tickets/" + number);
             desk.awaitWords("#rows", number.toString());
             desk.script("window.sameWindow = true");
 
@@ -244,9 +249,9 @@ class PagesIT {
             desk.awaitWords("#lost", "连接断了");
             desk.photograph("lost");
             String meanwhile = TestResident.of(program).reports("6号楼2单元楼道灯坏了").toString();
-            desk.fill("#search", "写到一半");
-            desk.press("查找");
-            assertThat(desk.script("return document.getElementById('search').value"))
+            desk.fill("#reply", "写到一半");
+            desk.press("发送");
+            assertThat(desk.script("return document.getElementById('reply').value"))
                     .as("a form that is sent now stays as it is")
                     .isEqualTo("写到一半");
 

@@ -105,6 +105,7 @@ class ScopesIT {
                         .replaceAll("/media/\\{id}", "/media/" + medium)
                         .replaceAll("/residents/\\{id}", "/residents/" + resident)
                         .replaceAll("\\{action}", "note")
+                        .replace(":[0-9]+}", "}")
                         .replaceAll("\\{[a-z]+:([a-z]+)\\|[^}]*}", "$1")
                         .replaceAll("\\{[a-z]+}", "1"))
                 .sorted()
@@ -125,7 +126,8 @@ class ScopesIT {
                 "/inbox?place=3",
                 "/inbox/rows?view=open",
                 "/inbox/tickets.csv?text=" + elsewhere,
-                "/inbox/promises?by=person",
+                "/inbox?view=hot",
+                "/inbox/residents?text=3",
                 // Other ways to write the same address.
                 "/%69nbox/tickets/" + elsewhere,
                 "/inbox/ticket%73/" + elsewhere,

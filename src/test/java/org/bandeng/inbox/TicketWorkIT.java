@@ -138,7 +138,7 @@ class TicketWorkIT {
         assertThat(page(number).selectFirst(".panel-title").text()).contains("优先", "独居老人", "老客户");
         assertThat(row(number).get("tags")).isEqualTo(new String[] {"独居老人", "老客户"});
         assertThat(weChat.pushesTo(auntLi.openId())).noneMatch(text -> text.contains("这家要先打电话"));
-        does(number, "note", Map.of("note", "配件到了", "visibleToResidents", "true"));
+        does(number, "progress", Map.of("note", "配件到了"));
         weChat.awaitPush(auntLi.openId(), "进展：配件到了");
     }
 
@@ -158,7 +158,10 @@ class TicketWorkIT {
         wangFang.does(TicketAction.ACCEPT, number, "");
         wangFang.does(TicketAction.RESOLVE, number, "换了灯泡");
         org.awaitility.Awaitility.await()
-                .until(() -> clerk.get("/inbox").body().contains("编号 " + number + "（照明报修）已办结"));
+                .until(() -> Jsoup.parse(clerk.get("/inbox/tickets/" + number).body())
+                        .select(".doorstep")
+                        .text()
+                        .contains("编号 " + number + "（照明报修）已办结"));
 
         assertThat(does(number, "rating", Map.of("score", "5", "words", "很快")).text())
                 .contains("5 分", "已解决");

@@ -45,7 +45,7 @@ class ViewerPrivacyIT {
                 "panel", viewer.get("/inbox/tickets/" + number + "/panel").body(),
                 "csv", viewer.get("/inbox/tickets.csv" + text).body(),
                 "xlsx", unzipped(viewer.download("/inbox/tickets.xlsx" + text)),
-                "promises", viewer.get("/inbox/promises").body());
+                "queue", viewer.get("/inbox?rows=1000").body());
         assertThat(seen).allSatisfy((where, body) -> assertThat(body).as(where).contains(number.toString()));
         assertThat(seen).allSatisfy((where, body) -> assertThat(body).as(where).doesNotContain(PHONE, "王建国"));
         String guess = ".csv?text=" + PHONE.substring(0, 7);

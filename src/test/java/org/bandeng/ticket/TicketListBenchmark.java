@@ -55,14 +55,14 @@ public class TicketListBenchmark {
         program = TestProgram.start(data.toAbsolutePath());
         lists = program.bean(TicketQueries.class);
         StaffId admin = program.bean(StaffAccounts.class).all().blockFirst().id();
-        if (lists.categories().block().isEmpty()) {
-            fill(program.bean(DatabaseClient.class), admin);
+        if (program.rows("select 1 from ticket limit 1").isEmpty()) {
+            fill(program.bean(DatabaseClient.class), admin, tickets, 300);
         }
         filter = filter(admin);
         after = list.equals("far down") ? deep() : null;
     }
 
-    private void fill(DatabaseClient database, StaffId admin) {
+    public static void fill(DatabaseClient database, StaffId admin, int tickets, int open) {
         database.sql("insert into resident (open_id, account) select 'o' || i, '' from generate_series(1, 2000) i")
                 .then()
                 .block();
@@ -73,21 +73,25 @@ public class TicketListBenchmark {
                             (array['楼道灯坏了', '电梯又停了', '下水道堵了', '垃圾没人清运', '楼上半夜装修', '消防通道被车堵住'])[(1 + i % 6)::int]
                                 || case when i % 997 = 0 then '，独居老人' else '' end,
                             '', p.id, '幸福里' || i % 12 + 1 || '号楼' || i % 4 + 1 || '单元',
-                            case when i <= 300 then 'dispatched' else 'closed' end, case when i <= 300 then null else 'fixed' end,
+                            case when i <= :open then 'dispatched' else 'closed' end, case when i <= :open then null else 'fixed' end,
                             'compound', '幸福里物业', case when i % 50 = 0 then :admin::bigint end,
-                            case when i <= 300 then now() + i * interval '1 hour' end,
-                            case when i <= 300 then now() + i * interval '1 hour' end, 1,
+                            case when i <= :open then now() + i * interval '1 hour' end,
+                            case when i <= :open then now() + i * interval '1 hour' end, 1,
                             now() - i * interval '5 minutes', now() - i * interval '5 minutes'
                         from unnest(:numbers::bigint[]) with ordinality numbered (number, i)
                             join lateral (select id from place where kind = 'unit' order by id offset i % 40 limit 1) p on true""")
                 .bind("admin", admin.value())
-                .bind("numbers", numbers())
+                .bind("numbers", numbers(tickets))
+                .bind("open", open)
                 .then()
                 .block();
-        database.sql("analyze").then().block();
+        database.sql("update ticket set issue_id = id, remind_at = due_at - interval '1 minute'")
+                .then()
+                .block();
+        database.sql("vacuum analyze").then().block();
     }
 
-    private Long[] numbers() {
+    private static Long[] numbers(int tickets) {
         return LongStream.rangeClosed(1, tickets)
                 .mapToObj(serial -> TicketNumber.ofSerial(100_000 + serial).value())
                 .toArray(Long[]::new);

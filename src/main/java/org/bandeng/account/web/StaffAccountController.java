@@ -17,11 +17,9 @@ import org.springframework.security.core.annotation.AuthenticationPrincipal;
 import org.springframework.stereotype.Controller;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.ui.Model;
-import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
@@ -40,18 +38,21 @@ class StaffAccountController {
     private final TransactionalOperator transaction;
     private final Passwords passwords;
     private final LoginThrottle throttle;
+    private final StaffController people;
 
     StaffAccountController(
             StaffAccounts accounts,
             Scopes scopes,
             TransactionalOperator transaction,
             Passwords passwords,
-            LoginThrottle throttle) {
+            LoginThrottle throttle,
+            StaffController people) {
         this.accounts = accounts;
         this.scopes = scopes;
         this.transaction = transaction;
         this.passwords = passwords;
         this.throttle = throttle;
+        this.people = people;
     }
 
     /** The form of a new account. */
@@ -61,8 +62,6 @@ class StaffAccountController {
             @Nullable String password,
             @Nullable String role,
             @Nullable String scope) {
-
-        static final NewAccount EMPTY = new NewAccount(null, null, null, "handler", null);
 
         boolean isComplete() {
             return username != null
@@ -100,26 +99,6 @@ class StaffAccountController {
         }
     }
 
-    @GetMapping("/inbox/staff")
-    Mono<String> page(
-            @AuthenticationPrincipal StaffUser user, @RequestParam(defaultValue = "") String said, Model model) {
-        return page(user, said, NewAccount.EMPTY, model);
-    }
-
-    /** With what was typed and did not fit, except for the password. */
-    private Mono<String> page(StaffUser user, String said, NewAccount typed, Model model) {
-        return Mono.zip(accounts.withAccounts().collectList(), scopes.names(), accounts.withSecondFactor())
-                .map(all -> {
-                    model.addAttribute("user", user);
-                    model.addAttribute("said", said);
-                    model.addAttribute("typed", typed);
-                    model.addAttribute("accounts", all.getT1());
-                    model.addAttribute("scopes", all.getT2());
-                    model.addAttribute("factors", all.getT3());
-                    return VIEW;
-                });
-    }
-
     @PostMapping("/inbox/staff")
     Mono<String> add(
             @AuthenticationPrincipal StaffUser user,
@@ -141,7 +120,8 @@ class StaffAccountController {
 
     private Mono<String> refuse(String why, StaffUser user, NewAccount form, ServerWebExchange exchange, Model model) {
         AuditLog.tell(exchange, "%s refused: %s".formatted(form.username(), why));
-        return page(user, why, form, model);
+        model.addAttribute("said", why).addAttribute("typed", form);
+        return people.fill(user, "", model).thenReturn(VIEW);
     }
 
     private Mono<List<String>> add(NewAccount form, Rights rights) {

@@ -13,6 +13,7 @@ import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.Places;
 import org.bandeng.community.RoleAssignments;
+import org.bandeng.community.Scopes;
 import org.bandeng.community.StaffAccounts;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
@@ -36,7 +37,7 @@ class StaffController {
 
     private static final int SHOWN = 100;
     private static final Duration RECENTLY = Duration.ofDays(30);
-    private static final String VIEW = "inbox/people";
+    private static final String VIEW = "inbox/staff";
 
     private final StaffAccounts staff;
     private final AreaRoles areaRoles;
@@ -45,6 +46,7 @@ class StaffController {
     private final DirectoryImport files;
     private final TicketActions ticketActions;
     private final Times times;
+    private final Scopes scopes;
 
     StaffController(
             StaffAccounts staff,
@@ -53,7 +55,8 @@ class StaffController {
             LinkCodes linkCodes,
             DirectoryImport files,
             TicketActions ticketActions,
-            Times times) {
+            Times times,
+            Scopes scopes) {
         this.staff = staff;
         this.areaRoles = areaRoles;
         this.places = places;
@@ -61,6 +64,7 @@ class StaffController {
         this.files = files;
         this.ticketActions = ticketActions;
         this.times = times;
+        this.scopes = scopes;
     }
 
     /** Somebody with what they are. */
@@ -80,13 +84,18 @@ class StaffController {
      */
     record Held(String role, String scope, int rank, String duty) {}
 
-    @GetMapping("/inbox/directory/people")
+    @GetMapping("/inbox/staff")
     Mono<String> page(
-            @AuthenticationPrincipal StaffUser user, @RequestParam(defaultValue = "") String text, Model model) {
+            @AuthenticationPrincipal StaffUser user,
+            @RequestParam(defaultValue = "") String text,
+            @RequestParam(defaultValue = "") String said,
+            Model model) {
+        model.addAttribute("said", said);
         return fill(user, text.strip(), model).thenReturn(VIEW);
     }
 
-    private Mono<Void> fill(StaffUser user, String text, Model model) {
+    Mono<Void> fill(StaffUser user, String text, Model model) {
+        model.addAttribute("scopes", scopes.names()).addAttribute("factors", staff.withSecondFactor());
         return Mono.defer(() -> Mono.zip(
                         staff.present().collectList(),
                         areaRoles.crew(),
@@ -139,7 +148,7 @@ class StaffController {
             @Nullable Integer rank,
             @Nullable String duty) {}
 
-    @PostMapping("/inbox/directory/people")
+    @PostMapping("/inbox/staff/roles")
     Mono<String> add(@AuthenticationPrincipal StaffUser user, @ModelAttribute NewPost form, Model model) {
         return files.appoint(
                         text(form.name()),
@@ -161,7 +170,7 @@ class StaffController {
     }
 
     /** A code by which somebody binds their WeChat; shown once. */
-    @PostMapping("/inbox/directory/people/{id}/invitation")
+    @PostMapping("/inbox/staff/{id}/invitation")
     Mono<String> invite(@AuthenticationPrincipal StaffUser user, @PathVariable long id, Model model) {
         return Mono.zip(staff.find(new StaffId(id)), linkCodes.invite(new StaffId(id)))
                 .doOnNext(both -> {
@@ -173,20 +182,20 @@ class StaffController {
     }
 
     /** Somebody works here no longer; the next in line is asked to take what they had. */
-    @PostMapping("/inbox/directory/people/{id}/left")
+    @PostMapping("/inbox/staff/{id}/left")
     Mono<String> left(@AuthenticationPrincipal StaffUser user, @PathVariable long id) {
         StaffId who = new StaffId(id);
         return who.equals(user.id())
-                ? Mono.just("redirect:/inbox/directory/people")
+                ? Mono.just("redirect:/inbox/staff")
                 : staff.left(who)
                         .then(areaRoles.refresh())
                         .then(ticketActions.passOn(who))
-                        .thenReturn("redirect:/inbox/directory/people");
+                        .thenReturn("redirect:/inbox/staff");
     }
 
     /** It was the wrong one, or they have come back. */
-    @PostMapping("/inbox/directory/people/{id}/back")
+    @PostMapping("/inbox/staff/{id}/back")
     Mono<String> back(@PathVariable long id) {
-        return staff.returned(new StaffId(id)).then(areaRoles.refresh()).thenReturn("redirect:/inbox/directory/people");
+        return staff.returned(new StaffId(id)).then(areaRoles.refresh()).thenReturn("redirect:/inbox/staff");
     }
 }

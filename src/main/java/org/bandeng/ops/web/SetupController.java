@@ -112,6 +112,12 @@ class SetupController {
         });
     }
 
+    /** The entry of the settings; it is empty when nothing is missing. */
+    @GetMapping("/inbox/setup/entry")
+    Mono<String> entry(@AuthenticationPrincipal StaffUser user, Model model) {
+        return checks(user, model).thenReturn("inbox/parts :: setup-entry");
+    }
+
     private void fill(List<Check> checks, Model model) {
         model.addAttribute("sandbox", account.appId().isBlank());
         model.addAttribute("checks", checks);
@@ -178,7 +184,7 @@ class SetupController {
                 .filter(member -> member.weChat() == null
                         && !roleAssignments.of(member.id()).isEmpty())
                 .count();
-        return new Check("bound", without == 0, String.valueOf(without), "/inbox/directory/people");
+        return new Check("bound", without == 0, String.valueOf(without), "/inbox/staff");
     }
 
     private Check stewards(PlaceDirectory placeDirectory, RoleAssignments roleAssignments) {
@@ -187,6 +193,6 @@ class SetupController {
         int without = role.isEmpty()
                 ? 0
                 : roleAssignments.without(role, Place.Kind.UNIT, placeDirectory).size();
-        return new Check("stewards", without == 0, String.valueOf(without), "/inbox/directory/people");
+        return new Check("stewards", without == 0, String.valueOf(without), "/inbox/staff");
     }
 }

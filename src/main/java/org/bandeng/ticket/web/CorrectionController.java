@@ -1,6 +1,10 @@
 package org.bandeng.ticket.web;
 
 import java.util.List;
+import java.util.Optional;
+import org.bandeng.community.Place;
+import org.bandeng.community.PlaceId;
+import org.bandeng.community.Places;
 import org.bandeng.community.StaffAccounts;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
@@ -10,9 +14,13 @@ import org.bandeng.inbox.TicketActions;
 import org.bandeng.learning.StaffCorrection;
 import org.bandeng.learning.StaffCorrections;
 import org.bandeng.ticket.IllegalTicketActionException;
+import org.bandeng.ticket.MentionException;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketChangedException;
 import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.TicketService;
+import org.bandeng.ticket.Tickets;
+import org.bandeng.ui.Form;
 import org.bandeng.ui.Times;
 import org.bandeng.web.StaffUser;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +48,9 @@ class CorrectionController {
     private final StaffCorrections staffCorrections;
     private final StaffAccounts staff;
     private final Times times;
+    private final TicketService service;
+    private final Tickets tickets;
+    private final Places places;
 
     CorrectionController(
             TicketActions ticketActions,
@@ -47,13 +58,19 @@ class CorrectionController {
             Corrections corrections,
             StaffCorrections staffCorrections,
             StaffAccounts staff,
-            Times times) {
+            Times times,
+            TicketService service,
+            Tickets tickets,
+            Places places) {
         this.ticketActions = ticketActions;
         this.access = access;
         this.corrections = corrections;
         this.staffCorrections = staffCorrections;
         this.staff = staff;
         this.times = times;
+        this.service = service;
+        this.tickets = tickets;
+        this.places = places;
     }
 
     /** What the forms send: the version that the person saw, and what is right. */
@@ -78,22 +95,83 @@ class CorrectionController {
 
     @PostMapping("/inbox/tickets/{number}/place")
     Mono<String> relocate(
-            @AuthenticationPrincipal StaffUser user, @PathVariable String number, @ModelAttribute Right right) {
-        String name = right.name() == null ? "" : right.name().strip();
+            @AuthenticationPrincipal StaffUser user,
+            @PathVariable String number,
+            @ModelAttribute Right right,
+            Form form) {
+        String name = form.optional("name", 100);
+        String text = form.text("place", 100);
         return corrections
-                .place(right.place() == null ? "" : right.place())
+                .place(text)
                 .flatMap(place -> (name.isEmpty() ? Mono.just(true) : corrections.canBeName(name, place))
                         .flatMap(fit -> fit
                                 ? done(
                                         number,
                                         ticketActions.relocate(number(number), right.version(), place, name, user.id()))
                                 : Mono.just(back(number, "name"))))
-                .defaultIfEmpty(back(number, "place"));
+                .switchIfEmpty(
+                        name.isEmpty()
+                                ? done(
+                                        number,
+                                        ticketActions.told(tickets.numbered(number(number))
+                                                .flatMap(ticket -> placeOf(text, ticket))
+                                                .flatMap(place -> service.relocate(
+                                                        number(number),
+                                                        right.version(),
+                                                        place.orElse(null),
+                                                        text,
+                                                        user.id()))))
+                                : Mono.just(back(number, "place")))
+                .filterWhen(page -> access.seesTicket(user, number))
+                .defaultIfEmpty("redirect:/inbox");
+    }
+
+    /** A place that the directory does not know stays in the ticket's compound, so that it still has an office. */
+    private Mono<Optional<PlaceId>> placeOf(String text, Ticket ticket) {
+        return corrections
+                .placeSaid(text)
+                .switchIfEmpty(places.directory()
+                        .flatMap(directory -> Mono.justOrEmpty(Optional.ofNullable(ticket.place())
+                                .flatMap(directory::place)
+                                .map(directory::compoundOf))))
+                .map(Place::id)
+                .singleOptional();
+    }
+
+    /** Shows the office and the deadline that a correction would lead to. */
+    @GetMapping("/inbox/tickets/{number}/preview")
+    String preview(
+            @PathVariable String number,
+            @RequestParam(defaultValue = "") String category,
+            @RequestParam(defaultValue = "") String place,
+            Model model) {
+        model.addAttribute("times", times)
+                .addAttribute(
+                        "assignment",
+                        tickets.numbered(number(number))
+                                .flatMap(ticket -> category.isEmpty()
+                                        ? placeOf(place, ticket)
+                                                .flatMap(id ->
+                                                        service.preview(ticket, ticket.category(), id.orElse(null)))
+                                        : service.preview(ticket, category, ticket.place())));
+        return "ticket/panel :: preview";
+    }
+
+    @PostMapping("/inbox/tickets/{number}/summary")
+    Mono<String> edit(@PathVariable String number, Form form) {
+        return done(
+                number,
+                ticketActions.told(service.edit(
+                        number(number),
+                        form.number("version"),
+                        form.text("words", 500),
+                        form.user().id())));
     }
 
     private static Mono<String> done(String number, Mono<Ticket> change) {
         return change.map(changed -> back(number, ""))
                 .switchIfEmpty(Mono.error(() -> new ResponseStatusException(HttpStatus.NOT_FOUND)))
+                .onErrorReturn(MentionException.class, back(number, "mention"))
                 .onErrorReturn(TicketChangedException.class, back(number, "changed"))
                 .onErrorReturn(IllegalTicketActionException.class, back(number, "impossible"));
     }

@@ -106,7 +106,7 @@ class StaffReportController {
         model.addAttribute("problem", problem);
         model.addAttribute("report", new Report(null, null, null, null, null, null));
         model.addAttribute("categories", corrections.categories());
-        return "inbox/report";
+        return "ticket/report";
     }
 
     /** What was typed stays on the page when something is missing. */
@@ -125,7 +125,7 @@ class StaffReportController {
                                 desk.open(matter(report, title, reporter, place), Actor.staff(user.id()))))))
                 .map(ticket -> "redirect:/inbox/tickets/" + ticket.number())
                 // Nobody may open what they could not see afterwards.
-                .switchIfEmpty(Mono.fromSupplier(() -> again(user, "place", model)));
+                .switchIfEmpty(Mono.fromSupplier(() -> again(user, "elsewhere", model)));
     }
 
     /** What a resident told a person becomes a ticket of theirs. */
@@ -140,7 +140,7 @@ class StaffReportController {
                 .flatMap(place ->
                         told.told(desk.open(matter(report, title, new ResidentId(id), place), Actor.staff(user.id()))))
                 .map(ticket -> "redirect:/inbox/tickets/" + ticket.number())
-                .defaultIfEmpty("redirect:/inbox/residents/%d?problem=place".formatted(id));
+                .defaultIfEmpty("redirect:/inbox/residents/%d?problem=elsewhere".formatted(id));
     }
 
     /** Where it is, as far as the directory knows; empty if they could not see there. */
@@ -158,7 +158,7 @@ class StaffReportController {
         model.addAttribute("user", user);
         model.addAttribute("problem", problem);
         model.addAttribute("categories", corrections.categories());
-        return "inbox/report";
+        return "ticket/report";
     }
 
     private static NewTicket matter(Report report, String title, ResidentId reporter, Optional<Place> place) {

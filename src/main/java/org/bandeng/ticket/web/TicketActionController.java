@@ -18,6 +18,8 @@ import org.bandeng.conversation.StaffReplies;
 import org.bandeng.inbox.TicketActions;
 import org.bandeng.media.Media;
 import org.bandeng.media.MediaSource;
+import org.bandeng.notification.Notice;
+import org.bandeng.notification.NotificationService;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.IllegalTicketActionException;
 import org.bandeng.ticket.Level;
@@ -31,8 +33,10 @@ import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketChangedException;
 import org.bandeng.ticket.TicketCommand;
 import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.TicketService;
 import org.bandeng.ticket.TicketStatus;
 import org.bandeng.ticket.Tickets;
+import org.bandeng.ui.Form;
 import org.bandeng.web.StaffUser;
 import org.bandeng.web.Uploads;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +45,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.http.codec.multipart.FilePart;
 import org.springframework.security.core.annotation.AuthenticationPrincipal;
 import org.springframework.stereotype.Controller;
+import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -88,6 +93,9 @@ class TicketActionController {
     private final Media media;
     private final PublishedDialogs dialogs;
     private final Clock clock;
+    private final TransactionalOperator transaction;
+    private final TicketService service;
+    private final NotificationService notifications;
 
     TicketActionController(
             TicketActions ticketActions,
@@ -96,7 +104,10 @@ class TicketActionController {
             StaffReplies replies,
             Media media,
             PublishedDialogs dialogs,
-            Clock clock) {
+            Clock clock,
+            TransactionalOperator transaction,
+            TicketService service,
+            NotificationService notifications) {
         this.ticketActions = ticketActions;
         this.tickets = tickets;
         this.staff = staff;
@@ -104,6 +115,9 @@ class TicketActionController {
         this.media = media;
         this.dialogs = dialogs;
         this.clock = clock;
+        this.transaction = transaction;
+        this.service = service;
+        this.notifications = notifications;
     }
 
     /**
@@ -115,7 +129,6 @@ class TicketActionController {
      * @param reason why it cannot be done, of those that the rules name
      * @param waiting what it waits for
      * @param until the day until which it waits
-     * @param visibleToResidents not null: residents read a note, too; else it is for the staff alone
      * @param picture of what was done; null: none
      */
     record Wanted(
@@ -127,8 +140,13 @@ class TicketActionController {
             @Nullable String reason,
             @Nullable String waiting,
             @Nullable String until,
-            @Nullable String visibleToResidents,
+
             @Nullable FilePart picture) {
+
+        /** A browser sends an empty part when no file was chosen. */
+        boolean hasPicture() {
+            return picture != null && !picture.filename().isEmpty();
+        }
 
         String words() {
             return note == null ? "" : note.strip();
@@ -151,7 +169,12 @@ class TicketActionController {
     }
 
     private Mono<String> checked(StaffUser user, String number, TicketAction wantedAction, Wanted wanted) {
-        if (wanted.words().length() > MAX_NOTE || wanted.words().isEmpty() && NEEDS_NOTE.contains(wantedAction)) {
+        if (wanted.words().length() > MAX_NOTE
+                || wanted.words().isEmpty()
+                        && NEEDS_NOTE.contains(wantedAction)
+                        && !(wantedAction == TicketAction.RESOLVE
+                                && wanted.hasPicture()
+                                && !Resolution.EXPLAINED.code().equals(wanted.outcome()))) {
             return Mono.just(back(number, "note"));
         }
         return needsReason(wantedAction, wanted, number)
@@ -164,9 +187,8 @@ class TicketActionController {
                 .filter(ticket -> !isTheSame(ticket, action, wanted))
                 .switchIfEmpty(Mono.error(NothingNewException::new))
                 .then(assignee(action, user, wanted))
-                .flatMap(assignee -> show(user, number, wanted)
-                        .then(Mono.fromCallable(() -> command(action, user, wanted, assignee))))
-                .flatMap(ticketCommand -> ticketActions.change(number(number), wanted.version(), ticketCommand))
+                .flatMap(assignee ->
+                        ticketActions.told(change(user, number, wanted, command(action, user, wanted, assignee))))
                 .map(changed -> back(number, ""))
                 .switchIfEmpty(Mono.error(() -> new ResponseStatusException(HttpStatus.NOT_FOUND)))
                 .onErrorReturn(NothingNewException.class, back(number, "same"))
@@ -180,11 +202,44 @@ class TicketActionController {
                 .onErrorReturn(IllegalTicketActionException.class, back(number, "impossible"));
     }
 
+    /** A note cannot conflict with another change. Whoever resolves a ticket that nobody has accepted takes it in the same step. */
+    private Mono<Ticket> change(StaffUser user, String number, Wanted wanted, TicketCommand command) {
+        if (command.action() != TicketAction.RESOLVE) {
+            return command.action() == TicketAction.NOTE
+                    ? service.change(number(number), command)
+                    : service.change(number(number), wanted.version(), command);
+        }
+        return tickets.numbered(number(number))
+                .filter(ticket -> ticket.allows(TicketAction.ACCEPT))
+                .flatMap(ticket -> service.change(
+                        ticket.number(),
+                        wanted.version(),
+                        TicketCommand.of(TicketAction.ACCEPT, command.actor(), "")
+                                .inPrivate()))
+                .map(Ticket::version)
+                .defaultIfEmpty(wanted.version())
+                .delayUntil(version -> show(user, number, wanted))
+                .flatMap(version -> service.change(number(number), version, command))
+                .as(transaction::transactional);
+    }
+
+    /** Tells the reporters how it goes. It has an address of its own, so that no field can turn a note into it. */
+    @PostMapping("/inbox/tickets/{number}/progress")
+    Mono<String> progress(@PathVariable String number, Form form) {
+        return ticketActions
+                .told(service.change(
+                        number(number),
+                        TicketCommand.of(
+                                TicketAction.NOTE, Actor.staff(form.user().id()), form.text("note", MAX_NOTE))))
+                .thenReturn(back(number, ""))
+                .onErrorReturn(MentionException.class, back(number, "mention"))
+                .onErrorReturn(IllegalTicketActionException.class, back(number, "impossible"));
+    }
+
     /** The picture of what was done belongs to the ticket, and the resident sees it. */
     private Mono<Void> show(StaffUser user, String number, Wanted wanted) {
         FilePart chosen = wanted.picture();
-        // A browser sends an empty part when no file was chosen.
-        return chosen == null || chosen.filename().isEmpty()
+        return chosen == null || !wanted.hasPicture()
                 ? Mono.empty()
                 : tickets.numbered(number(number)).flatMap(ticket -> Uploads.read(chosen, MediaSource.MAX_BYTES)
                         .flatMap(bytes -> media.keepPicture(ticket.resident(), bytes))
@@ -232,10 +287,7 @@ class TicketActionController {
         return switch (action) {
             case RESOLVE -> resolved(who, wanted);
             case WAIT -> TicketCommand.waits(who, waitingFor(wanted), until(wanted), wanted.words());
-            case NOTE ->
-                wanted.visibleToResidents() == null
-                        ? TicketCommand.of(action, who, wanted.words()).inPrivate()
-                        : TicketCommand.of(action, who, wanted.words());
+            case NOTE -> TicketCommand.of(action, who, wanted.words()).inPrivate();
             default ->
                 TicketCommand.of(action, who, wanted.words())
                         .to(assignee.value() == 0 ? null : assignee)
@@ -245,7 +297,9 @@ class TicketActionController {
 
     private TicketCommand resolved(Actor who, Wanted wanted) {
         if (!Resolution.EXPLAINED.code().equals(wanted.outcome())) {
-            return TicketCommand.fixed(who, wanted.words());
+            return TicketCommand.fixed(
+                    who,
+                    wanted.words().isEmpty() ? notifications.text(Notice.of("resolved-with-photo")) : wanted.words());
         }
         String reason = dialogs.release().routing().reasons().stream()
                 .filter(each -> each.equals(wanted.reason()))

@@ -17,6 +17,7 @@ import org.bandeng.inbox.Access;
 import org.bandeng.inbox.ConversationController;
 import org.bandeng.inbox.Corrections;
 import org.bandeng.inbox.ReadMarks;
+import org.bandeng.inbox.ThreadLine;
 import org.bandeng.inbox.ViewerPrivacy;
 import org.bandeng.issue.Issues;
 import org.bandeng.survey.Survey;
@@ -26,6 +27,7 @@ import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketEvent;
 import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.TicketQueries;
 import org.bandeng.ticket.TicketService;
 import org.bandeng.ticket.TicketStatus;
 import org.bandeng.ticket.TicketTask;
@@ -71,6 +73,7 @@ class TicketController {
     private final TicketViewers ticketViewers;
     private final Times times;
     private final List<TicketPanel> panels;
+    private final TicketQueries lists;
 
     TicketController(
             Tickets tickets,
@@ -91,7 +94,8 @@ class TicketController {
             PhoneContacts phoneContacts,
             TicketViewers ticketViewers,
             Times times,
-            List<TicketPanel> panels) {
+            List<TicketPanel> panels,
+            TicketQueries lists) {
         this.tickets = tickets;
         this.access = access;
         this.desk = desk;
@@ -111,6 +115,7 @@ class TicketController {
         this.ticketViewers = ticketViewers;
         this.times = times;
         this.panels = panels;
+        this.lists = lists;
     }
 
     /**
@@ -141,14 +146,14 @@ class TicketController {
                         readMarks.look(user.id(), ticket).thenReturn(true)))
                 .map(all -> {
                     model.addAttribute("problem", problem);
-                    return "inbox/ticket";
+                    return "ticket/ticket";
                 });
     }
 
     /** The changing part of the page. */
     @GetMapping("/inbox/tickets/{number}/panel")
     Mono<String> panel(@AuthenticationPrincipal StaffUser user, @PathVariable String number, Model model) {
-        return ticket(number).flatMap(ticket -> fill(user, ticket, model)).thenReturn("inbox/parts :: panel-content");
+        return ticket(number).flatMap(ticket -> fill(user, ticket, model)).thenReturn("ticket/panel :: content");
     }
 
     private Mono<Ticket> fill(StaffUser user, Ticket ticket, Model model) {
@@ -222,7 +227,9 @@ class TicketController {
                     model.addAttribute("phone", phone(user, ticket, all.getT8().getT1()));
                     model.addAttribute("due", words.due(ticket));
                     model.addAttribute("unheard", isUnheard(ticket, all.getT7()));
-                    model.addAttribute("overdue", ticket.isOverdue(all.getT6().now()));
+                    model.addAttribute("details", lists.details(List.of(ticket)).next());
+                    model.addAttribute("times", times);
+                    model.addAttribute("map", user.isHandler() ? ThreadLine.mapOf(ticket.placeText()) : "");
                     model.addAttribute("officeAbove", all.getT6().officeAbove());
                     model.addAttribute(
                             "levels", dialogs.release().routing().rungs().keySet());
@@ -307,7 +314,8 @@ class TicketController {
 
     private static List<String> actions(StaffUser user, Ticket ticket, TicketService.Outlook outlook) {
         return TicketActionController.BY_HAND.stream()
-                .filter(ticket::allows)
+                .filter(action ->
+                        ticket.allows(action) || action == TicketAction.RESOLVE && ticket.allows(TicketAction.ACCEPT))
                 .filter(action -> TicketActionController.isFor(user, action, ticket))
                 .filter(action -> action != TicketAction.ESCALATE
                         || !outlook.officeAbove().isEmpty())

@@ -11,7 +11,12 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
+import org.bandeng.community.Grid;
+import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.Places;
 import org.bandeng.community.StaffAccounts;
 import org.bandeng.community.StaffId;
@@ -22,7 +27,6 @@ import org.bandeng.inbox.ViewerPrivacy;
 import org.bandeng.survey.Surveys;
 import org.bandeng.text.Formulas;
 import org.bandeng.ticket.Ticket;
-import org.bandeng.ticket.TicketFilter;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketQueries;
 import org.bandeng.web.StaffUser;
@@ -64,7 +68,12 @@ class TicketExportController {
             "updated",
             "mark",
             "priority",
-            "tags");
+            "tags",
+            "urgent",
+            "reporter",
+            "resolved",
+            "late",
+            "grid");
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
 
     private final TicketQueries lists;
@@ -134,23 +143,56 @@ class TicketExportController {
 
     /** Cells are texts, numbers and times. */
     private Flux<List<Object>> rows(StaffUser user, ListFilter filter, Locale locale) {
-        return Mono.zip(
-                        staff.all().collectMap(StaffMember::id, StaffMember::name),
-                        access.sight(user),
-                        places.directory())
-                .flatMapMany(all -> rows(
-                        user,
-                        all.getT1(),
-                        filter.asTicketFilter(user, all.getT2(), all.getT3(), clock.getZone()),
-                        locale));
+        return staff.all().collectMap(StaffMember::id, StaffMember::name).flatMapMany(names -> places.directory()
+                .flatMapMany(directory -> access.sight(user)
+                        .flatMapMany(visibility -> lists.all(
+                                filter.asTicketFilter(user, visibility, directory, clock.getZone())
+                                        .build(),
+                                MOST))
+                        .buffer(AT_ONCE)
+                        .concatMap(some -> surveys.marks(
+                                        some.stream().map(Ticket::number).toList())
+                                .zipWith(
+                                        lists.details(some).collectMap(TicketQueries.Details::id),
+                                        (marks, details) -> some.stream()
+                                                .map(ticket -> Stream.concat(
+                                                                row(
+                                                                        ViewerPrivacy.shown(ticket, user),
+                                                                        names,
+                                                                        marks,
+                                                                        locale)
+                                                                        .stream(),
+                                                                details(
+                                                                        ticket,
+                                                                        Objects.requireNonNull(
+                                                                                details.get(ticket.id())),
+                                                                        directory,
+                                                                        user,
+                                                                        locale))
+                                                        .toList())
+                                                .toList()))
+                        .flatMapIterable(rows -> rows)));
     }
 
-    private Flux<List<Object>> rows(StaffUser user, Map<StaffId, String> names, TicketFilter filter, Locale locale) {
-        return lists.all(filter, MOST).buffer(AT_ONCE).concatMap(some -> surveys.marks(
-                        some.stream().map(Ticket::number).toList())
-                .flatMapIterable(marks -> some.stream()
-                        .map(ticket -> row(ViewerPrivacy.shown(ticket, user), names, marks, locale))
-                        .toList()));
+    private Stream<Object> details(
+            Ticket ticket, TicketQueries.Details details, PlaceDirectory directory, StaffUser user, Locale locale) {
+        String reporter = details.reporter().isEmpty()
+                ? words.getMessage(
+                        "resident.title",
+                        new Object[] {String.valueOf(ticket.resident().value())},
+                        locale)
+                : details.reporter();
+        String grid = Optional.ofNullable(ticket.place())
+                .flatMap(directory::place)
+                .flatMap(place -> directory.gridsOf(place).stream().findFirst())
+                .map(Grid::fullName)
+                .orElse("");
+        return Stream.of(
+                ticket.urgent() ? word("inbox.urgent", locale) : "",
+                user.isHandler() ? reporter : "",
+                time(details.resolvedAt()),
+                time(details.lateSince()),
+                grid);
     }
 
     private List<Object> row(

@@ -5,8 +5,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bandeng.community.PlaceDirectory;
-import org.bandeng.community.Places;
 import org.bandeng.inbox.TicketActions;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.ChangeReason;
@@ -17,6 +15,7 @@ import org.bandeng.ticket.TicketChangedException;
 import org.bandeng.ticket.TicketCommand;
 import org.bandeng.ticket.TicketEvent;
 import org.bandeng.ticket.TicketRelations;
+import org.bandeng.ticket.TicketService;
 import org.bandeng.ticket.Tickets;
 import org.bandeng.ui.Times;
 import org.bandeng.web.StaffUser;
@@ -49,16 +48,17 @@ class UndoController {
 
     private final Tickets tickets;
     private final TicketRelations ties;
-    private final Places places;
     private final TicketActions ticketActions;
     private final Times times;
+    private final TicketService service;
 
-    UndoController(Tickets tickets, TicketRelations ties, Places places, TicketActions ticketActions, Times times) {
+    UndoController(
+            Tickets tickets, TicketRelations ties, TicketActions ticketActions, Times times, TicketService service) {
         this.tickets = tickets;
         this.ties = ties;
-        this.places = places;
         this.ticketActions = ticketActions;
         this.times = times;
+        this.service = service;
     }
 
     /** What somebody can take back, with how it was before; empty: nothing. */
@@ -102,7 +102,9 @@ class UndoController {
                         now.number(), now.version(), before.labels().priority(), user.id()));
             case RECATEGORIZE ->
                 ticketActions.recategorize(now.number(), now.version(), before.category(), before.title(), user.id());
-            case RELOCATE -> relocate(user, now, before);
+            case RELOCATE ->
+                ticketActions.told(
+                        service.relocate(now.number(), now.version(), before.place(), before.placeText(), user.id()));
             case DISPATCH ->
                 ticketActions.change(
                         now.number(),
@@ -117,15 +119,6 @@ class UndoController {
 
     private static TicketCommand undoing(TicketAction action, Actor who) {
         return TicketCommand.of(action, who, "").because(ChangeReason.UNDONE);
-    }
-
-    private Mono<Ticket> relocate(StaffUser user, Ticket now, Ticket before) {
-        return places.directory()
-                .map(PlaceDirectory::places)
-                .flatMapIterable(all -> all)
-                .filter(place -> place.id().equals(before.place()))
-                .next()
-                .flatMap(place -> ticketActions.relocate(now.number(), now.version(), place, "", user.id()));
     }
 
     private static String back(String number, String problem) {

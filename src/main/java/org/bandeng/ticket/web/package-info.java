@@ -8,6 +8,7 @@
             "issue",
             "learning",
             "media",
+            "notification",
             "privacy",
             "survey",
             "text",

@@ -118,9 +118,9 @@ class DialogFilesTest {
     }
 
     @Test
-    void noticesMustBeComplete() throws IOException {
+    void aMisspeltNoticeIsReported() throws IOException {
         Path notices = folder.resolve("notices.yaml");
-        Files.writeString(notices, Files.readString(notices).replaceAll("(?m)^accepted:.*\\n", ""));
+        Files.writeString(notices, Files.readString(notices).replaceAll("(?m)^accepted:", "acepted:"));
 
         assertThat(problems()).singleElement().asString().contains("dialogs/notices.yaml", "\"accepted\"");
     }

@@ -112,7 +112,7 @@ class MentionsIT {
         }
         for (String form : List.of(
                 "/inbox/residents/{id}/messages",
-                "/inbox/tickets/{number}/note",
+                "/inbox/tickets/{number}/progress",
                 "/inbox/tickets/{number}/resolve",
                 "/inbox/tickets/{number}/wait",
                 "/inbox/tickets/{number}/withdraw",
@@ -120,6 +120,12 @@ class MentionsIT {
             assertThat(forms).contains(form);
             assertThat(sends(form, "师傅下午到")).as(form + " sends other words").isTrue();
         }
+    }
+
+    @Test
+    void noFieldMakesANotePublic() throws Exception {
+        assertThat(sends("/inbox/tickets/{number}/note", "这家不好说话")).isFalse();
+        assertThat(sends("/inbox/residents/{id}/notes", "这家不好说话")).isFalse();
     }
 
     @Test

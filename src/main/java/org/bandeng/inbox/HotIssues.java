@@ -9,31 +9,26 @@ import org.bandeng.community.Places;
 import org.bandeng.issue.Issue;
 import org.bandeng.issue.Issues;
 import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ui.Times;
 import org.bandeng.understanding.PersonalData;
-import org.bandeng.web.StaffUser;
-import org.springframework.security.core.annotation.AuthenticationPrincipal;
-import org.springframework.stereotype.Controller;
-import org.springframework.ui.Model;
-import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
 /** The problems that several people reported, the hottest first. */
-@Controller
-class IssuesPage {
+@Component
+class HotIssues {
 
     private static final int SHOWN = 50;
     private static final int WORDS = 60;
     private static final double FULL = 100.0;
 
     private final Issues issues;
-    private final Access access;
     private final Places places;
     private final Times times;
 
-    IssuesPage(Issues issues, Access access, Places places, Times times) {
+    HotIssues(Issues issues, Places places, Times times) {
         this.issues = issues;
-        this.access = access;
         this.places = places;
         this.times = times;
     }
@@ -47,29 +42,12 @@ class IssuesPage {
      */
     record Hot(Issue issue, String title, String where, String words, String from, String to, long percent) {}
 
-    @GetMapping("/inbox/issues")
-    Mono<String> page(@AuthenticationPrincipal StaffUser user, Model model) {
-        return fill(user, model).map(done -> {
-            model.addAttribute("user", user);
-            return "inbox/issues";
-        });
-    }
-
-    /** The changing part of the page. */
-    @GetMapping("/inbox/issues/rows")
-    Mono<String> rows(@AuthenticationPrincipal StaffUser user, Model model) {
-        return fill(user, model).thenReturn("inbox/issues :: rows");
-    }
-
-    /** Whoever sees a part sees those problems that are in it whole. */
-    private Mono<Model> fill(StaffUser user, Model model) {
-        return access.sight(user)
-                .flatMap(ticketVisibility -> Mono.zip(
-                        issues.hottest(SHOWN)
-                                .filter(issue -> issue.tickets().stream().allMatch(ticketVisibility::covers))
-                                .collectList(),
-                        places.directory()))
-                .map(both -> model.addAttribute("issues", hot(both.getT1(), both.getT2())));
+    /** Whoever sees a part of the community sees the problems that lie wholly in it. */
+    Mono<List<Hot>> of(TicketVisibility visibility) {
+        return issues.hottest(SHOWN)
+                .filter(issue -> issue.tickets().stream().allMatch(visibility::covers))
+                .collectList()
+                .zipWith(places.directory(), this::hot);
     }
 
     private List<Hot> hot(List<Issue> found, PlaceDirectory placeDirectory) {

@@ -1,0 +1,219 @@
+package org.bandeng.inbox;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.bandeng.community.OpenId;
+import org.bandeng.community.PlaceId;
+import org.bandeng.community.Scope;
+import org.bandeng.community.StaffId;
+import org.bandeng.data.Sql;
+import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketVisibility;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Repository;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Reads the queue. It joins the tables of tickets and conversations, and writes none of them. */
+@Repository
+class QueueRepository {
+
+    /** A count stops here, so that it takes the same time however many tickets are open. */
+    static final int HIGHEST_COUNT = 1_000;
+
+    /** Messages have no index of their words, which would slow down the webhook. */
+    private static final int SEARCHED_MESSAGES = 200_000;
+
+    /** What the reader may see. Every statement begins with it; {@link #query} gives its parameters. */
+    private static final String VISIBLE = """
+                with tickets as not materialized (select t.*, first_missed(t, $5) as missed from ticket t where $1 or place_id = any($2) or assignee_id = $3),
+                residents as not materialized (select * from resident r where $4 and erased_at is null and ($1 or home_id = any($2)
+                    or exists (select 1 from tickets t where t.resident_id = r.id)
+                    or exists (select 1 from ticket_follower f join tickets t on t.id = f.ticket_id where f.resident_id = r.id))),
+                with_staff as (
+                    select r.id, r.with_staff_since as began, reply.staff_id, reply.id is null or next.created_at is not null as waits,
+                        coalesce(next.created_at, reply.created_at, r.with_staff_since) as since
+                    from residents r
+                    left join lateral (select * from message where resident_id = r.id and author = 'staff' order by id desc limit 1) reply on reply.created_at >= r.with_staff_since
+                    left join lateral (select created_at from message where resident_id = r.id and id > reply.id and direction = 'in'
+                        and kind not in ('event', 'report', 'sealed') order by resident_id, id limit 1) next on true
+                    where r.with_staff_since is not null)
+                """;
+
+    /** Fills the rows of {@code page}. */
+    private static final String ENTRIES = """
+                select t.number, p.resident_id, p.reason, p.since, t.status, coalesce(t.version, 0) as version, t.due_at, first_missed(t, $5) as late_since,
+                    coalesce(p.title, nullif(t.words, ''), t.summary, (select content from message where resident_id = r.id and direction = 'in' and kind in ('text', 'voice')
+                        and created_at >= p.began order by length(content) < 5, id limit 1), '') as title,
+                    coalesce(t.title, r.name) as subject, coalesce(t.place_text, '') as place, s.id as owner_id, coalesce(s.name, t.office, '') as owner,
+                    (select score from survey where ticket_id = t.id and score is not null order by id desc limit 1) as mark,
+                    coalesce(t.open and (seen.at is null
+                        or exists (select 1 from ticket_event e where e.ticket_id = t.id and e.at > seen.at and e.staff_id is distinct from $3)
+                        or exists (select 1 from message m where m.resident_id = r.id and m.direction = 'in' and m.created_at > seen.at)), p.reason = 'waiting') as unread
+                from page p join resident r on r.id = p.resident_id left join ticket t on t.id = p.ticket_id
+                    left join staff s on s.id = p.owner_id left join ticket_seen seen on seen.ticket_id = t.id and seen.staff_id = $3
+                order by p.position""";
+
+    /** The conversations that need somebody. Each stands in the row of its resident's latest open ticket, if there is one. */
+    private static final String CONVERSATIONS = """
+                , conversations as (
+                    select t.id as ticket_id, c.id as resident_id, c.reason, c.since, c.began, case when t.id is null then c.staff_id else t.assignee_id end as owner_id from (
+                        select id, case when waits then 'waiting' else 'talking' end as reason, since, began - interval '30 minutes' as began, staff_id
+                            from with_staff where waits or since > $5 - interval '1 day'
+                        union all select r.id, 'doorstep', d.created_at, null, null from doorstep_task d join residents r on r.id = resident_id where done_at is null
+                        union all select r.id, 'mentioned', at, null, $3 from resident_note join residents r on r.id = resident_id where unread_by <> '{}' and $3 = any(unread_by)
+                        union all select r.id, 'unfinished', turn.at, turn.at - interval '10 seconds', null
+                            from ((select resident_id from conversation_wait order by due_at desc limit 200)
+                                union (select resident_id from dialog_turn where ending = 'put-by' and at > $5 - interval '1 day' order by at desc limit 200)) asked
+                            join residents r on r.id = asked.resident_id
+                            join lateral (select at from dialog_turn where resident_id = r.id and first order by id desc limit 1) turn on true
+                            where not exists (select 1 from ticket where resident_id = r.id and updated_at >= turn.at - interval '10 seconds')
+                                and not exists (select 1 from staff where resident_id = r.id)) c
+                    left join lateral (select id, assignee_id from tickets where resident_id = c.id and open and c.reason <> 'unfinished'
+                        order by urgent desc, id desc limit 1) t on true)
+                """;
+
+    private final Sql sql;
+    private final Clock clock;
+
+    QueueRepository(Sql sql, Clock clock) {
+        this.sql = sql;
+        this.clock = clock;
+    }
+
+    /**
+     * Who reads the queue.
+     *
+     * @param conversations whether they may read conversations
+     */
+    record Reader(TicketVisibility visibility, boolean conversations) {}
+
+    /** How many rows the views have, each up to about {@link #HIGHEST_COUNT}. */
+    record Counts(long mine, long unassigned, long overdue) {}
+
+    /** The views of the queue. */
+    enum View {
+        OPEN("true"),
+        MINE("owner_id = $3"),
+        UNASSIGNED("owner_id is null");
+
+        private final String condition;
+
+        View(String condition) {
+            this.condition = condition;
+        }
+    }
+
+    /** Returns the first rows of a view. Of one reason the longest waiting stands first; of ordinary tickets the newest. */
+    Flux<QueueEntry> queue(Reader reader, View view, int limit) {
+        return query(
+                QueueEntry.class,
+                reader,
+                CONVERSATIONS + """
+                , viewed as not materialized (select * from (select *, assignee_id as owner_id from tickets where open) t where %1$s),
+                candidates as (
+                    select * from conversations where %1$s
+                    union all (select id, resident_id, 'urgent', opened_at, null, owner_id from viewed where urgent order by opened_at limit $6)
+                    union all (select id, resident_id, 'late', late_since, null, owner_id from viewed where late_since is not null order by late_since limit $6)
+                    union all (select id, resident_id, 'late', missed, null, owner_id from viewed where due_at <= $5 and missed is not null order by due_at limit $6)
+                    union all (select id, resident_id, 'soon', due_at, null, owner_id from viewed where remind_at is null and status <> 'waiting' order by due_at limit $6)
+                    union all (select id, resident_id, 'none', opened_at, null, owner_id from viewed order by opened_at desc limit $6)
+                    union all select id, resident_id, reason, since, null, assignee_id from (
+                        select ticket_id, 'callback' as reason, created_at as since, assignee_id as owner_id from ticket_task where $4 and done_at is null and kind = 'call-back'
+                        union all select ticket_id, 'mentioned', m.at, staff_id from ticket_mention m left join ticket_seen s using (staff_id, ticket_id)
+                            where staff_id = $3 and (s.at is null or s.at < m.at)) called
+                        join tickets on id = ticket_id where %1$s),
+                page as (
+                    select *, null as title, row_number() over (order by rank, case when reason <> 'none' then since end, since desc, ticket_id desc) as position
+                    from (select distinct on (ticket_id, resident_id) *, array_position($7::text[], reason) as rank from candidates order by ticket_id, resident_id, rank) matters
+                    order by position limit $6)
+                """.formatted(view.condition) + ENTRIES,
+                limit,
+                List.of(QueueEntry.Reason.values()));
+    }
+
+    /** Returns the rows of these tickets, in their order. */
+    Flux<QueueEntry> of(Reader reader, List<Ticket> tickets) {
+        return query(
+                QueueEntry.class,
+                reader,
+                """
+                , page as (select id as ticket_id, resident_id, opened_at as since, null::timestamptz as began, null as title, assignee_id as owner_id, position,
+                    case when not open then 'none' when urgent then 'urgent' when resident_id in (select id from with_staff where waits) then 'waiting' else 'none' end as reason
+                    from unnest($6::bigint[]) with ordinality given (id, position) join tickets using (id))
+                """ + ENTRIES,
+                tickets.stream().map(Ticket::id).toList());
+    }
+
+    /** Finds residents by name, by telephone number or by their recent messages. The title of a row is the message that was found. */
+    Flux<QueueEntry> search(Reader reader, String text, String phoneHash, int limit) {
+        return query(
+                QueueEntry.class,
+                reader,
+                """
+                , found as (
+                    select resident_id, content, created_at as at from message where $4 and id > (select max(id) from message) - $8
+                        and author in ('resident', 'staff') and kind in ('text', 'voice') and content ~* $6
+                    union all select id, '', coalesce(last_message_at, $5) from resident where name <> '' and name ~* $6 or phone_hash = $7),
+                page as (select null::bigint as ticket_id, resident_id, 'none' as reason, at as since, at as began, content as title,
+                    null::bigint as owner_id, row_number() over (order by at desc) as position
+                    from (select distinct on (resident_id) * from found order by resident_id, at desc) latest join residents r on r.id = resident_id
+                    where not starts_with(open_id, $10) order by position limit $9)
+                """ + ENTRIES,
+                SearchText.regex(text),
+                phoneHash,
+                SEARCHED_MESSAGES,
+                limit,
+                OpenId.OFFICE);
+    }
+
+    /** A resident in the list of residents. */
+    record Contact(
+            long id,
+            String name,
+            @Nullable PlaceId homeId,
+            String homeRoom,
+            @Nullable Instant lastMessageAt,
+            long openTickets) {}
+
+    /** Finds residents by name, telephone number or home; those who wrote last come first. An empty text finds everybody. */
+    Flux<Contact> contacts(Reader reader, String text, String phoneHash, List<PlaceId> homes, int limit) {
+        return query(Contact.class, reader, """
+                select r.*, (select count(*) from tickets where resident_id = r.id and open) as open_tickets from (
+                    select * from residents where not starts_with(open_id, $10) and (name ~* $6 or phone_hash = $7 or home_id = any($8::bigint[]) or home_room ~* $6)
+                    order by last_message_at desc nulls last, id desc limit $9) r""", SearchText.regex(text), phoneHash, homes, limit, OpenId.OFFICE);
+    }
+
+    Mono<Counts> counts(Reader reader) {
+        return query(Counts.class, reader, CONVERSATIONS + """
+                select (select count(*) from (select from tickets where open and assignee_id = $3 limit $6) t) + count(distinct resident_id) filter (where owner_id = $3) as mine,
+                    (select count(*) from (select from tickets where open and assignee_id is null limit $6) t) + count(distinct resident_id) filter (where owner_id is null) as unassigned,
+                    (select count(*) from (select from tickets where open and (late_since is not null or due_at <= $5) and missed is not null limit $6) t) as overdue
+                from conversations where ticket_id is null""", HIGHEST_COUNT).next();
+    }
+
+    /** Returns emergencies, then waiting residents; the latest hundred of each. */
+    Flux<Alert> alerts(Reader reader) {
+        return query(Alert.class, reader, """
+                (select number::text as id, true as emergency, '/inbox/tickets/' || number as path, number || ' ' || title as subject
+                    from tickets where open and urgent and status in ('opened', 'dispatched') order by opened_at desc limit 100)
+                union all (select id || '@' || extract(epoch from since), false, '/inbox/residents/' || id, '' from with_staff where waits order by since desc limit 100)""");
+    }
+
+    private <T> Flux<T> query(Class<T> type, Reader reader, String statement, Object... more) {
+        Scope scope = reader.visibility.scope();
+        Stream<Object> common = Stream.of(
+                scope.isEverywhere(),
+                scope.ids(),
+                Objects.requireNonNullElse(reader.visibility.staff(), new StaffId(0)),
+                reader.conversations,
+                clock.instant());
+        return sql.query(
+                type,
+                VISIBLE + statement,
+                Stream.concat(common, Stream.of(more)).toArray());
+    }
+}

@@ -1,0 +1,32 @@
+package org.bandeng.inbox;
+
+import java.text.Normalizer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Reads what a clerk types into the search. Pure. */
+final class SearchText {
+
+    private static final int LONGEST = 100;
+
+    private SearchText() {}
+
+    /** Makes full-width digits and letters narrow, and reads 编号 1820 and #1820 as 1820. */
+    static String normalize(String typed) {
+        String narrow = Pattern.compile("[０-９Ａ-Ｚａ-ｚ＃\\u3000]+")
+                .matcher(typed.replace("\0", ""))
+                .replaceAll(wide -> Normalizer.normalize(wide.group(), Normalizer.Form.NFKC))
+                .strip();
+        return narrow.substring(0, Math.min(narrow.length(), LONGEST))
+                .replaceFirst("^(?:编号|工单号?|单号|#)[:：\\s]*(?=[0-9]+$)", "");
+    }
+
+    /** Returns a regular expression for the text. It allows the separators of number plates and telephone numbers anywhere. */
+    static String regex(String text) {
+        return text.replaceAll("(?<=.)[-·.\\s]", "")
+                .codePoints()
+                .mapToObj(Character::toString)
+                .map(sign -> sign.matches("\\p{Punct}") ? "\\" + sign : sign)
+                .collect(Collectors.joining("[-·. ]?"));
+    }
+}

@@ -1,0 +1,96 @@
+// Forms in the language of the page: the browser's own file buttons, calendars and messages speak that of the browser.
+import { all, create, on, one, reveal, toast } from './dom.js';
+
+on('change', '.file input', field => {
+  one('output', field.parentElement).value = [...field.files].map(file => file.name).join(', ');
+});
+on('click', '[data-print]', () => print());
+
+let confirmed = null;
+on('click', '[data-confirm]', (button, event) => {
+  if (button === confirmed) { return; }
+  event.preventDefault();
+  const dialog = one('#confirm');
+  one('#confirm-text').textContent = button.dataset.confirm;
+  dialog.returnValue = '';
+  dialog.onclose = () => {
+    confirmed = button;
+    if (dialog.returnValue) { button.click(); }
+    confirmed = null;
+  };
+  dialog.showModal();
+});
+
+document.addEventListener('invalid', event => {
+  event.preventDefault();
+  const field = event.target;
+  const texts = one('#toast')?.dataset;
+  field.classList.add('is-invalid');
+  if (field !== one(':is(input, select, textarea):invalid', field.form)) { return; }
+  reveal(field);
+  field.focus();
+  if (texts) { toast(field.validity.valueMissing ? texts.required : field.validity.tooShort ? texts.short.replace('#', field.minLength) : texts.invalid); }
+}, true);
+on('input', '.is-invalid', field => field.classList.remove('is-invalid'));
+
+let library;
+const load = (tag, source) => new Promise(onload => document.head.append(create(tag, { ...source, onload })));
+all('[data-picker]').forEach(field => { field.defaultValue = field.defaultValue.replace('T', ' '); });
+on('focusin', '[data-picker]', async field => {
+  library ??= Promise.all([load('script', { src: '/assets/vendor/air-datepicker.js' }), load('link', { rel: 'stylesheet', href: '/assets/vendor/air-datepicker.css' })]);
+  await library;
+  if (field.picker) { return; }
+  const kind = field.dataset.picker;
+  const names = (length, format, date) => Array.from({ length }, (_, i) => date(i).toLocaleString(document.documentElement.lang, format));
+  const months = names(12, { month: 'short' }, i => new Date(2023, i));
+  const days = names(7, { weekday: 'narrow' }, i => new Date(2023, 0, i + 1));
+  const value = new Date({ date: `${field.value}T00:00`, time: `2023-01-01T${field.value}` }[kind] ?? field.value.replace(' ', 'T'));
+  field.autocomplete = 'off';
+  field.picker = new AirDatepicker(field, {
+    locale: { days, daysShort: days, daysMin: days, months, monthsShort: months, dateFormat: 'yyyy-MM-dd', timeFormat: 'HH:mm', firstDay: 1 },
+    navTitles: { days: 'yyyy · MMMM' },
+    startDate: isNaN(value) ? new Date(new Date().setMinutes(0)) : value,
+    selectedDates: isNaN(value) ? false : [value],
+    timepicker: kind !== 'date', onlyTimepicker: kind === 'time', minutesStep: 5, autoClose: kind === 'date',
+    position: `${field.getBoundingClientRect().top > innerHeight / 2 ? 'top' : 'bottom'} ${field.getBoundingClientRect().left > innerWidth - 260 ? 'right' : 'left'}`,
+    onSelect: () => field.dispatchEvent(new Event('input', { bubbles: true }))
+  });
+  if (document.activeElement === field) { field.picker.show(); }
+});
+
+// Sending one form loads the page again. What stood in the other forms comes back, and so does a rejected form.
+const forms = all('main:not(.workbench) form.stack');
+const formId = form => [form.getAttribute('action'), ...all('input[type=hidden]:not([name=_csrf])', form).map(field => field.value)].join(' ');
+const kept = JSON.parse(sessionStorage.getItem('forms')) ?? {};
+const rejected = one('#rejected');
+sessionStorage.removeItem('forms');
+reveal(document.getElementById(location.hash.slice(1)));
+for (const form of forms) {
+  const { sent, values } = kept[formId(form)] ?? {};
+  if (values && (rejected || !sent)) { restore(form, new URLSearchParams(values)); }
+  if (sent && rejected) {
+    const wrong = [...form.elements].find(field => field.name === new URLSearchParams(location.search).get('field'));
+    (wrong?.closest('label') ?? form.firstElementChild).before(rejected);
+    reveal(rejected);
+    rejected.scrollIntoView({ block: 'center', behavior: 'instant' });
+  }
+}
+on('submit', 'main:not(.workbench) form.stack', (form, event) => {
+  // A second tap on a slow network would notify everybody twice.
+  if (Date.now() - form.dataset.sentAt < 5000) { event.preventDefault(); return; }
+  form.dataset.sentAt = Date.now();
+  sessionStorage.setItem('forms', JSON.stringify(Object.fromEntries(forms.filter(each => each === form || 'liveIgnore' in each.dataset)
+    .map(each => [formId(each), { sent: each === form, values: String(new URLSearchParams(new FormData(each))) }]))));
+});
+
+function restore(form, values) {
+  form.dataset.liveIgnore = '';
+  for (const field of all('input:not([type=hidden], [type=file]), select, textarea', form)) {
+    if (field.matches('[type=checkbox], [type=radio]')) {
+      field.checked = values.getAll(field.name).includes(field.value);
+    } else if (values.has(field.name)) {
+      field.value = values.get(field.name);
+      if (field.matches('input, textarea') && field.value !== field.defaultValue) { reveal(field); }
+    }
+  }
+}

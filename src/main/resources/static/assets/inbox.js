@@ -1,0 +1,12 @@
+// The entry point of the staff's pages.
+import { all, one } from './dom.js';
+import './forms.js';
+import './photos.js';
+import './workbench.js';
+import './composer.js';
+import './keyboard.js';
+import './alerts.js';
+
+const page = one('#matter') ? '' : location.pathname.split('/')[2];
+const entries = all('.top-nav a');
+(entries.find(entry => entry.dataset.pages.split(' ').includes(page)) ?? entries.pop())?.setAttribute('aria-current', 'page');

@@ -1,0 +1,73 @@
+// Shortcuts, and the palette of Ctrl K.
+import { all, on, one, parse, request, suggest } from './dom.js';
+import { write } from './composer.js';
+import { neighbour, openMatter, showPane, unfold } from './workbench.js';
+
+function move(step) {
+  const link = neighbour(step);
+  link?.focus();
+  link?.click();
+}
+
+function showDialog(id) {
+  const dialog = document.getElementById(id);
+  if (!dialog || dialog.open) { return; }
+  dialog.showModal();
+  if (id === 'palette') { offer(Object.assign(one('#palette-text'), { value: '' })); }
+}
+
+let typing;
+function offer(field) {
+  const text = field.value.trim();
+  const choice = (label, action) => ({ text: label.replace(/\s+/g, ' ').trim(), run() { one('#palette').close(); action(); } });
+  const commands = [
+    ...all('#actions > form button, [data-set-mode]').map(button => choice(button.textContent, () => button.click())),
+    ...all('#panel details[id] > summary').map(each => choice(each.title || each.textContent, () => unfold(each.parentElement.id))),
+    ...[...all('.top-nav a, #views a, .queue-search a'), ...all('a', one('#palette-pages').content)]
+      .map(link => choice(link.textContent, () => link.isConnected ? link.click() : location.assign(link.getAttribute('href'))))
+  ].filter(each => each.text.toLowerCase().includes(text.toLowerCase()));
+  suggest(field, commands);
+  clearTimeout(typing);
+  typing = text && setTimeout(async () => {
+    const found = all('.entry', parse(await (await request(`/inbox/rows?${new URLSearchParams({ text })}`)).text())).map(row => {
+      const path = one('.entry-title', row).getAttribute('href');
+      one('.visually-hidden', row)?.remove();
+      return choice(`${one('.entry-facts', row).textContent} · ${one('.entry-title', row).textContent}`, () => one('#matter') ? openMatter(path) : location.assign(path));
+    });
+    if (found.length && one('#palette').open && field.value.trim() === text) { suggest(field, [...commands, ...found]); }
+  }, 200);
+}
+on('input', '#palette-text', offer);
+on('click', '[data-dialog]', button => showDialog(button.dataset.dialog));
+on('click', '#palette', (dialog, event) => { if (event.target === dialog) { dialog.close(); } });
+
+const KEYS = {
+  j: () => move(1),
+  k: () => move(-1),
+  '/': () => one('#search')?.focus(),
+  r: () => write('reply'),
+  n: () => write('note'),
+  a: () => unfold('accept-form'),
+  d: () => unfold('more-dispatch'),
+  e: () => unfold('more-resolve'),
+  b: () => { if (one('#matter')) { showPane('queue'); neighbour(0)?.focus(); } },
+  '?': () => showDialog('keys')
+};
+on('keydown', 'body', (body, event) => {
+  const field = event.target.closest('input, textarea, select, [contenteditable]');
+  const modified = event.ctrlKey || event.metaKey;
+  if (event.isComposing) { return; }
+  if (modified && event.key === 'k') {
+    event.preventDefault();
+    showDialog('palette');
+  } else if (event.key === 'Escape') {
+    field?.blur();
+  } else if (!field && !modified && !event.altKey && !one('dialog[open]') && KEYS[event.key] && (localStorage.getItem('keys') !== 'off' || event.key === '?')) {
+    event.preventDefault();
+    KEYS[event.key]();
+  }
+});
+on('click', '[data-keys-off]', button => {
+  localStorage.setItem('keys', localStorage.getItem('keys') === 'off' ? 'on' : 'off');
+  button.ariaPressed = localStorage.getItem('keys') === 'off';
+});

@@ -1,0 +1,245 @@
+// The workbench: the queue stays while matters open beside it. Every matter is also a page of its own.
+import { all, create, on, one, parse, request, reveal, toast } from './dom.js';
+
+const matter = one('#matter');
+const MATTER = /^\/inbox\/(tickets\/\d+|residents\/\d+|report)$/;
+const hasMouse = matchMedia('(min-width: 801px)');
+const failed = () => toast(one('#toast').dataset.failed);
+
+function morph(target, content) {
+  Idiomorph.morph(target, content, { morphStyle: 'innerHTML' });
+  htmx.process(target);
+  htmx.trigger(document.body, 'rendered');
+}
+
+// The queue
+
+let query = one('#views')?.dataset.query ?? sessionStorage.getItem('queue') ?? '';
+let queueRequest = 0;
+const picked = new Set();
+
+async function loadQueue(wanted = query) {
+  query = wanted;
+  const own = ++queueRequest;
+  const rows = one('#rows');
+  const html = await request(`/inbox/${rows ? 'rows' : 'queue'}${query}`).then(response => response.text(), () => null);
+  if (html !== null && own === queueRequest) { morph(rows ?? one('#queue'), html); }
+}
+
+function showQueue(wanted) {
+  if (location.pathname === '/inbox') { history.replaceState(null, '', `/inbox${wanted}`); }
+  return loadQueue(wanted);
+}
+
+function markRows() {
+  sessionStorage.setItem('queue', query);
+  all('.entry-title').forEach(link => { link.ariaCurrent = link.pathname === shown ? 'true' : null; });
+  const bulk = one('#bulk');
+  if (!bulk) { return; }
+  const count = all('[form=bulk]').filter(box => (box.checked = picked.has(box.value))).length;
+  const deed = bulk.elements.deed.value;
+  bulk.hidden = count === 0;
+  one('[data-picked]').textContent = count;
+  for (const [name, needed] of Object.entries({ assignee: deed === 'dispatch', priority: deed === 'prioritize', words: deed !== 'prioritize' })) {
+    Object.assign(bulk.elements[name], { hidden: !needed, required: needed });
+  }
+}
+
+/** The row after or before the open matter; the first row if none is open. */
+export function neighbour(step) {
+  const links = all('.entry-title');
+  const at = links.findIndex(link => link.pathname === location.pathname);
+  return links[at < 0 ? 0 : at + step];
+}
+
+// A busy district changes all the time, so the queue loads once a second at most. No row moves under a pointer that aims at it.
+let notBefore = 0;
+let refresh = null;
+function refreshQueue() {
+  refresh ??= setTimeout(() => {
+    refresh = null;
+    if (Date.now() < notBefore) { return refreshQueue(); }
+    notBefore = Date.now() + 1000;
+    loadQueue();
+  }, 150);
+}
+
+// The matter
+
+let shown = location.pathname;
+let matterRequest = 0;
+const changedMeanwhile = new Set();
+const unsent = new Map();
+const fieldId = field => `${field.form.getAttribute('action')} ${field.name}`;
+
+function refreshMatter() {
+  if (changedMeanwhile.has('0') || changedMeanwhile.has(one('#matter-head')?.dataset.resident)) { htmx.trigger(document.body, 'matter-changed'); }
+}
+
+function replaceMatter(page, path) {
+  all('[data-live-ignore] textarea', matter).forEach(field => unsent.set(fieldId(field), field.value));
+  shown = path;
+  document.title = page.title;
+  htmx.swap(matter, one('#matter', page).innerHTML, { swapStyle: 'innerHTML', settleDelay: 0 });
+  for (const field of all('textarea', matter).filter(each => unsent.has(fieldId(each)))) {
+    field.value = unsent.get(fieldId(field));
+    field.form.dataset.liveIgnore = '';
+    unsent.delete(fieldId(field));
+    reveal(field);
+  }
+  showPane(one('#matter', page).dataset.pane);
+  refreshMatter();
+}
+
+export function showPane(pane) {
+  matter.dataset.pane = pane;
+  htmx.trigger(document.body, 'rendered');
+}
+
+/** Unfolds a part of the ticket and puts the cursor into it. */
+export function unfold(id) {
+  const part = document.getElementById(id);
+  if (!part) { return; }
+  showPane('panel');
+  reveal(part);
+  part.scrollIntoView({ block: 'nearest' });
+  if (hasMouse.matches) { one('textarea, button, select, input:not([type])', part)?.focus(); }
+}
+
+export async function openMatter(address) {
+  const url = new URL(address, location);
+  const own = ++matterRequest;
+  if (url.pathname !== location.pathname) { history.pushState(null, '', url.pathname); }
+  try {
+    if (url.pathname === shown && !one('#problem')) {
+      showPane(one('#panel') ? 'talk' : 'queue');
+    } else {
+      // Nothing may be sent to the resident who is about to leave the screen.
+      matter.inert = true;
+      changedMeanwhile.clear();
+      const page = parse(await (await request(url.pathname)).text());
+      if (own !== matterRequest) { return; }
+      replaceMatter(page, url.pathname);
+      one('.entry-title[aria-current]')?.parentElement.classList.remove('is-unread');
+    }
+  } catch {
+    if (own !== matterRequest) { return; }
+    history.replaceState(null, '', shown);
+    failed();
+  }
+  matter.inert = false;
+  unfold(url.hash.slice(1));
+}
+
+async function submit(form, button) {
+  const fields = new FormData(form, button);
+  const own = matterRequest;
+  const inMatter = matter.contains(form);
+  const next = neighbour(1) ?? neighbour(-1);
+  const texts = all('textarea', form).map(field => [field, field.value]);
+  changedMeanwhile.clear();
+  const response = await request(button?.getAttribute('formaction') ?? form.getAttribute('action'),
+    { method: 'POST', body: form.enctype.startsWith('multipart') ? fields : new URLSearchParams(fields) });
+  const page = parse(await response.text());
+  const path = new URL(response.url).pathname;
+  const problem = one('#problem', page);
+  if (!one('#matter', page)) { location.href = response.url; return; }
+  if (!inMatter) { button?.blur(); }
+  loadQueue();
+  if (!problem) { texts.forEach(([field]) => unsent.delete(fieldId(field))); }
+  if (own !== matterRequest || problem && inMatter && path !== shown) {
+    if (problem) { toast(problem.textContent); }
+    return;
+  }
+  const focused = document.activeElement;
+  const typedSince = texts.filter(([field, sent]) => field.value !== sent).map(([field, sent]) => [field, field.value.replace(sent, '')]);
+  if (problem) { form.dataset.liveIgnore = ''; } else { clear(form, inMatter); }
+  if (!inMatter) { delete form.dataset.liveIgnore; }
+  if (path === shown) {
+    morph(matter, one('#matter', page).innerHTML);
+    if (!inMatter) { showPane('talk'); }
+    refreshMatter();
+  } else {
+    history.pushState(null, '', path);
+    replaceMatter(page, path);
+  }
+  if (problem) { return; }
+  typedSince.forEach(([field, rest]) => { field.value = rest; form.dataset.liveIgnore = ''; });
+  if (form.closest('#composer') && form.contains(focused)) { one('textarea', form)?.focus(); }
+  if (form.dataset.done) {
+    toast(form.dataset.done, ' ', one('#undo-form', page) ? undoButton(one('#undo-form', page)) : '');
+    if (!hasMouse.matches) { showPane('queue'); } else if (next) { await openMatter(next.href); }
+  }
+}
+
+function clear(form, fold) {
+  form.reset();
+  delete form.dataset.liveIgnore;
+  one(':focus', form)?.blur();
+  if (fold) { form.closest('details')?.removeAttribute('open'); }
+}
+
+function undoButton(form) {
+  return create('button', {
+    className: 'link', textContent: one('#toast').dataset.undo,
+    onclick: () => { one('#toast').hidden = true; submit(form).catch(failed); }
+  });
+}
+
+if (matter) {
+  on('click', 'a[href]', (link, event) => {
+    if (event.ctrlKey || event.metaKey || event.shiftKey || link.origin !== location.origin) { return; }
+    if (MATTER.test(link.pathname)) {
+      event.preventDefault();
+      if (link.closest('.entry-actions')) { link.blur(); }
+      openMatter(link.href);
+    } else if (link.pathname === '/inbox' && link.closest('#views, #list-end, .queue-filter .chips') && !one('.is-set')) {
+      event.preventDefault();
+      const wanted = new URLSearchParams(link.search);
+      one('#search').value = wanted.get('text') ?? '';
+      one('#search').form.elements.view.value = wanted.get('view');
+      one('#filter-more').open = false;
+      showQueue(link.search).then(() => { if (!wanted.has('rows')) { one('#rows').scrollTop = 0; } });
+    }
+  });
+  on('submit', 'main form[method=post]:not([data-navigates], #saved form)', (form, event) => {
+    event.preventDefault();
+    if (form.sending) { return; }
+    form.sending = true;
+    submit(form, event.submitter).catch(failed).finally(() => { form.sending = false; });
+  });
+  on('click', '[data-set-pane]', button => showPane(button.dataset.setPane));
+  addEventListener('popstate', () => openMatter(location.href));
+
+  let typing;
+  const search = (field, event) => {
+    clearTimeout(typing);
+    if (event.isComposing) { return; }
+    const wanted = [...new FormData(field.form)].filter(([name, value]) => value && !(name === 'view' && field.value));
+    typing = setTimeout(() => showQueue(`?${new URLSearchParams(wanted)}`), 200);
+  };
+  on('input', '#search', search);
+  on('compositionend', '#search', search);
+  on('keydown', '#search', (field, event) => {
+    if (event.isComposing || event.key !== 'Enter' && event.key !== 'ArrowDown') { return; }
+    event.preventDefault();
+    if (event.key === 'Enter') { search(field, event); } else { one('.entry-title')?.focus(); }
+  });
+  on('change', '[form=bulk], #bulk-deed', field => {
+    if (field.checked) { picked.add(field.value); } else { picked.delete(field.value); }
+    markRows();
+  });
+  on('pointermove', '.entry', () => { notBefore = Date.now() + 700; });
+  on('rendered', 'body', markRows);
+  on('changed', 'body', (body, { detail: { resident } }) => {
+    changedMeanwhile.add(resident);
+    if (resident === '0' || resident === one('#matter-head')?.dataset.resident) { htmx.trigger(body, 'matter-changed'); }
+    refreshQueue();
+  });
+  // Waiting times grow, and deadlines pass, without any event.
+  setInterval(refreshQueue, 60_000);
+
+  if (!one('#rows')) { loadQueue(); } else if (hasMouse.matches && !location.search) { one('#search').focus(); }
+  markRows();
+  unfold(location.hash.slice(1));
+}

@@ -1,0 +1,162 @@
+package org.bandeng.inbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.bandeng.TownStories;
+import org.bandeng.support.Clerk;
+import org.bandeng.support.TestResident;
+import org.bandeng.ticket.TicketAction;
+import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.TicketStatus;
+import org.junit.jupiter.api.Test;
+
+/** What stands in the queue, in which order, and what the search finds. */
+class QueueIT extends TownStories {
+
+    private static String path(TicketNumber number) {
+        return "/inbox/tickets/" + number;
+    }
+
+    private List<String> finds(String text) throws Exception {
+        return page("/inbox?text=" + URLEncoder.encode(text, StandardCharsets.UTF_8))
+                .select(".entry-title")
+                .eachAttr("href");
+    }
+
+    @Test
+    void eachMatterHasOneRowAndTheMostPressingComesFirst() throws Exception {
+        TestResident.of(program).reports("1号楼1单元楼道灯坏了");
+        clock.becomes(today() + "T11:24");
+        TestResident.of(program).says("车位被人占了");
+        TestResident.of(program).reports("2号楼1单元下水道堵了");
+        TestResident waiting = TestResident.of(program);
+        waiting.says("人工");
+        waiting.says("想问一下补贴的事");
+        waiting.says("在吗");
+        TestResident trapped = TestResident.of(program);
+        trapped.says("6号楼1单元电梯困人了");
+        trapped.says("人工");
+
+        assertThat(page("/inbox").select(".entry-title").eachText())
+                .map(title -> title.replace("有没看过的", ""))
+                .containsExactly("紧急 6号楼1单元电梯困人了", "等待人工 想问一下补贴的事", "1号楼1单元楼道灯坏了", "2号楼1单元下水道堵了", "没说完 车位被人占了");
+    }
+
+    @Test
+    void latenessOutlastsTheEscalation() throws Exception {
+        TicketNumber number = TestResident.of(program).reports("1号楼2单元楼道灯坏了");
+        clock.becomes(today() + "T11:24");
+        await("a new deadline").until(() -> !ticket(number).isOverdue(clock.instant()));
+
+        assertThat(page("/inbox?view=overdue")
+                        .select("[data-ticket=" + number + "] .is-overdue")
+                        .text())
+                .matches("晚了 2\\d 分钟");
+        assertThat(page(path(number)).select(".panel-late").text()).contains("原定最晚 11:0");
+        assertThat(page("/inbox/figures")
+                        .select(".figures > div:contains(按时率) dd")
+                        .first()
+                        .text())
+                .startsWith("0");
+        sends(path(number), "/resolve", "note=换了灯泡");
+        assertThat(clerk.get("/inbox/tickets.csv?text=" + number).body())
+                .contains("紧急,报事人,办结时间,超时起")
+                .containsPattern("居民 \\d+,%1$s 11:24,%1$s 11:0".formatted(today()));
+    }
+
+    @Test
+    void oneSearchFindsEverything() throws Exception {
+        TestResident li = TestResident.of(program);
+        TicketNumber number = li.reports("4号楼1单元楼道灯坏了");
+        wangFang.does(TicketAction.ACCEPT, number, "");
+        wangFang.writes(number, "怎么联系您？");
+        li.says("我叫李秀兰，电话13812345678，车是湘A·7K321");
+        String conversation = "/inbox/residents/" + idOf(li);
+        clerk.submit(page(conversation), conversation + "/contact", Map.of());
+
+        assertThat(page(conversation).text()).contains("王芳正在答复");
+        assertThat(page(conversation).select("#contact a[href=tel:13812345678]"))
+                .hasSize(1);
+        assertThat(program.rows("select 1 from resident r where r::text like '%13812345678%'"))
+                .isEmpty();
+        for (String text : List.of("#" + number, "编号 " + number, "李秀兰", "+86 138 1234 5678", "王芳", "四栋一单元")) {
+            assertThat(finds(text)).as(text).contains(path(number));
+        }
+        assertThat(finds("湘a7k321")).containsExactly(conversation);
+        assertThat(page("/inbox/residents?text=13812345678").select(".items a").eachText())
+                .containsExactly("李秀兰");
+    }
+
+    @Test
+    void aCorrectionShowsItsEffectAndThenHasIt() throws Exception {
+        TicketNumber number = TestResident.of(program).reports("7号楼1单元楼道灯坏了");
+        sends(path(number), "/place", "place=河边菜市场 28.2,113.01");
+        sends(path(number), "/summary", "words=棚子挡住了灯");
+        assertThat(page(path(number)).select("#facts").html()).contains("河边菜市场", "coord:28.2,113.01", "棚子挡住了灯");
+        wangFang.does(TicketAction.ACCEPT, number, "");
+
+        assertThat(page(path(number) + "/preview?category=elevator").text()).contains("不变");
+        assertThat(page(path(number) + "/preview?category=illegal-building").text())
+                .contains("社区服务中心");
+        sends(path(number), "/category", "category=illegal-building");
+        assertThat(ticket(number).office()).isEqualTo("社区服务中心");
+        clerk.takesLessonsBack();
+    }
+
+    @Test
+    void aRefusedResolutionAcceptsNothing() throws Exception {
+        TicketNumber number = TestResident.of(program).reports("8号楼1单元门口垃圾没人清");
+        assertThat(tries(path(number), "/resolve", "note=清好了")).endsWith("problem=photo");
+        assertThat(ticket(number).status()).isEqualTo(TicketStatus.DISPATCHED);
+    }
+
+    @Test
+    void aNoteAboutAResidentCallsAColleagueAndIsErasedWithTheResident() throws Exception {
+        TestResident resident = livingAt("9号楼2单元101");
+        String conversation = "/inbox/residents/" + idOf(resident);
+        Clerk wang = new Clerk(program);
+        wang.logIn("wangfang", "never-used");
+        sends(conversation, "/notes", "note=＠王芳 老人耳背");
+
+        assertThat(shown(wang, "/inbox?view=mine")
+                        .select("[data-reason=MENTIONED] a")
+                        .eachAttr("href"))
+                .containsExactly(conversation);
+        assertThat(shown(wang, conversation).select(".said-note").text()).contains("老人耳背");
+        assertThat(shown(wang, "/inbox").select("[data-reason=MENTIONED]")).isEmpty();
+        program.rows("update resident set erase_at = '2000-01-01' where id = " + idOf(resident));
+        await().until(() -> program.rows("select 1 from resident_note").isEmpty());
+    }
+
+    @Test
+    void theGroupRobotRepeatsAnEmergencyUntilItIsAccepted() {
+        weChat.answers("/robot/send", 45009, "api freq out of limit");
+        TicketNumber number = TestResident.numberIn(TestResident.of(program).says("10号楼1单元电梯困人了，电话13900002222"));
+        Callable<Long> announced = () -> weChat.postsTo("/robot/send").stream()
+                .filter(post -> post.getBodyAsString().contains(path(number)))
+                .count();
+        await("the first try").until(announced, count -> count == 1);
+        weChat.answers("/robot/send", 0, "ok");
+        clock.becomes(today() + "T09:02");
+        await("the second try")
+                .until(() -> program.rows("select 1 from robot_alert where next_at > '"
+                                        + clock.instant().plusSeconds(120) + "'")
+                                .size()
+                        == 1);
+        clock.becomes(today() + "T09:08");
+        await("the repetition").until(announced, count -> count == 3);
+
+        wangFang.does(TicketAction.ACCEPT, number, "");
+        await("the end").until(() -> program.rows("select 1 from robot_alert").isEmpty());
+        assertThat(weChat.postsTo("/robot/send")).allSatisfy(post -> {
+            assertThat(post.getUrl()).contains("&timestamp=", "&sign=");
+            assertThat(post.getBodyAsString()).doesNotContain("13900002222", "10号楼");
+        });
+    }
+}

@@ -1,0 +1,21 @@
+package org.bandeng.inbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SearchTextTest {
+
+    @ParameterizedTest
+    @CsvSource({"编号 1820,1820", "'#1820',1820", "＃１８２０,1820", "工单号：1820,1820", "３号楼,3号楼", "编号错了,编号错了"})
+    void aNumberIsReadInEverySpelling(String typed, String expected) {
+        assertThat(SearchText.normalize(typed)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"湘A12345,湘A·12345", "138 1234 5678,13812345678", "(a*\\,(a*\\"})
+    void separatorsDoNotMatterAndNoSignIsSpecial(String typed, String written) {
+        assertThat(written).matches(SearchText.regex(typed));
+    }
+}

@@ -1,0 +1,147 @@
+package org.bandeng.inbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.bandeng.TownStories;
+import org.bandeng.support.Browser;
+import org.bandeng.support.FakeWeChat;
+import org.bandeng.support.TestResident;
+import org.bandeng.ticket.TicketNumber;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Dimension;
+import org.openqa.selenium.Keys;
+
+/** A clerk's most frequent jobs in a real browser. Each call of {@code click}, {@code press} or {@code sendKeys} is one click. */
+class WorkbenchIT extends TownStories {
+
+    private static Browser desk;
+
+    private final TestResident auntLi = TestResident.of(program);
+    private TicketNumber other;
+    private TicketNumber number;
+    private String row;
+
+    @BeforeAll
+    static void logIn() {
+        desk = Browser.open(new Dimension(1440, 900));
+        desk.go(program.address() + "/inbox").logIn("admin");
+        desk.find("#rows");
+    }
+
+    @AfterAll
+    static void close() {
+        desk.close();
+    }
+
+    @BeforeEach
+    void twoTicketsWait() {
+        other = TestResident.of(program).reports("12号楼1单元下水道堵了");
+        number = auntLi.reports("5号楼3单元门口垃圾没人清");
+        row = "[data-ticket='" + number + "'] ";
+        desk.go(program.address() + "/inbox");
+    }
+
+    @AfterEach
+    void noScriptHasFailed() {
+        assertThat(desk.complaints()).isEmpty();
+        desk.go("about:blank");
+    }
+
+    @Test
+    void aCannedAnswerTakesTwoClicks() {
+        desk.click(row + "a");
+        desk.press("请发张照片");
+        hears(auntLi, "方便拍一张照片");
+    }
+
+    @Test
+    void acceptingTakesOneClick() {
+        assertThat(desk.find(".entry").getRect().y).isLessThan(300);
+        desk.click(row + "button");
+        hears(auntLi, "已接单");
+        desk.awaitWords(row, "管理员");
+    }
+
+    @Test
+    void resolvingWithAPhotoTakesThreeClicksAndLeadsToTheNextMatter(@TempDir Path folder) throws Exception {
+        desk.click(row + "[href$=resolve]");
+        desk.find("#resolve-form")
+                .findElement(By.name("picture"))
+                .sendKeys(Files.write(folder.resolve("clean.jpg"), FakeWeChat.JPEG)
+                        .toString());
+        desk.press("办结");
+
+        hears(auntLi, "已经处理好了");
+        desk.awaitWords(".panel-title", other.toString());
+        desk.click("#toast button");
+        desk.awaitWords(row, "已派单");
+    }
+
+    @Test
+    void assigningTakesTwoClicks() {
+        desk.click(row + "[href$=dispatch]");
+        desk.press("陈秀英");
+        hears(stewardChen, "编号 " + number);
+    }
+
+    @Test
+    void findingByPlaceTakesNoClick() {
+        desk.keys("5号楼3单元");
+        await().untilAsserted(() ->
+                assertThat(desk.text("#entries")).contains(number.toString()).doesNotContain("下水道"));
+    }
+
+    @Test
+    void aNoteStaysWithItsMatterAndCallsAColleague() {
+        desk.click(row + "a");
+        desk.press("内部备注");
+        desk.keys("先打电话@王\n");
+        desk.click("[data-ticket='" + other + "'] a");
+        desk.awaitWords(".panel-title", other.toString());
+        assertThat(desk.script("return note.value + reply.value")).isEqualTo("");
+        desk.script("history.back()");
+        desk.awaitWords(".panel-title", number.toString());
+        desk.press("存备注");
+
+        desk.awaitWords(".said-note", "先打电话@王芳");
+        await("an empty box").until(() -> desk.script("return note.value + reply.value"), ""::equals);
+        assertThat(program.rows("select 1 from message where content like '%先打电话@%' and resident_id = " + idOf(auntLi)))
+                .isEmpty();
+    }
+
+    @Test
+    void thePaletteOpensATicketAndASlashOffersAnswers() {
+        desk.find("#search").sendKeys(Keys.chord(Keys.CONTROL, "k"));
+        desk.keys("#" + number);
+        desk.awaitWords("#suggestions", "垃圾没人清");
+        desk.keys("\n");
+        desk.type("#reply", "/电话\n");
+        desk.press("发送");
+        hears(auntLi, "方便留一个电话");
+    }
+
+    @Test
+    void anEmergencySoundsUntilItIsAccepted() {
+        desk.keys(" ");
+        desk.script(
+                "window.tones = 0; const start = OscillatorNode.prototype.start; OscillatorNode.prototype.start = function (at) { tones++; start.call(this, at); }");
+        TestResident.of(program).says("6号楼2单元电梯困人了");
+
+        await("two rounds of six tones")
+                .atMost(Duration.ofSeconds(35))
+                .until(() -> (long) desk.script("return tones") > 6);
+        assertThat(desk.script("return document.title")).asString().startsWith("(1) ");
+        desk.click("[data-reason=URGENT] button");
+        await("silence").until(() -> desk.text("#alert-emergency").isEmpty());
+    }
+}

@@ -22,6 +22,8 @@ spring:
     properties:
       # A turn that hangs must end some day; the longest statement of the program takes milliseconds.
       statementTimeout: PT20S
+      # Compiling a statement takes longer than running any of ours.
+      options: jit=off
       # A server that vanished without a word is noticed some day.
       tcpKeepAlive: true
   netty:

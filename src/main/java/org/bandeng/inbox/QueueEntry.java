@@ -45,8 +45,7 @@ record QueueEntry(
         MENTIONED,
         DOORSTEP,
         CALLBACK,
-        TALKING,
-        NONE,
+        NONE, TALKING,
         UNFINISHED
     }
 

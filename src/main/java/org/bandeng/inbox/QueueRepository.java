@@ -115,7 +115,7 @@ class QueueRepository {
                 CONVERSATIONS + """
                 , viewed as not materialized (select * from (select *, assignee_id as owner_id from tickets where open) t where %1$s),
                 candidates as (
-                    select * from conversations where %1$s
+                    select * from conversations where %1$s and (reason <> 'talking' or ticket_id is null)
                     union all (select id, resident_id, 'urgent', opened_at, null, owner_id from viewed where urgent order by opened_at limit $6)
                     union all (select id, resident_id, 'late', late_since, null, owner_id from viewed where late_since is not null order by late_since limit $6)
                     union all (select id, resident_id, 'late', missed, null, owner_id from viewed where due_at <= $5 and missed is not null order by due_at limit $6)

@@ -25,7 +25,7 @@ public final class QueueBenchmark {
         try (TestProgram program =
                 TestProgram.start(House.temporary(), "--bandeng.job-interval=1h", "--spring.r2dbc.pool.max-size=10")) {
             TicketListBenchmark.fill(
-                    program.bean(DatabaseClient.class),
+                    program,
                     program.bean(StaffAccounts.class).all().blockFirst().id(),
                     Integer.parseInt(arguments[0]),
                     Integer.parseInt(arguments[1]));

@@ -1,5 +1,7 @@
 package org.bandeng.ticket;
 
+import org.springframework.transaction.reactive.TransactionalOperator;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,19 +58,20 @@ public class TicketListBenchmark {
         lists = program.bean(TicketQueries.class);
         StaffId admin = program.bean(StaffAccounts.class).all().blockFirst().id();
         if (program.rows("select 1 from ticket limit 1").isEmpty()) {
-            fill(program.bean(DatabaseClient.class), admin, tickets, 300);
+            fill(program, admin, tickets, 300);
         }
         filter = filter(admin);
         after = list.equals("far down") ? deep() : null;
     }
 
-    public static void fill(DatabaseClient database, StaffId admin, int tickets, int open) {
+    public static void fill(TestProgram program, StaffId admin, int tickets, int open) {
+DatabaseClient database = program.bean(DatabaseClient.class);
         database.sql("insert into resident (open_id, account) select 'o' || i, '' from generate_series(1, 2000) i")
                 .then()
                 .block();
-        database.sql("""
+        database.sql("set local statement_timeout = 0").then().then(database.sql("""
                         insert into ticket (number, resident_id, category, title, summary, words, place_id, place_text, status, outcome,
-                            level, office, assignee_id, due_at, resolve_by, version, opened_at, updated_at)
+                            level, office, assignee_id, due_at, resolve_by, version, opened_at, updated_at, issue_id)
                         select numbered.number, (select min(id) from resident) + i % 2000, 'category-' || i % 17, '类别' || i % 17,
                             (array['楼道灯坏了', '电梯又停了', '下水道堵了', '垃圾没人清运', '楼上半夜装修', '消防通道被车堵住'])[(1 + i % 6)::int]
                                 || case when i % 997 = 0 then '，独居老人' else '' end,
@@ -77,15 +80,15 @@ public class TicketListBenchmark {
                             'compound', '幸福里物业', case when i % 50 = 0 then :admin::bigint end,
                             case when i <= :open then now() + i * interval '1 hour' end,
                             case when i <= :open then now() + i * interval '1 hour' end, 1,
-                            now() - i * interval '5 minutes', now() - i * interval '5 minutes'
-                        from unnest(:numbers::bigint[]) with ordinality numbered (number, i)
+                            now() - i * interval '5 minutes', now() - i * interval '5 minutes', i
+                from unnest(:numbers::bigint[]) with ordinality numbered (number, i)
                             join lateral (select id from place where kind = 'unit' order by id offset i % 40 limit 1) p on true""")
                 .bind("admin", admin.value())
                 .bind("numbers", numbers(tickets))
                 .bind("open", open)
-                .then()
+                .then()).as(program.bean(TransactionalOperator.class)::transactional)
                 .block();
-        database.sql("update ticket set issue_id = id, remind_at = due_at - interval '1 minute'")
+        database.sql("update ticket set remind_at = due_at - interval '1 minute' where open")
                 .then()
                 .block();
         database.sql("vacuum analyze").then().block();

@@ -249,7 +249,7 @@ public class DialogPublisher {
                 .filter(script -> phrases
                         || before.scripts()
                                 .named(script.name())
-                                .filter(old -> old.revision().equals(script.revision()))
+                                .filter(old -> old.head().equals(script.head()))
                                 .isEmpty())
                 .map(Script::name)
                 .collect(Collectors.toSet());

@@ -99,7 +99,7 @@ class DialogPages {
             model.addAttribute(
                     "others",
                     dialogs.release().texts().keySet().stream()
-                            .filter(file -> scriptOf(file) == null && !OF_THE_ACCOUNT.contains(file))
+                            .filter(file -> scriptOf(file) == null && !file.endsWith(DialogFiles.EXAMPLES) && !OF_THE_ACCOUNT.contains(file))
                             .sorted()
                             .toList());
             showRefused(model);

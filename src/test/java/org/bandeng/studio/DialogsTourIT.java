@@ -139,7 +139,7 @@ class DialogsTourIT {
         PublishedDialogs dialogs = program.bean(PublishedDialogs.class);
         Path file = FOLDER.resolve("pets.yaml");
         String before = Files.readString(file);
-        Files.writeString(file, before.replace("\nexamples:", "\n  - end:\n  - say: 再见\nexamples:"));
+        Files.writeString(file, before + "  - end:\n  - say: 再见\n");
         await().atMost(SOON).until(() -> dialogs.refused() != null);
         assertThat(dialogs.refused().problems()).singleElement().satisfies(problem -> assertThat(problem.message())
                 .contains("never reached"));

@@ -54,9 +54,12 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
             Caffeine.newBuilder().maximumSize(100).build();
 
     /** What a script is made of. */
-    private record Source(String file, String text, Map<String, Map<String, ValueType>> called) {}
+    private record Source(String file, String text, String examples, Map<String, Map<String, ValueType>> called) {}
 
-    private static final String PHRASES = "phrases.yaml";
+    /** The ending of the file with a script's training examples. */
+public static final String EXAMPLES = ".examples.yaml";
+
+private static final String PHRASES = "phrases.yaml";
 
     /** Files of the folder that are no scripts. */
     private static final Set<String> OTHERS = Set.of(
@@ -121,12 +124,12 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
 
     /** Whether a file of the folder has a script. */
     public static boolean isScript(String name) {
-        return !OTHERS.contains(name) && !NoticeFiles.contains(name);
+        return !OTHERS.contains(name) && !NoticeFiles.contains(name) && !name.endsWith(EXAMPLES);
     }
 
     /** Whether the checker reads a file: a script, or what the bot says in every script. */
     public static boolean isChecked(String name) {
-        return name.equals(PHRASES) || isScript(name);
+        return name.equals(PHRASES) || name.endsWith(EXAMPLES) || isScript(name);
     }
 
     /** The names of the files of a folder that say what residents hear. */
@@ -173,7 +176,7 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
         Map<String, String> sources = texts.entrySet().stream()
                 .filter(each -> isScript(each.getKey()))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (a, b) -> a, TreeMap::new));
-        Map<String, Script> scripts = scripts(folder, sources, problems);
+        Map<String, Script> scripts = scripts(folder, sources, texts, problems);
         NotificationTexts notificationTexts = NoticeFiles.read(folder, texts, problems);
         StandardReplies standardReplies = phrases(folder, texts.get(PHRASES), problems);
         if (problems.isEmpty()) {
@@ -192,9 +195,7 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
      */
     public static Script script(String name, String text, Scripts others) {
         ScriptReader reader = new ScriptReader(name);
-        return reader.read(
-                        text,
-                        other -> others.named(other).map(DialogFiles::slots).orElse(Map.of()))
+        return reader.read(text, others.named(name.replace(".yaml", "")).map(present -> present.head().examples()).orElse(List.of()), other -> others.named(other).map(DialogFiles::slots).orElse(Map.of()))
                 .orElseThrow(() -> new ProblemsException(reader.problems()));
     }
 
@@ -210,14 +211,14 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
         inOrder(name, sources, order, new HashSet<>());
         sources.keySet().retainAll(order);
         List<Problem> problems = new ArrayList<>();
-        scripts(String.valueOf(folder.getFileName()), sources, problems);
+        scripts(String.valueOf(folder.getFileName()), sources, texts(folder), problems);
         if (!problems.isEmpty()) {
             throw new ProblemsException(problems);
         }
     }
 
     /** Scripts that are called are read before those that call them, because they tell what they find out. */
-    private static Map<String, Script> scripts(String folder, Map<String, String> sources, List<Problem> problems) {
+    private static Map<String, Script> scripts(String folder, Map<String, String> sources, Map<String, String> texts, List<Problem> problems) {
         Map<String, Script> scripts = new LinkedHashMap<>();
         Map<String, String> files = new HashMap<>();
         Set<String> order = new LinkedHashSet<>();
@@ -226,11 +227,13 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
             String text = Objects.requireNonNull(sources.get(fileName));
             String file = folder + "/" + fileName;
             Map<String, Map<String, ValueType>> called = called(text, scripts);
-            Source source = new Source(file, text, called);
+            String examples = texts.getOrDefault(fileName.replace(".yaml", EXAMPLES), "");
+YamlFile examplesFile = new YamlFile(file.replace(".yaml", EXAMPLES));
+Source source = new Source(file, text, examples, called);
             Script known = READ.getIfPresent(source);
             ScriptReader reader = new ScriptReader(file);
             Optional.ofNullable(known)
-                    .or(() -> reader.read(text, name -> called.getOrDefault(name, Map.of())))
+                    .or(() -> reader.read(text, examples(examplesFile, examples), name -> called.getOrDefault(name, Map.of()))).filter(script -> examplesFile.problems().isEmpty())
                     .ifPresent(script -> {
                         READ.put(source, script);
                         if (!fileName.equals(script.name() + ".yaml")) {
@@ -251,12 +254,18 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
                         }
                         scripts.put(script.name(), script);
                     });
-            problems.addAll(reader.problems());
+            problems.addAll(reader.problems()); problems.addAll(examplesFile.problems());
         }
         return new TreeMap<>(scripts);
     }
 
-    /** What the scripts find out that a script calls, by their names. */
+    private static List<String> examples(YamlFile file, String text) {
+Optional<YamlMap> top = text.isBlank() ? Optional.empty() : file.read(text);
+top.ifPresent(map -> map.allowOnly(List.of("examples")));
+return top.map(map -> map.texts("examples")).orElse(List.of());
+}
+
+/** What the scripts find out that a script calls, by their names. */
     private static Map<String, Map<String, ValueType>> called(String text, Map<String, Script> scripts) {
         return CALL.matcher(text)
                 .results()

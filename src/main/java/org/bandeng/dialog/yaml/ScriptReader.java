@@ -1,5 +1,7 @@
 package org.bandeng.dialog.yaml;
 
+import java.util.stream.Stream;
+
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -31,10 +33,11 @@ final class ScriptReader {
     /**
      * The script; empty when it has mistakes, which are then among {@link #problems()}.
      *
+     * @param examples those of its examples file
      * @param slotsOf what another script finds out, for who calls it; empty if there is no such script
      */
-    Optional<Script> read(String text, Function<String, Map<String, ValueType>> slotsOf) {
-        Optional<Script> script = file.read(text).map(top -> script(top, text, slotsOf));
+    Optional<Script> read(String text, List<String> examples, Function<String, Map<String, ValueType>> slotsOf) {
+        Optional<Script> script = file.read(text).map(top -> script(top, text, examples, slotsOf));
         return file.problems().isEmpty() ? script : Optional.empty();
     }
 
@@ -42,7 +45,7 @@ final class ScriptReader {
         return file.problems();
     }
 
-    private Script script(YamlMap top, String text, Function<String, Map<String, ValueType>> slotsOf) {
+    private Script script(YamlMap top, String text, List<String> examples, Function<String, Map<String, ValueType>> slotsOf) {
         top.allowOnly(Grammar.names(Grammar.SCRIPT));
         String name = top.text("dialog");
         if (!name.isEmpty() && !name.matches("[a-z][a-z0-9-]{0,40}")) {
@@ -55,7 +58,7 @@ final class ScriptReader {
         if (!top.has("steps")) {
             top.problem("a script needs \"steps\"");
         }
-        boolean part = !top.has("start") && !top.has("on") && !top.has("examples");
+        boolean part = !top.has("start") && !top.has("on") && !top.has("examples") && examples.isEmpty();
         StepCompiler compiler = new StepCompiler(name, title, part ? null : events, slotsOf);
         compiler.add(top.maps("steps"));
         if (top.has("steps") && compiler.steps().isEmpty()) {
@@ -71,7 +74,7 @@ final class ScriptReader {
                 new LinkedHashSet<>(top.texts("start")),
                 top.flag("interrupts"),
                 events,
-                top.texts("examples"),
+                Stream.concat(examples.stream(), top.texts("examples").stream()).distinct().toList(),
                 top.flag("in passing"),
                 top.texts("spreads"),
                 top.texts("about"));

@@ -45,18 +45,18 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
     private static final Pattern NUMBER = Pattern.compile("(?:方案|选项|第){0,2}([1-9一二三四五六七八九])[个项号条种]?(?:方案|选项)?");
     private static final Pattern ADDRESS_GOES_ON = Pattern.compile("[0-9号栋幢楼层室点]|单元");
     private static final Pattern STANCE = Pattern.compile("同意|赞成|赞同|支持|反对");
-    private static final Pattern AGREES = Pattern.compile("没有?意见|不反对|没有?异议");
+    private static final Pattern AGREES = Pattern.compile("没有?(?:啥|什么)?意见|不反对|没有?异议");
     private static final Pattern NEGATION = Pattern.compile("[不别没甭]|反对");
     private static final Pattern NEGATIVE_OPTION = Pattern.compile("^(?:这次|暂时?|[先都还我也])?(?:[不别没]|反对)|不了$");
     private static final Pattern SHORT_REPLY =
             Pattern.compile("(?:不?(?:好|行|可以|要|用|是|对|能)|不|ok|嗯|没问题|没有|算|取消){1,3}[的啊呀吧了嘞]?");
     private static final Pattern OPINION = Pattern.compile("我.{0,2}(?:选|投(?!诉)|觉得|倾向)|最好|比较好|第[一二三四1-4][个项种]");
     private static final Pattern FILLER = Pattern.compile(
-            "给我?(?:[爸妈]|老伴)报?个?|有空|有时间|换成|我来|^是|我们?家?|俺们?家?|咱们?|觉得|认为|还是|那就|当然|肯定|坚决|完全|非常|举双手|双手|比较|最好|挺好|建议|希望|应该|愿意|可以|方案|合适|方便|一票|改成|改为|改选|改投|选择|投给|[这那]个|报名|参加|预约|[装放建设安]在|谢谢|[选投报要想就也都很早该好行在用的了吧啊呀哈呗嘛哦啦嗯]");
+            "给我?(?:[爸妈]|老伴)报?个?|有空|有时间|换到|给我报个名|弄个|加上|再加个?|能来|把|换成|我来|^是|我们?家?|俺们?家?|咱们?|觉得|认为|还是|那就|当然|肯定|坚决|完全|非常|举双手|双手|比较|最好|挺好|建议|希望|应该|愿意|可以|方案|合适|方便|一票|改成|改为|改选|改投|选择|投给|[这那]个|报名|参加|预约|[装放建设安]在|谢谢|[选投报要想就也都很早该好行在用的了吧啊呀哈呗嘛哦啦嗯]");
     private static final Pattern CHOOSES = Pattern.compile("^(?:我?[选就]|还是)|(?:吧|可以|有空)$");
     private static final Pattern CONDITION = Pattern.compile("如果|要是|只要|的话|除非|说|可以");
     private static final Pattern HESITATES = Pattern.compile(
-            "都(?:行|可以|不?要)|或者|随[便大]|不一定|想想|算了|撤回|取消|[发选说投]错|再加|前.个|最后一|同[意义]|赞成|反对|票|投的|算我|报[上名]|没空|不[去装]|我[来去捐]|早该|^[A-Da-d]$|^[1-9]到[1-9]|周[一二三四五六日]");
+            "都(?:行|可以|不?要)|或者|随[便大]|不一定|想想|算了|撤回|取消|[发选说投]错|再加|前.个|最后一|同[意义]|赞成|反对|票|投的|参加|去不成|算我|报[上名]|没空|不[去装]|我[来去捐]|早该|^[A-Da-d]$|^[1-9]到[1-9]|周[一二三四五六日末]");
     private static final Pattern ALL = Pattern.compile("其[他它余]|别的|剩下|[两二三四五六七八九2-9][个项条样件](?=都|全)|全部|所有|全");
     private static final Pattern VERDICT = Pattern.compile("(?:不太?)?(?:同意|赞成|赞同|支持|需?要|可以|行|选)|反对|不用|算了|没必要|免了");
 
@@ -73,16 +73,21 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
         String words = plain(text).replaceAll("小区|社区|是否|什么|怎么|我们|[0-9]+号?楼?", " ");
         String asked = question.context()
                 + question.options().stream().map(ChatQuestion.Option::caption).toList();
-        return !question.options().isEmpty()
-                && !question.context().isEmpty()
-                && IntStream.range(1, words.length())
-                        .mapToObj(i -> words.substring(i - 1, i + 1))
-                        .anyMatch(pair -> !pair.contains(" ") && asked.contains(pair));
+        return !question.context().isEmpty() && has(STANCE, words) && takesStance(question)
+                || !question.options().isEmpty()
+                        && !question.context().isEmpty()
+                        && IntStream.range(1, words.length())
+                                .mapToObj(i -> words.substring(i - 1, i + 1))
+                                .anyMatch(pair -> !pair.contains(" ") && asked.contains(pair));
     }
 
     /** Whether words sound like a choice that is open or taken back. */
     static boolean hesitates(ChatQuestion question, String text) {
         return !question.options().isEmpty() && has(HESITATES, plain(text));
+    }
+
+    static boolean asks(String text) {
+        return has(ASKS, text);
     }
 
     /** Whether 同意 or 反对 is among the options. */
@@ -105,6 +110,14 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
                             && (recency == Recency.ADJACENT || text.matches("(?s).*[\\p{Nd}分星意].*")))
                     .mapToObj(score -> new Match(String.valueOf(score), Rating.remark(text)))
                     .findFirst();
+        }
+        if (recency == Recency.ADJACENT && !question.context().isEmpty() && !has(ASKS, text)) {
+            if (question.followUp() && text.matches(".{0,4}(?:取消|撤回)[吧了]?(?:[,，].*)?")) {
+                return Optional.of(new Match("0", ""));
+            }
+            if (names("捐") && !has(NEGATION, text) && text.matches(".*(?:捐|[0-9一两三四五六七八九十几有]件(?!事)).*")) {
+                return Optional.of(new Match("1", text));
+            }
         }
         return valueOf(text)
                 .map(value -> new Match(value, ""))
@@ -139,8 +152,7 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
                         || ADDRESS_GOES_ON.matcher(comment).lookingAt()
                                 && NUMBER.matcher(answer).matches());
         boolean goesOn = question.type() == ChatQuestion.Type.MULTIPLE_CHOICE && has(NEGATION, comment);
-        return report
-                        || goesOn
+        return (report || goesOn) && !comment.matches("(?:另外|对了|顺便).*")
                         || has(STANCE, comment)
                         || SHORT_REPLY.matcher(plain(answer)).matches()
                 ? Optional.empty()
@@ -197,7 +209,8 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
     private Optional<String> inOwnWords(String words) {
         long negations = NEGATION.matcher(words).results().count();
         String core = core(words);
-        Predicate<ChatQuestion.Option> sameSide = option -> negations == (isNegative(option) ? 1 : 0);
+        Predicate<ChatQuestion.Option> sameSide = option ->
+                negations == (isNegative(option) ? 1 : 0) && !option.caption().matches("弃权|无所谓|都行");
         boolean yesOrNo = question.options().stream().anyMatch(AnswerMatcher::isNegative);
         if (core.isEmpty()) {
             // 好的 may only say that the message has arrived.
@@ -221,8 +234,9 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
     }
     /** 1、2、4; 都同意; 除了补绿都赞成; 3反对，其他同意. */
     private Optional<String> several(String text) {
-        String narrow =
-                AGREES.matcher(Normalizer.normalize(text, Normalizer.Form.NFKC)).replaceAll("同意");
+        String narrow = AGREES.matcher(Normalizer.normalize(text, Normalizer.Form.NFKC))
+                .replaceAll("同意")
+                .replace("去掉", "不要");
         Matcher except = Pattern.compile("除了(.+?)(?:以?外)?[, ]?((?:其|别的|都).*)").matcher(narrow);
         String clauses = except.matches()
                 ? except.group(1)
@@ -299,6 +313,7 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
     private static String plain(String text) {
         return AGREES.matcher(AnswerPatterns.plain(text))
                 .replaceAll("同意")
+                .replace("去掉", "不要")
                 .replace("星期", "周")
                 .replace("礼拜", "周")
                 .replace("周天", "周日");

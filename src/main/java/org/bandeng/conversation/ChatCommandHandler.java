@@ -30,7 +30,7 @@ class ChatCommandHandler {
 
     private static final Pattern CHOICE = Pattern.compile("([a-z-]{1,40}):([0-9]{1,18})(?::(.{0,40}))?");
     private static final Pattern OTHER_SUBJECT = Pattern.compile("另外|对了|顺便|还有我家");
-    private static final Pattern NOT_MEANT = Pattern.compile("(?:不是[,，]?)?(?:我?[说问]的)?是?(?:别|另外)的事[。!！]?");
+    private static final Pattern NOT_MEANT = Pattern.compile("(?:不是[,，]?)?(?:我?[说问]的)?我?是?(?:(?:别|另外)的事|要?报修)[。!！]?");
 
     private final List<ChatCommand> commands;
     private final ChatQuestionRepository questions;
@@ -180,15 +180,27 @@ class ChatCommandHandler {
                 || context.isInDialog()
                 || !input.reading().alarm().isEmpty()
                 || AnswerPatterns.namesTrouble(words)
-                || words.matches(".*(?:[号栋幢]楼?|单元|投诉|报修|人工).*")) {
+                || words.matches(".*(?:[号栋幢]楼?|单元|投诉|[报来]修|人工).*")
+                || words.matches(".*(?:不[了紧上严]|被).*") && context.release().soundsLikeMatter(words)) {
             return Mono.empty();
         }
+        Scripts scripts = context.release().scripts();
+        boolean meansNothingElse = !AnswerMatcher.asks(words)
+                && !input.reading().place().named()
+                && scripts.startedBy(words).isEmpty()
+                && scripts.named(input.reading().matter())
+                        .map(script -> script.answersQuestions()
+                                || script.isMatter() && script.head().about().isEmpty())
+                        .orElse(true)
+                && context.release().understanding().answer(words).isEmpty();
         return Flux.fromIterable(open)
                 .filter(asked -> isLast(context, asked, otherQuestion)
                         && !asked.question().context().isEmpty()
                         && !words.equals(asked.question().unclear()))
                 .filter(asked -> AnswerMatcher.mentions(asked.question(), words)
-                        || asked.adjacent() && AnswerMatcher.hesitates(asked.question(), words))
+                        || asked.adjacent()
+                                && (AnswerMatcher.hesitates(asked.question(), words)
+                                        || meansNothingElse && !asked.question().followUp()))
                 .next()
                 .flatMap(asked -> askAgain(context, asked.question(), input));
     }

@@ -52,7 +52,7 @@ class NegotiationStoriesIT extends TownStories {
         assertThat(li.says("同意，但是要先道歉")).contains("一字一句");
         assertThat(li.says("同意，另外他得先付3000")).contains("一字一句");
         assertThat(li.says("同意")).contains("等各方都确认");
-        assertThat(li.says("等等，我反悔了")).contains("一字一句");
+        assertThat(li.says("4000太少了，我要4500")).contains("一字一句");
         assertThat(li.says("同意")).contains("等各方都确认");
         assertThat(zhou.taps(outdated, "同意")).contains("已经改过");
         taps(zhou, "4000元", "同意");

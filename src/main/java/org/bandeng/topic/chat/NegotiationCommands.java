@@ -35,7 +35,7 @@ class NegotiationCommands implements ChatFeature {
 
     private static final String STATEMENT = "negotiation-statement";
     private static final String SHARE = "negotiation-share";
-    private static final Pattern DOUBT = Pattern.compile("[不别撤改]|反悔|等[等一]|再想|取消|算了|错了");
+
     private static final Pattern AMOUNT =
             Pattern.compile("(?<![元楼栋\\p{Nd}])\\p{Nd}{3}|[\\p{Nd}一二两三四五六七八九十][百千万块元%]|方案");
 
@@ -126,9 +126,10 @@ class NegotiationCommands implements ChatFeature {
                                 || topic.isActive() && !arguments.comment().isEmpty()))
                 .flatMap(
                         topic -> participants.find(topic.id(), context.sender()).flatMap(participant -> {
-                            if (participant.confirmed()
+                            if (participant.role() == PARTY
                                     && topic.status() == Topic.Status.OPEN
-                                    && DOUBT.matcher(words).find()) {
+                                    && !topic.decision().isEmpty()
+                                    && !words.isEmpty()) {
                                 return participants
                                         .confirm(topic.id(), participant.id(), false)
                                         .then(note(participant, "negotiation-entry-conditional", words))

@@ -11,9 +11,9 @@ final class FindingParser {
     private static final String NO_ANSWER =
             "[没无]有?人(?:应|答|开门|在)|[没不]开门|敲.{0,8}(?:没|不)有?(?:人|动静|反应|应|开)|没有?[见看][到着]人?|家里没人|不在家";
     private static final String REACHED = "打通了|电话通了|联系[上到]了|接电话了";
-    private static final String SEEN = "已经?看望|看望过?了|[见看][到着](?:人|她|他|老人)了|见[到着过]了|去看?过了|找到人?了";
+    private static final String SEEN = "已经?看望|看望过?了|[见看][到着](?:人|她|他|老人)了|见[到着过]了|(?:去看?|看)过了|找到人?了";
 
-    private static final String REMARK = "[他她](?!们)|老人|.?(?:大爷|大妈|爷爷|奶奶).|.{0,3}(?:去不了|没去)";
+    private static final String REMARK = "[他她](?!们)|老人|.{0,4}(?:大爷|大妈|爷爷|奶奶).|.{0,3}(?:去不了|没去)|.{0,12}换个?人去";
 
     /** Matches every line that may contain a finding. */
     static final String ANY = "(?<words>(?=.{0,60}?(?:" + String.join("|", NOT_REACHED, NO_ANSWER, REACHED, SEEN) + ")|"
@@ -32,7 +32,7 @@ final class FindingParser {
     static Optional<Visit.Finding> parse(String words) {
         if (has(
                 REACHED + "|" + SEEN,
-                words.replaceAll(NOT_REACHED + "|" + NO_ANSWER + "|去看?过了(?=.*[没不无](?!事|错))", ""))) {
+                words.replaceAll(NOT_REACHED + "|" + NO_ANSWER + "|(?:去看?|看)过了(?=.*[没不无](?!事|错))", ""))) {
             return !besides(words).matches(HARMLESS)
                             || has(NOT_REACHED + "|" + NO_ANSWER, words)
                             || words.matches("我?去过了")

@@ -47,6 +47,7 @@
     <zxing.version>3.5.4</zxing.version>
     <htmx.version>2.0.10</htmx.version>
     <tabler.version>1.4.0</tabler.version>
+    <codemirror.version>5.65.19</codemirror.version>
     <uplot.version>1.6.30</uplot.version>
     <axe-core.version>4.10.2</axe-core.version>
     <wxjava.version>4.7.0</wxjava.version>
@@ -431,6 +432,12 @@
                   <artifactId>tabler__core</artifactId>
                   <version>${tabler.version}</version>
                   <includes>META-INF/maven/**/pom.properties,**/dist/css/tabler.min.css</includes>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.webjars.npm</groupId>
+                  <artifactId>codemirror</artifactId>
+                  <version>${codemirror.version}</version>
+                  <includes>META-INF/maven/**/pom.properties,**/LICENSE,**/lib/codemirror.*,**/mode/yaml/yaml.js,**/addon/hint/show-hint.*</includes>
                 </artifactItem>
                 <artifactItem>
                   <groupId>com.github.codemonstur</groupId>

@@ -1,4 +1,4 @@
-# 8: is a name of the house
+# 8: is reserved
 dialog: name-of-the-house
 title: 试试
 purpose: 试试

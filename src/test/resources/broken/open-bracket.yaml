@@ -1,4 +1,4 @@
-# 4: not readable as YAML
+# 3: is not closed
 dialog: open-bracket
 title: [没有合上
 purpose: 试试

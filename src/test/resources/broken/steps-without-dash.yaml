@@ -1,4 +1,4 @@
-# 8: must be a list
+# 8: needs "- "
 dialog: steps-without-dash
 title: 试试
 purpose: 试试

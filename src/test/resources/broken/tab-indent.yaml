@@ -1,4 +1,4 @@
-# 9: not readable as YAML
+# 9: or a tab
 dialog: tab-indent
 title: 试试
 purpose: 试试

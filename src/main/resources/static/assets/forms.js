@@ -49,8 +49,9 @@ on('focusin', '[data-picker]', async field => {
   field.picker = new AirDatepicker(field, {
     locale: { days, daysShort: days, daysMin: days, months, monthsShort: months, dateFormat: 'yyyy-MM-dd', timeFormat: 'HH:mm', firstDay: 1 },
     navTitles: { days: 'yyyy · MMMM' },
-    startDate: isNaN(value) ? new Date(new Date().setMinutes(0)) : value,
+    startDate: isNaN(value) ? field.form.elements.start?.picker?.selectedDates[0] ?? new Date(new Date().setHours(9, 0)) : value,
     selectedDates: isNaN(value) ? false : [value],
+    minDate: 'future' in field.dataset ? new Date() : '',
     timepicker: kind !== 'date', onlyTimepicker: kind === 'time', minutesStep: 5, autoClose: kind === 'date',
     position: `${field.getBoundingClientRect().top > innerHeight / 2 ? 'top' : 'bottom'} ${field.getBoundingClientRect().left > innerWidth - 260 ? 'right' : 'left'}`,
     onSelect: () => field.dispatchEvent(new Event('input', { bubbles: true }))

@@ -91,7 +91,8 @@
       // The ticket's version is that of the page around the form, which is what the clerk sees.
       node.querySelectorAll('input[type=hidden]').forEach(function (field) {
         const updated = update.querySelector('input[type=hidden][name="' + field.name + '"]');
-        if (updated) { field.value = updated.value; }
+        // A form that replaces a text must first hear that the text has changed.
+        if (updated && (!node.matches('[data-replaces]') || document.getElementById('problem'))) { field.value = updated.value; }
       });
       return false;
     },
@@ -160,6 +161,7 @@
   });
 
   const url = document.body.dataset.live;
-  if (url) { connect(url); }
+  // Before that, htmx and the modules do not listen yet.
+  if (url) { document.addEventListener('DOMContentLoaded', function () { connect(url); }); }
   toBottom();
 })();

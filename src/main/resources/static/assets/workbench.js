@@ -69,24 +69,46 @@ function refreshQueue() {
 let shown = location.pathname;
 let matterRequest = 0;
 const changedMeanwhile = new Set();
-const unsent = new Map();
-const fieldId = field => `${field.form.getAttribute('action')} ${field.name}`;
+let sending = Promise.resolve();
+
+// What was typed and not sent waits for its matter, also through a reload. Each entry has the fields of one form.
+const unsent = new Map(JSON.parse(sessionStorage.getItem('unsent')));
+const formId = form => `${form.getAttribute('action')} ${form.id}`;
+const fieldsOf = form => all('input:not([type=hidden]), select, textarea', form);
+
+function keepUnsent() {
+  all('form[data-live-ignore]:not([data-replaces])', matter).filter(form => fieldsOf(form).length && !form.sending)
+    .forEach(form => unsent.set(formId(form), fieldsOf(form).map(({ value, checked, files }) => ({ value, checked, files }))));
+}
+
+function restoreUnsent() {
+  for (const form of all('form', matter).filter(each => unsent.get(formId(each))?.length === fieldsOf(each).length)) {
+    fieldsOf(form).forEach((field, i) => {
+      const { value, checked, files } = unsent.get(formId(form))[i];
+      if (files instanceof FileList) {
+        field.files = files;
+        field.dispatchEvent(new Event('change', { bubbles: true }));
+      } else if (!files) {
+        Object.assign(field, field.matches('[type=checkbox], [type=radio]') ? { checked } : { value });
+      }
+    });
+    form.dataset.liveIgnore = '';
+    unsent.delete(formId(form));
+    reveal(form);
+  }
+  matter.dataset.mode = one('#note')?.value ? 'note' : 'reply';
+}
 
 function refreshMatter() {
   if (changedMeanwhile.has('0') || changedMeanwhile.has(one('#matter-head')?.dataset.resident)) { htmx.trigger(document.body, 'matter-changed'); }
 }
 
 function replaceMatter(page, path) {
-  all('[data-live-ignore] textarea', matter).forEach(field => unsent.set(fieldId(field), field.value));
+  keepUnsent();
   shown = path;
   document.title = page.title;
   htmx.swap(matter, one('#matter', page).innerHTML, { swapStyle: 'innerHTML', settleDelay: 0 });
-  for (const field of all('textarea', matter).filter(each => unsent.has(fieldId(each)))) {
-    field.value = unsent.get(fieldId(field));
-    field.form.dataset.liveIgnore = '';
-    unsent.delete(fieldId(field));
-    reveal(field);
-  }
+  restoreUnsent();
   showPane(one('#matter', page).dataset.pane);
   refreshMatter();
 }
@@ -107,6 +129,7 @@ export function unfold(id) {
 }
 
 export async function openMatter(address) {
+  await sending;
   const url = new URL(address, location);
   const own = ++matterRequest;
   if (url.pathname !== location.pathname) { history.pushState(null, '', url.pathname); }
@@ -146,7 +169,6 @@ async function submit(form, button) {
   if (!one('#matter', page)) { location.href = response.url; return; }
   if (!inMatter) { button?.blur(); }
   loadQueue();
-  if (!problem) { texts.forEach(([field]) => unsent.delete(fieldId(field))); }
   if (own !== matterRequest || problem && inMatter && path !== shown) {
     if (problem) { toast(problem.textContent); }
     return;
@@ -168,7 +190,7 @@ async function submit(form, button) {
   if (form.closest('#composer') && form.contains(focused)) { one('textarea', form)?.focus(); }
   if (form.dataset.done) {
     toast(form.dataset.done, ' ', one('#undo-form', page) ? undoButton(one('#undo-form', page)) : '');
-    if (!hasMouse.matches) { showPane('queue'); } else if (next) { await openMatter(next.href); }
+    if (!hasMouse.matches) { showPane('queue'); } else if (next) { openMatter(next.href); }
   }
 }
 
@@ -206,7 +228,7 @@ if (matter) {
     event.preventDefault();
     if (form.sending) { return; }
     form.sending = true;
-    submit(form, event.submitter).catch(failed).finally(() => { form.sending = false; });
+    sending = submit(form, event.submitter).catch(failed).finally(() => { form.sending = false; });
   });
   on('click', '[data-set-pane]', button => showPane(button.dataset.setPane));
   addEventListener('popstate', () => openMatter(location.href));
@@ -240,6 +262,17 @@ if (matter) {
   setInterval(refreshQueue, 60_000);
 
   if (!one('#rows')) { loadQueue(); } else if (hasMouse.matches && !location.search) { one('#search').focus(); }
+  addEventListener('pagehide', () => {
+    keepUnsent();
+    sessionStorage.setItem('unsent', JSON.stringify([...unsent]));
+  });
+  on('submit', '[action="/logout"]', () => { matter.replaceChildren(); unsent.clear(); });
+  on('click', '.editable > summary, #save-view > summary', summary => setTimeout(() => fieldsOf(summary.parentElement)[0].focus()));
+  on('change', '#words, #report-words', async ({ form, value }) => {
+    const suggested = await (await request(`/inbox/report-suggestion?${new URLSearchParams({ words: value.slice(0, 200) })}`)).json();
+    Object.entries(suggested).forEach(([name, text]) => { form.elements[name].value ||= text; });
+  });
+  restoreUnsent();
   markRows();
   unfold(location.hash.slice(1));
 }

@@ -39,6 +39,16 @@ public final class Sounds {
                         .toList());
     }
 
+    /** Spells words in pinyin, without tones and blanks. Other characters stay. */
+    public static String spell(String words) {
+        return words.codePoints()
+                .mapToObj(Character::toString)
+                .map(character -> PinyinTones.defaults()
+                        .toneList(character, WITHOUT_TONES)
+                        .get(0))
+                .collect(Collectors.joining());
+    }
+
     /** The most usual syllable of a character. */
     public static String one(char character) {
         return of(character).get(0);

@@ -6,7 +6,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.bandeng.data.Sql;
 import org.bandeng.dialog.ConversationState;
+import org.bandeng.dialog.Result;
 import org.bandeng.dialog.json.DialogJson;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,10 +31,12 @@ public class DialogHistory {
 
     private final DatabaseClient database;
     private final Clock clock;
+    private final Sql sql;
 
-    DialogHistory(DatabaseClient database, Clock clock) {
+    DialogHistory(DatabaseClient database, Clock clock, Sql sql) {
         this.database = database;
         this.clock = clock;
+        this.sql = sql;
     }
 
     /**
@@ -131,34 +135,37 @@ public class DialogHistory {
     }
 
     /**
-     * How often something happened at a question.
+     * To how many residents something happened at a question.
      *
      * @param step the slot that is asked for
-     * @param what {@code asked}, {@code waiting} (now), or how it ended there: {@code person}, {@code cancelled}, {@code put-by}
+     * @param what {@code asked}, {@code answered}, {@code corrected}, {@code waiting} (now), or how it ended there: {@code person}, {@code cancelled}, {@code put-by}
      */
     public record Count(String dialog, String step, String what, long times) {}
 
     /** What happened at the questions of all dialogs since some moment. */
     public Flux<Count> counts(Instant since) {
-        return database.sql("""
-                        select dialog, step, 'asked' as what, count(*) as times from dialog_turn
-                        where at >= :since and step <> '' group by dialog, step
-                        union all
-                        select dialog_before, step_before, ending, count(*) from dialog_turn
-                        where at >= :since and ending in ('person', 'cancelled', 'put-by') and step_before <> ''
-                        group by dialog_before, step_before, ending
-                        union all
-                        select t.dialog, t.step, 'waiting', count(*) from conversation_wait w
-                        cross join lateral (
-                            select dialog, step from dialog_turn where resident_id = w.resident_id order by id desc limit 1) t
-                        where t.step <> '' group by t.dialog, t.step""")
-                .bind("since", since)
-                .map(row -> new Count(
-                        row.get("dialog", String.class),
-                        row.get("step", String.class),
-                        row.get("what", String.class),
-                        row.get("times", Long.class)))
-                .all();
+        return sql.query(Count.class, """
+                select dialog, step, what, count(distinct resident_id) as times from (
+                    select resident_id, dialog, step, 'asked' as what from dialog_turn where at >= $1
+                    union all select resident_id, dialog_before, step_before, ending from dialog_turn where at >= $1 and ending in ('person', 'cancelled', 'put-by')
+                    union all select resident_id, dialog_before, slot, case why when $2 then 'corrected' else 'answered' end
+                        from dialog_turn, jsonb_to_recordset(trace) note (what text, why text), split_part(what, ' = ', 1) slot
+                        where at >= $1 and (why = $2 or slot = step_before and why <> $3)
+                    union all select w.resident_id, t.dialog, t.step, 'waiting' from conversation_wait w,
+                        lateral (select dialog, step from dialog_turn where resident_id = w.resident_id order by id desc limit 1) t) events
+                where step <> '' group by dialog, step, what""", since, Result.Note.CORRECTED, Result.Note.MISSED);
+    }
+
+    /** Words that were not understood; {@code dialog} and {@code step} are empty if they began a conversation. */
+    public record Miss(String dialog, String step, String words, long times) {}
+
+    /** Returns missed answers, and first words that only a catch-all script took; the 500 most frequent. */
+    public Flux<Miss> misses(Instant since, List<String> catchAll) {
+        return sql.query(Miss.class, """
+                select dialog_before as dialog, step_before as step, m.content as words, count(*) as times from dialog_turn t join message m on m.id = t.message_id
+                where t.at >= $1 and m.kind in ('text', 'voice') and length(m.content) between 2 and 100 and (t.first and t.dialog = any($2)
+                    or exists (select from jsonb_to_recordset(trace) note (what text, why text) where why = $3 or t.first and substr(what, 3) = any($2)))
+                group by 1, 2, 3 order by times desc, max(t.id) desc limit 500""", since, catchAll, Result.Note.MISSED);
     }
 
     /** How many conversations ended in each dialog since some moment, and how: {@code done}, {@code person}, {@code cancelled}, {@code put-by}. */

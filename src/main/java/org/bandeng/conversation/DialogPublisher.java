@@ -1,6 +1,7 @@
 package org.bandeng.conversation;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -15,7 +16,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
-import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.community.StaffId;
@@ -52,6 +54,8 @@ public class DialogPublisher {
     private final DialogVersions versions;
     private final StaffCorrections staffCorrections;
     private final Clock clock;
+    private static final Pattern MENU_CLICK = Pattern.compile("click: *\"?([^\\s,}\"]+)");
+
     /** One release is made of the other, so one at a time. */
     private final Semaphore turn = new Semaphore(1);
 
@@ -72,6 +76,7 @@ public class DialogPublisher {
     /** Keeps what is published now, and makes known again what conversations from before the start may run in. */
     @EventListener(ApplicationReadyEvent.class)
     void begin() {
+        DialogFiles.misnamed(dialogs.folder()).forEach(problem -> LOG.warn("{}", problem));
         Map<String, FileTime> stamps = stamps();
         seen = folderIsPublished() ? stamps : Map.of();
         keep(dialogs.release().texts(), null, "")
@@ -153,22 +158,65 @@ public class DialogPublisher {
      * @return the release that it would make
      */
     public Mono<DialogRelease> tried(String file, String text) {
-        return Mono.fromCallable(() -> checked(with(file, text))).subscribeOn(Schedulers.boundedElastic());
+        return draft(file, text)
+                .doOnNext(next -> walk(next, dialogs.release()))
+                .map(next -> next.knowing(dialogs.taught()));
+    }
+
+    /** Reads a text for a file on a worker thread, without walking its script. */
+    public Mono<DialogRelease> draft(String file, String text) {
+        return Mono.fromCallable(() -> DialogRelease.of(dialogs.name(), with(file, text)))
+                .subscribeOn(Schedulers.boundedElastic());
+    }
+
+    /** Throws a {@link ProblemsException} if the present text is not the revision that a change was made from. */
+    public static void requireUnchanged(String file, String base, String present) {
+        if (!base.equals(DialogFiles.revision(present))) {
+            throw new ProblemsException(List.of(new Problem(
+                    file,
+                    1,
+                    1,
+                    "somebody else has changed this meanwhile; open the page again in a new window and compare")));
+        }
+    }
+
+    /** Removes a script that nothing else needs, with its stories. Its versions stay, so it can be published again. */
+    public Mono<Void> unpublish(String file) {
+        return alone(Mono.fromCallable(() -> {
+                    Map<String, String> texts = new HashMap<>(dialogs.release().texts());
+                    texts.remove(file);
+                    DialogRelease next = checked(texts);
+                    Files.deleteIfExists(dialogs.folder().resolve(file));
+                    Files.deleteIfExists(dialogs.folder().resolve(file.replace(".yaml", ".test.yaml")));
+                    return next;
+                })
+                .onErrorMap(IOException.class, UncheckedIOException::new)
+                .doOnNext(dialogs::publish)
+                .then());
     }
 
     /**
      * Publishes a text for a file and saves it in the folder.
      *
+     * @param base the revision that the text was made from
      * @return completes when residents meet it; fails with {@link ProblemsException} if something is wrong with it, and with
      *     {@link java.io.UncheckedIOException} if the folder cannot be written to
      */
-    public Mono<Void> publish(String file, String text, StaffId staff, String note) {
-        return publish(file, () -> text, staff, note);
+    public Mono<Void> publish(String file, String base, String text, StaffId staff, String note) {
+        return publish(
+                file,
+                present -> {
+                    requireUnchanged(file, base, present);
+                    return text;
+                },
+                staff,
+                note);
     }
 
     /** The same, with a text that is made of what is published at that moment: of two changes at once, none is lost. */
-    public Mono<Void> publish(String file, Supplier<String> next, StaffId staff, String note) {
-        return alone(Mono.fromCallable(next::get)
+    public Mono<Void> publish(String file, UnaryOperator<String> next, StaffId staff, String note) {
+        return alone(Mono.fromCallable(
+                        () -> next.apply(dialogs.release().texts().getOrDefault(file, "")))
                 .flatMap(text -> Mono.fromCallable(() -> checked(with(file, text)))
                         .flatMap(
                                 release -> keep(Map.of(file, text), staff, note).thenReturn(release))
@@ -198,6 +246,7 @@ public class DialogPublisher {
 
     /** Something was saved in the folder. */
     private Mono<Void> saved() {
+        DialogFiles.misnamed(dialogs.folder()).forEach(problem -> LOG.warn("{}", problem));
         Map<String, String> before = dialogs.release().texts();
         try {
             Map<String, String> texts = DialogFiles.texts(dialogs.folder());
@@ -240,6 +289,19 @@ public class DialogPublisher {
      * @throws ProblemsException if anything is wrong with it
      */
     private static void walk(DialogRelease next, DialogRelease before) {
+        // The menu is read at the start, which would fail without the script of one of its entries.
+        MENU_CLICK
+                .matcher(next.texts().getOrDefault("menu.yaml", ""))
+                .results()
+                .map(click -> click.group(1))
+                .filter(word -> next.scripts().startedBy(word).isEmpty())
+                .forEach(word -> before.scripts().startedBy(word).ifPresent(script -> {
+                    throw new ProblemsException(List.of(Problem.at(
+                            script.head().file(),
+                            next.texts().getOrDefault(script.name() + ".yaml", ""),
+                            "start:",
+                            "the account's menu needs \"%s\" under \"start\"".formatted(word))));
+                }));
         if (ShippedDialogs.areAll(next.texts())) {
             return;
         }
@@ -273,7 +335,8 @@ public class DialogPublisher {
         Map<String, FileTime> stamps = new HashMap<>();
         List<Path> files = new ArrayList<>();
         try (Stream<Path> all = Files.list(dialogs.folder())) {
-            all.filter(DialogFiles::isContent).forEach(files::add);
+            all.filter(file -> DialogFiles.isContent(file) || file.toString().endsWith(".yml"))
+                    .forEach(files::add);
             for (Path file : files) {
                 stamps.put(file.getFileName() + " " + Files.size(file), Files.getLastModifiedTime(file));
             }

@@ -34,7 +34,7 @@ public class DialogVersions {
             long id, String file, String revision, String content, Instant at, String staff, String note) {}
 
     /** Keeps a text, unless it is the one that was published last; returns 1 if it was kept. */
-    Mono<Long> keep(String file, String revision, String content, @Nullable StaffId staff, String note) {
+    public Mono<Long> keep(String file, String revision, String content, @Nullable StaffId staff, String note) {
         return database.sql("""
                         insert into dialog_version (file, revision, content, published_at, staff_id, note)
                         select :file, :revision, :content, :at, nullif(:staff, 0), :note
@@ -92,5 +92,12 @@ public class DialogVersions {
                 row.get("published_at", Instant.class),
                 row.get("staff", String.class),
                 row.get("note", String.class));
+    }
+
+    /** The files that were ever published on a page. */
+    public Flux<String> writtenByStaff() {
+        return database.sql("select distinct file from dialog_version where staff_id is not null order by file")
+                .mapValue(String.class)
+                .all();
     }
 }

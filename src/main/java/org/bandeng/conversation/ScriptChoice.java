@@ -1,5 +1,6 @@
 package org.bandeng.conversation;
 
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -55,8 +56,6 @@ record ScriptChoice(DialogRelease release, String opinion) {
 
     private static final Pattern CLAUSE = Pattern.compile("[，,。！!？?；;\\s]+");
 
-    private static final int SPECIFIC = 3;
-
     /** Fewer letters say nothing by which anybody could be sent. */
     private static final int TELLING = 4;
 
@@ -71,8 +70,8 @@ record ScriptChoice(DialogRelease release, String opinion) {
         if (inDialog && AnswerPatterns.isRefusal(words)) {
             return "";
         }
-        Optional<Script> category =
-                named(words).or(() -> analysis.sureCategory().flatMap(release.scripts()::named));
+        Optional<Script> category = named(words).filter(Script::asksForPlace).or(() -> analysis.sureCategory()
+                .flatMap(release.scripts()::named));
         boolean matter = category.filter(Script::isMatter).isPresent();
         if (category.isPresent() && !matter && analysis.stage() == Analysis.Stage.VERBATIM) {
             return category.get().name();
@@ -94,6 +93,18 @@ record ScriptChoice(DialogRelease release, String opinion) {
                 && !SUBJECT_ALONE.matcher(words.strip()).matches()
                 && (!matter && !RHETORICAL.matcher(words).find() || intent.probability() >= CLEAR)
                 && (letters(words) >= TELLING || intent.probability() >= PROBABLE);
+        Optional<Script> own = ownScript(words, analysis)
+                .filter(script -> !(asks
+                        && script.isMatter()
+                        && (script.asksForPlace() && !AnswerPatterns.namesTrouble(words)
+                                || release.understanding()
+                                        .answer(words)
+                                        .filter(entry -> script.isNamedIn(
+                                                entry.questions().toString()))
+                                        .isPresent())));
+        if (own.isPresent() && !inDialog) {
+            return own.get().name();
+        }
         // 3号楼门口扔了个旧床垫 does not ask where old furniture goes.
         boolean reports = intent.kind() == Intent.REPORT && analysis.place().named();
         if (asks
@@ -114,6 +125,17 @@ record ScriptChoice(DialogRelease release, String opinion) {
                 .orElse("");
     }
 
+    /** An office's small script gets the messages with its word. Something broken goes only to a script that sends somebody to a place. */
+    private Optional<Script> ownScript(String words, Analysis analysis) {
+        List<String> likely =
+                analysis.guesses().stream().map(Analysis.Guess::category).toList();
+        return release.scripts().all().stream()
+                .filter(script -> script.hasFewExamples()
+                        && script.isNamedIn(words)
+                        && (script.isMatter() && script.asksForPlace() || !AnswerPatterns.namesTrouble(words)))
+                .min(Comparator.comparingInt(script -> likely.indexOf(script.name())));
+    }
+
     /** 你找个师傅来 ends many a long report, and asks for no talk. */
     private double needed(Intent intent, String words) {
         if (intent != Intent.PERSON) {
@@ -125,8 +147,7 @@ record ScriptChoice(DialogRelease release, String opinion) {
     /** The only matter that has a long word for itself (晾衣架): a new script is found although others have more examples. */
     private Optional<Script> named(String words) {
         List<Script> named = release.scripts().matters().stream()
-                .filter(script -> script.head().about().stream()
-                        .anyMatch(about -> about.length() >= SPECIFIC && words.contains(about)))
+                .filter(script -> script.isNamedIn(words))
                 .toList();
         return named.size() == 1 ? Optional.of(named.get(0)) : Optional.empty();
     }

@@ -12,7 +12,7 @@ import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 
 /** The scripts that come with the program. They were checked when it was built, and need not be checked again. */
-final class ShippedDialogs {
+public final class ShippedDialogs {
 
     private ShippedDialogs() {}
 
@@ -51,5 +51,10 @@ final class ShippedDialogs {
         } catch (IOException e) {
             throw new UncheckedIOException("The packaged script " + file + " cannot be read", e);
         }
+    }
+
+    /** Whether a file comes with the program. */
+    public static boolean contains(String file) {
+        return new ClassPathResource("dialogs/" + file).exists();
     }
 }

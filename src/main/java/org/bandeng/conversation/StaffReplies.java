@@ -73,7 +73,7 @@ public class StaffReplies {
     }
 
     /**
-     * Shows a resident a picture; from then on the person answers and not the bot.
+     * Shows a resident a picture. It answers no question, so the conversation stays with whoever has it.
      *
      * @param picture our id of it
      */
@@ -82,9 +82,7 @@ public class StaffReplies {
                 new OutgoingMessage.Options("reply", Map.of(), Map.of(), picture, ticketId, null, null, false, false);
         return told(
                 resident,
-                residents
-                        .handOver(resident)
-                        .then(outbox.put(OutgoingMessage.fromStaff(resident, staff, "", options)))
+                outbox.put(OutgoingMessage.fromStaff(resident, staff, "", options))
                         .then());
     }
 

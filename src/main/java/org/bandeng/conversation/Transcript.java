@@ -105,7 +105,7 @@ public class Transcript {
                         select m.content from message m join resident r on r.id = m.resident_id
                         where m.resident_id = :resident and m.direction = 'in' and m.kind in ('text', 'voice')
                           and m.created_at >= r.with_staff_since
-                          and m.id > coalesce((select max(s.id) from message s where s.resident_id = :resident and s.author = 'staff'), 0)
+                          and m.id > coalesce((select max(s.id) from message s where s.resident_id = :resident and s.author = 'staff' and s.media_id is null), 0)
                         order by m.id desc limit 10""")
                 .bind("resident", resident.value())
                 .mapValue(String.class)

@@ -372,7 +372,7 @@ final class DialogStackRunner {
             if (!now.value().equals(before.value()) || !now.text().equals(before.text())) {
                 changed = changed.with(question.slot(), now);
                 said.add(phrase("changed", Map.of("label", question.label(), "value", now.text())));
-                note(question.slot() + " = " + now, "更正");
+                note(question.slot() + " = " + now, Result.Note.CORRECTED);
             }
         }
         if (said.isEmpty()) {
@@ -462,6 +462,7 @@ final class DialogStackRunner {
         DialogFrame there = top.back();
         Script script = scripts.of(there).orElseThrow();
         Step step = script.steps().get(there.at());
+        note(script.nameOf(there.at()) + " = ?", Result.Note.CORRECTED);
         if (step instanceof Step.Ask ask) {
             say(phrase("once-more", Map.of("label", ask.question().label())));
             put(there.without(

@@ -33,5 +33,12 @@ public record Result(
      * @param what such as {@code lamp = corridor}
      * @param why such as “楼道”
      */
-    public record Note(String what, String why) {}
+    public record Note(String what, String why) {
+
+        /** The reason for an answer that the resident has changed. The figures count it. */
+        public static final String CORRECTED = "更正";
+
+        /** The reason for a question that is asked again. */
+        public static final String MISSED = "没听懂";
+    }
 }

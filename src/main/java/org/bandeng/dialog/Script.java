@@ -141,4 +141,14 @@ public record Script(Head head, List<Step> steps, List<Line> lines) {
                 ? ask.question().slot()
                 : at.getClass().getSimpleName().toLowerCase(java.util.Locale.ROOT);
     }
+
+    /** Whether words contain one of its {@code about} words that is long enough to mean nothing else: 晾衣架, but not 灯. */
+    public boolean isNamedIn(String words) {
+        return head.about().stream().anyMatch(about -> about.length() >= 3 && words.contains(about));
+    }
+
+    /** Whether it has too few examples to win against scripts with hundreds, as most scripts of an office have. */
+    public boolean hasFewExamples() {
+        return head.examples().size() < 100;
+    }
 }

@@ -431,6 +431,7 @@ final class ScriptRunner {
                 return waitAfter(question, fill(question.text()));
             }
         }
+        dialogStackRunner.note(question.slot() + " = ?", Result.Note.MISSED);
         state = state.missed();
         if (question.optional() && state.tries() > TRIES_OF_OPTIONAL) {
             return skip(question);

@@ -61,7 +61,7 @@ public class ConversationController {
     private final Media media;
     private final Corrections corrections;
     private final DraftController drafts;
-    private final CannedAnswerController answers;
+    private final CannedAnswerRepository answers;
     private final OpenDialogs openDialogs;
     private final TicketFormatter words;
     private final Times times;
@@ -82,7 +82,7 @@ public class ConversationController {
             Media media,
             Corrections corrections,
             DraftController drafts,
-            CannedAnswerController answers,
+            CannedAnswerRepository answers,
             OpenDialogs openDialogs,
             TicketFormatter words,
             Times times,

@@ -101,4 +101,13 @@ public class Corrections {
             return !read.named() || read.places().equals(List.of(place));
         });
     }
+
+    /** The most probable category of words; empty for none. */
+    public String categoryOf(String words) {
+        return dialogs.release().categoriesOf(words).stream()
+                .filter(categories()::containsKey)
+                .findFirst()
+                .filter(any -> !words.isBlank())
+                .orElse("");
+    }
 }

@@ -75,4 +75,9 @@ class NoteRepository implements PersonalDataStore {
     public Mono<Void> erase(long resident) {
         return sql.execute("delete from resident_note where resident_id = $1", resident);
     }
+
+    @Override
+    public Mono<Void> expire(Instant before) {
+        return sql.execute("delete from resident_note where at < $1", before);
+    }
 }

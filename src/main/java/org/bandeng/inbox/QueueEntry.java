@@ -45,7 +45,8 @@ record QueueEntry(
         MENTIONED,
         DOORSTEP,
         CALLBACK,
-        NONE, TALKING,
+        NONE,
+        TALKING,
         UNFINISHED
     }
 

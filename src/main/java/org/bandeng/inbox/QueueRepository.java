@@ -34,12 +34,13 @@ class QueueRepository {
                     or exists (select 1 from tickets t where t.resident_id = r.id)
                     or exists (select 1 from ticket_follower f join tickets t on t.id = f.ticket_id where f.resident_id = r.id))),
                 with_staff as (
-                    select r.id, r.with_staff_since as began, reply.staff_id, reply.id is null or next.created_at is not null as waits,
+                    select r.id, r.with_staff_since as began, reply.staff_id,
+                    reply.id is null or next.created_at is not null as waits,
                         coalesce(next.created_at, reply.created_at, r.with_staff_since) as since
                     from residents r
-                    left join lateral (select * from message where resident_id = r.id and author = 'staff' order by id desc limit 1) reply on reply.created_at >= r.with_staff_since
+                    left join lateral (select * from message where resident_id = r.id and author = 'staff' and media_id is null order by id desc limit 1) reply on reply.created_at >= r.with_staff_since
                     left join lateral (select created_at from message where resident_id = r.id and id > reply.id and direction = 'in'
-                        and kind not in ('event', 'report', 'sealed') order by resident_id, id limit 1) next on true
+                        and kind not in ('event', 'report', 'sealed') and content !~ '^(好的?|嗯|谢谢|多谢|收到|知道|辛苦|[您你了啦，。！ ])+$' order by resident_id, id limit 1) next on true
                     where r.with_staff_since is not null)
                 """;
 
@@ -60,7 +61,7 @@ class QueueRepository {
     /** The conversations that need somebody. Each stands in the row of its resident's latest open ticket, if there is one. */
     private static final String CONVERSATIONS = """
                 , conversations as (
-                    select t.id as ticket_id, c.id as resident_id, c.reason, c.since, c.began, case when t.id is null then c.staff_id else t.assignee_id end as owner_id from (
+                    select t.id as ticket_id, c.id as resident_id, c.reason, c.since, c.began, coalesce(c.staff_id, t.assignee_id) as owner_id from (
                         select id, case when waits then 'waiting' else 'talking' end as reason, since, began - interval '30 minutes' as began, staff_id
                             from with_staff where waits or since > $5 - interval '1 day'
                         union all select r.id, 'doorstep', d.created_at, null, null from doorstep_task d join residents r on r.id = resident_id where done_at is null
@@ -200,7 +201,9 @@ class QueueRepository {
         return query(Alert.class, reader, """
                 (select number::text as id, true as emergency, '/inbox/tickets/' || number as path, number || ' ' || title as subject
                     from tickets where open and urgent and status in ('opened', 'dispatched') order by opened_at desc limit 100)
-                union all (select id || '@' || extract(epoch from since), false, '/inbox/residents/' || id, '' from with_staff where waits order by since desc limit 100)""");
+                union all (select id || '@' || extract(epoch from since), false, coalesce(
+                    (select '/inbox/tickets/' || number from tickets t where t.resident_id = w.id and open order by urgent desc, id desc limit 1), '/inbox/residents/' || id), ''
+                    from with_staff w where waits order by since desc limit 100)""");
     }
 
     private <T> Flux<T> query(Class<T> type, Reader reader, String statement, Object... more) {

@@ -93,6 +93,7 @@ class ResidentController {
         String room = form.optional("room", 10);
         ValidationException.require(!form.has("phone") || phone.matches("[0-9]{7,15}"), "phone", "phone");
         ValidationException.require(!Mentions.isIn(room), "invalid", "room");
+        ValidationException.require(room.isEmpty() || form.has("place"), "place", "place");
         Place home = form.has("place") ? form.place("place") : null;
         return access.mayCall(form.user(), resident)
                 .filter(may -> may)

@@ -4,11 +4,14 @@ import java.io.PrintStream;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.conversation.DialogRelease;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.check.Report;
 import org.bandeng.yaml.Problem;
+import org.bandeng.yaml.ProblemTranslator;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -54,20 +57,23 @@ final class CheckReport {
         return MAPPER.writeValueAsString(report);
     }
 
-    static void print(Report report, PrintStream out) {
-        report.problems().forEach(out::println);
-        report.notes().forEach(note -> out.println("note: " + note));
+    static void print(Report report, PrintStream console, Locale language) {
+        Consumer<String> out = line -> console.println(ProblemTranslator.translate(line, language));
+        report.problems().forEach(problem -> console.println(problem.in(language)));
+        report.notes()
+                .forEach(note ->
+                        console.println(ProblemTranslator.translate("note:", language) + " " + note.in(language)));
         int states =
                 report.explored().stream().mapToInt(Report.Explored::states).sum();
         int turns = report.explored().stream().mapToInt(Report.Explored::turns).sum();
         long whole = report.explored().stream().filter(Report.Explored::whole).count();
         if (report.explored().isEmpty()) {
-            out.println("No script was walked: mend these first.");
+            out.accept("No script was walked: mend these first.");
         } else {
-            out.println("%d scripts walked, %d of them to the end: %d states, %d turns."
+            out.accept("%d scripts walked, %d of them to the end: %d states, %d turns."
                     .formatted(report.explored().size(), whole, states, turns));
         }
         int problems = report.problems().size();
-        out.println(problems == 0 ? "No mistake." : problems == 1 ? "1 mistake." : problems + " mistakes.");
+        out.accept(problems == 0 ? "No mistake." : problems == 1 ? "1 mistake." : problems + " mistakes.");
     }
 }

@@ -8,11 +8,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bandeng.community.FileDirectory;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.conversation.DialogRelease;
@@ -23,6 +26,7 @@ import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.dialog.yaml.DialogSchema;
 import org.bandeng.yaml.Nearest;
 import org.bandeng.yaml.Problem;
+import org.bandeng.yaml.ProblemTranslator;
 import org.bandeng.yaml.ProblemsException;
 
 /**
@@ -45,14 +49,17 @@ public final class DialogCommands {
             dialogs graph [FOLDER] --out=DIRECTORY          draws them all into files, both ways
             dialogs schema                                  prints the JSON Schema of scripts, for editors
 
-            FOLDER is ./dialogs if it is not given.""";
+            FOLDER is ./dialogs if it is not given. Mistakes are told in Chinese, with --english in English.""";
 
     private static final List<String> OPTIONS =
-            List.of("--json", "--accept", "--directory=", "--dialog=", "--out=", "--svg");
+            List.of("--english", "--json", "--accept", "--directory=", "--dialog=", "--out=", "--svg");
 
     private final PrintStream out;
 
-    private DialogCommands(PrintStream out) {
+    private final Locale language;
+
+    private DialogCommands(PrintStream out, Locale language) {
+        this.language = language;
         this.out = out;
     }
 
@@ -71,7 +78,8 @@ public final class DialogCommands {
         List<String> options = List.of(arguments).stream()
                 .filter(each -> each.startsWith("--"))
                 .toList();
-        return Optional.of(new DialogCommands(out).run(words.subList(1, words.size()), options));
+        return Optional.of(new DialogCommands(out, options.contains("--english") ? Locale.ENGLISH : Locale.CHINA)
+                .run(words.subList(1, words.size()), options));
     }
 
     private int run(List<String> words, List<String> options) {
@@ -83,7 +91,7 @@ public final class DialogCommands {
                 .filter(option -> OPTIONS.stream().noneMatch(option::startsWith))
                 .findFirst();
         if (unknown.isPresent()) {
-            out.println("\"%s\" is not known; did you mean \"%s\"?"
+            say("\"%s\" is not known; did you mean \"%s\"?"
                     .formatted(unknown.get(), Nearest.to(unknown.get(), OPTIONS)));
             return NOT_UNDERSTOOD;
         }
@@ -99,7 +107,7 @@ public final class DialogCommands {
             if (options.contains("--json")) {
                 out.println(CheckReport.json(new Report(e.problems(), List.of(), List.of())));
             } else {
-                CheckReport.print(new Report(e.problems(), List.of(), List.of()), out);
+                CheckReport.print(new Report(e.problems(), List.of(), List.of()), out, language);
             }
             return WRONG;
         }
@@ -115,19 +123,24 @@ public final class DialogCommands {
         if (json) {
             out.println(CheckReport.json(report));
         } else {
-            CheckReport.print(report, out);
+            CheckReport.print(report, out, language);
         }
         return report.isFine() ? FINE : WRONG;
     }
 
     private static Report checkFolder(Path folder) {
+        requireNone(DialogFiles.misnamed(folder));
         DialogRelease release = DialogRelease.read(folder);
-        return CheckReport.withExamples(Checker.check(release.scripts()), release);
+        return withWarnings(
+                CheckReport.withExamples(Checker.check(release.scripts()), release), release, script -> true);
     }
 
     private static Report checkFile(Path file) {
         Path folder = Objects.requireNonNull(file.getParent());
         String name = String.valueOf(file.getFileName());
+        requireNone(DialogFiles.misnamed(folder).stream()
+                .filter(problem -> problem.file().endsWith("/" + name))
+                .toList());
         if (!DialogFiles.isContent(file)) {
             throw new ProblemsException(
                     List.of(new Problem(name, 1, 1, "this is no script; give a script or its folder")));
@@ -141,7 +154,30 @@ public final class DialogCommands {
                 .map(Script::name)
                 .filter(script -> !DialogFiles.isScript(name) || name.equals(script + ".yaml"))
                 .collect(Collectors.toSet());
-        return Checker.checkChanged(release.scripts(), changed);
+        return withWarnings(
+                Checker.checkChanged(release.scripts(), changed), release, script -> changed.contains(script.name()));
+    }
+
+    private static Report withWarnings(Report report, DialogRelease release, Predicate<Script> wanted) {
+        return new Report(
+                report.problems(),
+                Stream.concat(
+                                report.notes().stream(),
+                                release.scripts().all().stream()
+                                        .filter(wanted)
+                                        .flatMap(script -> ScriptWarnings.of(script, release).stream()))
+                        .toList(),
+                report.explored());
+    }
+
+    private static void requireNone(List<Problem> problems) {
+        if (!problems.isEmpty()) {
+            throw new ProblemsException(problems);
+        }
+    }
+
+    private void say(String line) {
+        out.println(ProblemTranslator.translate(line, language));
     }
 
     private int schema() {
@@ -154,8 +190,7 @@ public final class DialogCommands {
         Optional<String> directory = option(options, "--out=");
         if (directory.isPresent()) {
             release.scripts().all().forEach(script -> draw(script, Path.of(directory.get())));
-            out.println(
-                    "%d scripts drawn in %s.".formatted(release.scripts().all().size(), directory.get()));
+            say("%d scripts drawn in %s.".formatted(release.scripts().all().size(), directory.get()));
             return FINE;
         }
         Optional<String> name = option(options, "--dialog=");
@@ -163,7 +198,7 @@ public final class DialogCommands {
         if (script.isEmpty()) {
             List<String> names =
                     release.scripts().all().stream().map(Script::name).toList();
-            out.println(
+            say(
                     name.isEmpty()
                             ? "Say which with --dialog=NAME; there are: " + String.join(", ", names)
                             : "There is no dialog \"%s\"; did you mean \"%s\"?"
@@ -203,15 +238,15 @@ public final class DialogCommands {
         mismatches.forEach(out::println);
         for (Script script : release.scripts().all()) {
             coverage.missing(script)
-                    .forEach(missing -> out.println(
-                            "%s: no story: %s".formatted(script.head().file(), missing)));
+                    .forEach(missing ->
+                            say("%s: no story: %s".formatted(script.head().file(), missing)));
         }
         RecoveryScenarios scenarios = new RecoveryScenarios(release, directory(options));
         List<RecoveryScenarios.Failure> failures = scenarios.playAll();
         failures.forEach(out::println);
-        out.println("%d stories, %d mismatches, %s."
+        say("%d stories, %d mismatches, %s."
                 .formatted(stories.size(), mismatches.size(), coverage.summary(release.scripts())));
-        out.println("%d repairs that every script must survive, %d not survived."
+        say("%d repairs that every script must survive, %d not survived."
                 .formatted(scenarios.played(), failures.size()));
         return mismatches.isEmpty() && failures.isEmpty() ? FINE : WRONG;
     }
@@ -233,7 +268,7 @@ public final class DialogCommands {
                 throw new UncheckedIOException("Cannot write the stories of " + dialog, e);
             }
         });
-        out.println("%d files written.".formatted(byFile.size()));
+        say("%d files written.".formatted(byFile.size()));
         return FINE;
     }
 

@@ -89,7 +89,12 @@ final class DialogSimulator {
      * @param deeds what was done outside, looking things up left out
      * @param opened the ticket that was opened; null: none
      */
-    record Turned(List<String> replies, List<String> deeds, DialogAction.@Nullable OpenTicket opened) {}
+    record Turned(
+            List<String> replies,
+            List<String> deeds,
+            DialogAction.@Nullable OpenTicket opened,
+            List<String> steps,
+            List<Result.Note> notes) {}
 
     private @Nullable HomeAddress home(String words) {
         Input.Words input =
@@ -148,12 +153,16 @@ final class DialogSimulator {
         List<String> replies = new ArrayList<>();
         List<String> deeds = new ArrayList<>();
         DialogAction.OpenTicket opened = null;
+        List<String> steps = new ArrayList<>();
+        List<Result.Note> notes = new ArrayList<>();
         for (Input input : inputs) {
             Variables variables = facts();
             Input next = input;
             while (next != null) {
                 Result result = Engine.turn(release.scripts(), state, next, variables);
                 coverage.saw(result.steps());
+                steps.addAll(result.steps());
+                notes.addAll(result.notes());
                 state = DialogJson.state(DialogJson.write(result.state()));
                 replies.addAll(result.replies());
                 DialogAction dialogAction = result.effect();
@@ -165,7 +174,7 @@ final class DialogSimulator {
                 next = dialogAction == null ? null : outcome(dialogAction);
             }
         }
-        return new Turned(replies, deeds, opened);
+        return new Turned(replies, deeds, opened, steps, notes);
     }
 
     private Variables facts() {

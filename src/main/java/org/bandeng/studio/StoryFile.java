@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -39,10 +40,14 @@ final class StoryFile {
      * @throws ProblemsException with every mistake in them
      */
     static List<Story> readAll(Path folder) {
+        return read(folder, name -> name.endsWith(ENDING));
+    }
+
+    static List<Story> read(Path folder, Predicate<String> names) {
         List<Story> stories = new ArrayList<>();
         List<org.bandeng.yaml.Problem> problems = new ArrayList<>();
         try (Stream<Path> files = Files.list(folder)) {
-            for (Path file : files.filter(each -> each.toString().endsWith(ENDING))
+            for (Path file : files.filter(each -> names.test(String.valueOf(each.getFileName())))
                     .sorted()
                     .toList()) {
                 String name = String.valueOf(file.getFileName());

@@ -92,7 +92,7 @@ final class StoryWriter {
     }
 
     /** In quotation marks where YAML would read something else into it. */
-    private static String scalar(String text) {
+    static String scalar(String text) {
         boolean plain = text.matches("[\\p{IsHan}a-zA-Z][^:#\\[\\]{}&*!|>'\"%@`,?-]*")
                 && !List.of("true", "false", "null", "yes", "no", "on", "off", "y", "n")
                         .contains(text.toLowerCase(java.util.Locale.ROOT))

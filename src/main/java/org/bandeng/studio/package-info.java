@@ -1,15 +1,21 @@
 /** Where scripts are tried without a server: stories are played, the whole is checked. */
 @ApplicationModule(
         allowedDependencies = {
+            "chinese",
             "community",
             "conversation",
+            "data",
             "dialog",
+            "dialog :: check",
             "dialog :: json",
             "dialog :: yaml",
+            "inbox",
+            "text",
+            "ticket",
+            "ui",
+            "understanding",
             "web",
             "wechat",
-            "dialog :: check",
-            "understanding",
             "yaml"
         })
 @NullMarked

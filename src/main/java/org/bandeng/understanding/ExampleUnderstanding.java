@@ -33,8 +33,8 @@ public final class ExampleUnderstanding implements Understanding {
     /** The request is in the first words; what follows is detail, and no message may be dear to read. */
     private static final int READ_AT_MOST = 300;
 
-    /** The release that residents meet, the one before it, and one being tried. */
-    private static final int TAUGHT_AT_ONCE = 4;
+    /** The published release and a draft. */
+    private static final int TAUGHT_AT_ONCE = 2;
 
     /** 灯是修好了 可是包装盒丢在楼道 is not about the lamp. */
     private static final Pattern SETTLED =
@@ -47,6 +47,10 @@ public final class ExampleUnderstanding implements Understanding {
 
     private final Map<String, List<String>> examples;
     private final Set<String> requests;
+
+    /** Drafts may push it out of the cache, and no resident must wait for a training. */
+    private volatile @Nullable Learned learned;
+
     private final UUID content;
     private final Cache<String, Categorizer.Guesses> recent =
             Caffeine.newBuilder().maximumSize(REMEMBERED).build();
@@ -91,7 +95,13 @@ public final class ExampleUnderstanding implements Understanding {
     }
 
     private Learned learned() {
-        return LEARNED.get(content, unread -> learned(TrainedModels.shipped().get(examples, false)));
+        Learned known = learned;
+        if (known == null) {
+            known = LEARNED.get(
+                    content, unread -> learned(TrainedModels.shipped().get(examples, false)));
+            learned = known;
+        }
+        return known;
     }
 
     private Learned learned(CharacterModel characters) {
@@ -183,6 +193,7 @@ public final class ExampleUnderstanding implements Understanding {
         if (LEARNED.getIfPresent(content) == null) {
             LEARNED.put(content, learned(TrainedModels.shipped().get(examples, false, trained)));
         }
+        learned = learned();
         beside.join();
     }
 

@@ -44,7 +44,8 @@ class AuditTrail implements WebFilter {
             Rule.of(HttpMethod.POST, "/inbox/staff/{*subject}", AuditLog.Action.STAFF),
             Rule.of(HttpMethod.POST, "/inbox/directory/{*subject}", AuditLog.Action.DIRECTORY),
             Rule.of(HttpMethod.POST, "/inbox/dialogs/{subject}", AuditLog.Action.DIALOGS),
-            Rule.of(HttpMethod.POST, "/inbox/{subject:faq}", AuditLog.Action.DIALOGS),
+            Rule.of(HttpMethod.POST, "/inbox/{subject:faq|answers|hours|routing}", AuditLog.Action.DIALOGS),
+            Rule.of(HttpMethod.POST, "/inbox/dialogs/{subject}/unpublish", AuditLog.Action.DIALOGS),
             Rule.of(HttpMethod.POST, "/inbox/wechat/{*subject}", AuditLog.Action.WECHAT),
             Rule.of(HttpMethod.POST, "/inbox/qr/{*subject}", AuditLog.Action.WECHAT),
             Rule.of(HttpMethod.POST, "/inbox/account/{*subject}", AuditLog.Action.ACCOUNT));
@@ -71,6 +72,11 @@ class AuditTrail implements WebFilter {
 
     private static @Nullable Noted noted(ServerWebExchange exchange) {
         PathContainer path = exchange.getRequest().getPath().pathWithinApplication();
+        // The search shows what residents wrote. Its words may be a telephone number, so they are not recorded.
+        if (path.value().matches("/inbox(?:/rows|/queue)?")
+                && exchange.getRequest().getQueryParams().containsKey("text")) {
+            return new Noted(AuditLog.Action.READ_RESIDENT, "search");
+        }
         for (Rule rule : RULES) {
             PathPattern.PathMatchInfo match =
                     rule.method.equals(exchange.getRequest().getMethod()) ? rule.pattern.matchAndExtract(path) : null;
@@ -96,8 +102,10 @@ class AuditTrail implements WebFilter {
         if (status != null && status.isError()) {
             return Mono.empty();
         }
-        String asked = Optional.ofNullable(exchange.getRequest().getURI().getRawQuery())
-                .orElse("");
+        String asked = noted.action == AuditLog.Action.READ_RESIDENT
+                ? ""
+                : Optional.ofNullable(exchange.getRequest().getURI().getRawQuery())
+                        .orElse("");
         String detail =
                 "%s %s".formatted(AuditLog.told(exchange), decoded(asked)).strip();
         return StaffUser.current()

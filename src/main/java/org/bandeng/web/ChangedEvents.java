@@ -2,6 +2,7 @@ package org.bandeng.web;
 
 import java.time.Duration;
 import org.springframework.http.codec.ServerSentEvent;
+import reactor.core.Exceptions;
 import reactor.core.publisher.Flux;
 
 /** The stream that {@code live.js} listens to: an event {@code changed} at each change. */
@@ -22,6 +23,9 @@ public final class ChangedEvents {
                                 .event("changed")
                                 .build())
                 .mergeWith(heartbeat)
-                .onBackpressureLatest();
+
+                // A page that cannot keep up loses its stream, connects again and reloads.
+                .onBackpressureBuffer(1_000)
+                .onErrorComplete(Exceptions::isOverflow);
     }
 }

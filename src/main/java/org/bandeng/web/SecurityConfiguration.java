@@ -144,6 +144,8 @@ class SecurityConfiguration {
                                 "/inbox/dialogs/**",
                                 "/inbox/audit",
                                 "/inbox/rules",
+                                "/inbox/hours",
+                                "/inbox/routing",
                                 "/inbox/setup/**")
                         .hasRole("ADMIN")
                         .pathMatchers(DISPATCHERS)

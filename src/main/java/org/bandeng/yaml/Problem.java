@@ -1,5 +1,7 @@
 package org.bandeng.yaml;
 
+import java.util.Locale;
+
 /**
  * A mistake in a file, told to the author of its content.
  *
@@ -12,5 +14,23 @@ public record Problem(String file, int line, int column, String message) {
     @Override
     public String toString() {
         return "%s:%d:%d: %s".formatted(file, line, column, message);
+    }
+
+    /** A problem in the first line of a text that contains these words; in line 1 if none does. */
+    public static Problem at(String file, String text, String words, String message) {
+        return new Problem(
+                file,
+                1
+                        + (int) text.chars()
+                                .limit(Math.max(0, text.indexOf(words)))
+                                .filter(sign -> sign == '\n')
+                                .count(),
+                1,
+                message);
+    }
+
+    /** The same problem in Chinese, unless the language is English. */
+    public Problem in(Locale language) {
+        return new Problem(file, line, column, ProblemTranslator.translate(message, language));
     }
 }

@@ -2,14 +2,15 @@ package org.bandeng.yaml;
 
 import java.io.StringReader;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 
@@ -24,12 +25,22 @@ public final class YamlFile {
     private final String name;
     private final List<Problem> problems = new ArrayList<>();
 
+    private final Collection<String> itemKeys;
+    private String source = "";
+
     public YamlFile(String name) {
+        this(name, List.of());
+    }
+
+    /** A file in which some keys only ever begin an item of a list, so that a missing dash can be named. */
+    public YamlFile(String name, Collection<String> itemKeys) {
+        this.itemKeys = itemKeys;
         this.name = name;
     }
 
     /** The file's top level; empty if it is not even a mapping, which is then among the problems. */
     public Optional<YamlMap> read(String text) {
+        source = text;
         LoaderOptions options = new LoaderOptions();
         options.setMaxAliasesForCollections(MAX_ALIASES);
         options.setCodePointLimit(MAX_CHARACTERS);
@@ -41,26 +52,19 @@ public final class YamlFile {
             }
             problems.add(new Problem(name, 1, 1, "this file must be a list of \"name: value\" at its top"));
         } catch (MarkedYAMLException e) {
-            Mark mark = e.getProblemMark();
+            // A key without its colon is noticed only in a later line.
+            Mark mark = String.valueOf(e.getContext()).startsWith("while scanning") && e.getContextMark() != null
+                    ? e.getContextMark()
+                    : e.getProblemMark();
             problems.add(new Problem(
                     name,
                     mark == null ? 1 : mark.getLine() + 1,
                     mark == null ? 1 : mark.getColumn() + 1,
-                    "not readable as YAML: " + e.getProblem() + remedy(text, mark)));
+                    unreadable(e.getProblem())));
+        } catch (YAMLException e) {
+            problems.add(new Problem(name, 1, 1, unreadable(String.valueOf(e.getMessage()))));
         }
         return Optional.empty();
-    }
-
-    /** The colon of Chinese keyboards is no colon to YAML. */
-    private static String remedy(String text, @Nullable Mark mark) {
-        List<String> lines = text.lines().toList();
-        int at = mark == null ? 0 : mark.getLine();
-        boolean chinese =
-                lines.subList(Math.max(0, Math.min(at - 1, lines.size())), Math.min(at + 1, lines.size())).stream()
-                        .anyMatch(line -> line.matches("[ -]*+[a-z ]+：.*"));
-        return chinese
-                ? "; a key ends in the colon \":\" and a blank, not in \"：\""
-                : "; look at the indentation and quotes of this line";
     }
 
     void problem(Node node, String message) {
@@ -72,7 +76,13 @@ public final class YamlFile {
         problems.add(new Problem(name, mark.getLine() + 1, mark.getColumn() + 1 + offset, message));
     }
 
+    private static String unreadable(String why) {
+        return "not readable as YAML: %s; look at the indentation and quotes of this line".formatted(why);
+    }
+
+    /** A typing mistake causes problems in other lines, so it is reported in their place. */
     public List<Problem> problems() {
-        return problems;
+        List<Problem> typos = problems.isEmpty() ? List.of() : YamlLinter.errors(name, source, itemKeys);
+        return typos.isEmpty() ? problems : typos;
     }
 }

@@ -12,7 +12,6 @@ import org.bandeng.support.House;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestProgram;
 import org.bandeng.ticket.TicketListBenchmark;
-import org.springframework.r2dbc.core.DatabaseClient;
 
 /** Asks for the queue and for an empty page in turns, and prints their medians. The arguments are the numbers of all tickets and of open ones. */
 public final class QueueBenchmark {

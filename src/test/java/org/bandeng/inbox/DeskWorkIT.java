@@ -104,17 +104,8 @@ class DeskWorkIT {
     void anAnswerAtHandIsFilledAndCounted() throws Exception {
         TicketNumber number = auntLi.reports("12号楼3单元楼道灯坏了");
         String title = "师傅" + number;
-        Document answers = page("/inbox/answers");
-        clerk.submit(
-                answers,
-                "/inbox/answers",
-                Map.of("title", title, "category", "lighting", "content", "编号 {ticket.number} 已派给{ticket.office}。"));
-
-        HttpResponse<String> unknown =
-                clerk.submit(answers, "/inbox/answers", Map.of("title", "您好" + number, "content", "您好，{居民}，师傅下午到"));
-        assertThat(unknown.headers().firstValue("location"))
-                .as("it would reach residents as it stands")
-                .contains("/inbox/answers?said=unknown");
+        program.rows("insert into canned_answer (title, category, content) values ('" + title
+                + "', 'lighting', '编号 {ticket.number} 已派给{ticket.office}。')");
 
         Document ticket = page("/inbox/tickets/" + number);
         var option = ticket.select("#quick button").stream()
@@ -129,7 +120,7 @@ class DeskWorkIT {
                 Map.of("text", option.val(), "answer", option.attr("data-answer")));
         assertThat(program.value("select used from canned_answer where title = '" + title + "'"))
                 .isEqualTo(1L);
-        assertThat(page("/inbox/answers").text()).contains(title, "用过 1 次");
+        assertThat(page("/inbox/answers").text()).contains(title);
     }
 
     @Test

@@ -75,6 +75,8 @@ class PagesIT {
         pages.put("week", "/inbox/figures/week");
         pages.put("lessons", "/inbox/lessons");
         pages.put("answers", "/inbox/answers");
+        pages.put("hours", "/inbox/hours");
+        pages.put("routing", "/inbox/routing");
         pages.put("faq", "/inbox/faq");
         pages.put("staff", "/inbox/staff");
         pages.put("directory", "/inbox/directory");
@@ -131,7 +133,7 @@ class PagesIT {
                 });
                 if (screen.equals(PC)) {
                     browser.script("localStorage.setItem('theme', 'dark')");
-                    for (String name : List.of("inbox", "ticket", "figures", "staff", "setup")) {
+                    for (String name : List.of("inbox", "ticket", "figures", "staff", "dialog")) {
                         browser.go(program.address() + pages.get(name));
                         look(browser, name + "-dark", screen, found, weights);
                     }

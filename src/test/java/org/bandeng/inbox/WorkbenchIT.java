@@ -84,7 +84,7 @@ class WorkbenchIT extends TownStories {
         hears(auntLi, "已经处理好了");
         desk.awaitWords(".panel-title", other.toString());
         desk.click("#toast button");
-        desk.awaitWords(row, "已派单");
+        desk.awaitWords(row, "已接单");
     }
 
     @Test
@@ -92,6 +92,16 @@ class WorkbenchIT extends TownStories {
         desk.click(row + "[href$=dispatch]");
         desk.press("陈秀英");
         hears(stewardChen, "编号 " + number);
+    }
+
+    @Test
+    void severalTicketsAreAssignedAtOnce() {
+        desk.click(row + "input");
+        desk.fill("#bulk-to", staffId("赵师傅"));
+        desk.type("#bulk-words", "顺路");
+        desk.press("先看看");
+        desk.click("form[action='/inbox/bulk'] button");
+        hears(fitterZhao, "编号 " + number);
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.bandeng.support.ShippedDialogs;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
@@ -107,7 +108,11 @@ class DialogCommandsTest {
 
     private int run(String... arguments) {
         PrintStream out = new PrintStream(console, true, StandardCharsets.UTF_8);
-        return DialogCommands.run(out, arguments).orElseThrow();
+        return DialogCommands.run(
+                        out,
+                        Stream.concat(Stream.of(arguments), Stream.of("--english"))
+                                .toArray(String[]::new))
+                .orElseThrow();
     }
 
     private String said() {

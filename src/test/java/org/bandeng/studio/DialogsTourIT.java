@@ -62,7 +62,7 @@ class DialogsTourIT {
                     .contains("resident: 报修灯", "resident: \"3号楼2单元\"", "category: lighting");
             Path elsewhere = copyOfTheShippedDialogs();
             Files.writeString(elsewhere.resolve("lighting.test.yaml"), story);
-            assertThat(play(elsewhere)).contains(", 0 mismatches");
+            assertThat(play(elsewhere)).contains("，0 处对不上");
             assertThat(phone.complaints()).isEmpty();
         }
     }
@@ -89,14 +89,15 @@ class DialogsTourIT {
             desk.awaitWords(".picture", "正在答 1");
             desk.photograph("dialog-desktop");
 
-            desk.fill("#text", before.replace("- ask: place", "- aks: place"));
+            writes(desk, before.replace("- ask: place", "- aks: place"));
             desk.press("发布");
-            desk.awaitWords("#problems", "did you mean \"ask\"?");
-            desk.awaitWords("#problems", "parking.yaml:");
+            desk.awaitWords("#problems", "是想写“ask”吗？");
+            desk.awaitWords(".CodeMirror .has-problem", "aks: place");
             desk.photograph("dialog-problems-desktop");
+            desk.find("#publish:enabled");
             assertThat(Files.readString(FOLDER.resolve("parking.yaml"))).isEqualTo(before);
 
-            desk.fill("#text", before.replace(asked, willAsk));
+            writes(desk, before.replace(asked, willAsk));
             desk.press("拿真实对话试");
             desk.awaitWords("#replay", willAsk);
             desk.awaitWords("#replay", asked);
@@ -116,7 +117,8 @@ class DialogsTourIT {
             assertThat(early.text("#chat")).contains(asked).doesNotContain(willAsk);
 
             desk.click(".versions a");
-            desk.awaitWords("main", "放进编辑框");
+            await().until(() -> desk.address().contains("version="));
+            desk.awaitWords(".CodeMirror", asked);
             desk.press("发布");
             desk.awaitWords("main", "已发布");
             assertThat(Files.readString(FOLDER.resolve("parking.yaml"))).isEqualTo(before);
@@ -171,6 +173,56 @@ class DialogsTourIT {
             assertThat(dialogs.scripts().named("pets")).isPresent();
             assertThat(dialogs.refused()).isNotNull();
         }
+    }
+
+    @Test
+    void aSecretaryWritesTriesAndPublishesANewScript() throws IOException {
+        try (Browser desk = Browser.open(Browser.DESKTOP);
+                Browser phone = Browser.open(Browser.PHONE)) {
+            desk.go(program.address() + "/inbox/dialogs").logIn("admin");
+            desk.click("#new summary");
+            desk.type("[name=subject]", "快递柜");
+            desk.press("开始写");
+            desk.awaitWords("#report", "这些话归这份脚本");
+
+            desk.type("#said", "东门的快递柜有点毛病\n");
+            await("the draft is learned").atMost(SOON.multipliedBy(2)).until(() -> desk.text("#turns")
+                    .contains("是什么情况"));
+            desk.type("#said", "裂了\n");
+            assertThat(desk.awaitWords("#turns", "登记好了")).contains("ticket: open", "有破损");
+            desk.press("存成用例");
+            desk.awaitWords("#status", "存好了");
+            assertThat(Files.readString(FOLDER.resolve("kuaidigui.test.yaml"))).contains("category: kuaidigui");
+            assertThat(program.rows("select 1 from ticket where category = 'kuaidigui'"))
+                    .isEmpty();
+            desk.photograph("editor-desktop");
+            desk.press("发布");
+            desk.awaitWords("main", "已发布");
+
+            phone.go(program.address() + "/simulator");
+            phone.says("西门的快递柜有点毛病");
+            phone.awaitWords("#chat", "有破损");
+            phone.says("瘪了");
+            phone.says("2");
+            phone.awaitWords("#chat", "登记好了");
+            desk.go(program.address() + "/inbox/dialogs/kuaidigui.yaml");
+            desk.awaitWords("#questions", "fault 1 1 0 0 0");
+            desk.fill("#misses select", "kuaidigui fault damaged");
+            desk.press("教给机器人");
+            desk.awaitWords("main", "学会了");
+            assertThat(Files.readString(FOLDER.resolve("kuaidigui.yaml"))).contains("[瘪了, 破了");
+
+            desk.press("下线");
+            desk.press("确定");
+            desk.awaitWords("main", "已下线");
+            assertThat(FOLDER.resolve("kuaidigui.yaml")).doesNotExist();
+            assertThat(desk.complaints()).isEmpty();
+        }
+    }
+
+    private static void writes(Browser desk, String text) {
+        desk.find(".CodeMirror");
+        desk.script("document.querySelector('.CodeMirror').CodeMirror.setValue(arguments[0])", text);
     }
 
     private static String play(Path folder) {

@@ -41,7 +41,7 @@ class GuideTest {
         assertThat(run("dialogs", "check", folder.resolve("clothes-rack.yaml").toString()))
                 .isZero();
         assertThat(run("dialogs", "test", folder.toString())).isZero();
-        assertThat(said()).contains(", 0 mismatches");
+        assertThat(said()).contains("，0 处对不上");
     }
 
     @Test
@@ -50,7 +50,7 @@ class GuideTest {
         Files.writeString(script, Files.readString(script).replace("choose: state", "chose: state"));
 
         assertThat(run("dialogs", "check", script.toString())).isEqualTo(1);
-        assertThat(said()).contains("clothes-rack.yaml:14:5:", "did you mean \"choose\"?");
+        assertThat(said()).contains("clothes-rack.yaml:14:5:", "是想写“choose”吗？");
     }
 
     @Test

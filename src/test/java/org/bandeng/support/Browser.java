@@ -204,8 +204,8 @@ public final class Browser implements AutoCloseable {
         }
     }
 
-    public Object script(String script) {
-        return driver.executeScript(script);
+    public Object script(String script, Object... arguments) {
+        return driver.executeScript(script, arguments);
     }
 
     /** What the browser complained about: broken scripts, refused resources. */

@@ -59,7 +59,8 @@ public final class Clerk {
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("No form " + action + " offers " + List.of(typed)));
         Stream<String[]> defaults = form.formData().stream()
-                .filter(each -> form.select("button[name=%1$s], [type=file][name=%1$s]".formatted(each.key())).isEmpty()
+                .filter(each -> form.select("button[name=%1$s], [type=file][name=%1$s]".formatted(each.key()))
+                                .isEmpty()
                         && fields.stream().noneMatch(field -> field[0].equals(each.key())))
                 .map(each -> new String[] {each.key(), each.value()});
         HttpResponse<String> answer = postForm(

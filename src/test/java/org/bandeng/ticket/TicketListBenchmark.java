@@ -1,7 +1,5 @@
 package org.bandeng.ticket;
 
-import org.springframework.transaction.reactive.TransactionalOperator;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +22,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 import org.springframework.r2dbc.core.DatabaseClient;
+import org.springframework.transaction.reactive.TransactionalOperator;
 
 /**
  * What each list costs with few and with many tickets, 300 of them open: its first page of 100, and a page far down. None is late: the program would do
@@ -65,11 +64,13 @@ public class TicketListBenchmark {
     }
 
     public static void fill(TestProgram program, StaffId admin, int tickets, int open) {
-DatabaseClient database = program.bean(DatabaseClient.class);
+        DatabaseClient database = program.bean(DatabaseClient.class);
         database.sql("insert into resident (open_id, account) select 'o' || i, '' from generate_series(1, 2000) i")
                 .then()
                 .block();
-        database.sql("set local statement_timeout = 0").then().then(database.sql("""
+        database.sql("set local statement_timeout = 0")
+                .then()
+                .then(database.sql("""
                         insert into ticket (number, resident_id, category, title, summary, words, place_id, place_text, status, outcome,
                             level, office, assignee_id, due_at, resolve_by, version, opened_at, updated_at, issue_id)
                         select numbered.number, (select min(id) from resident) + i % 2000, 'category-' || i % 17, '类别' || i % 17,
@@ -83,10 +84,11 @@ DatabaseClient database = program.bean(DatabaseClient.class);
                             now() - i * interval '5 minutes', now() - i * interval '5 minutes', i
                 from unnest(:numbers::bigint[]) with ordinality numbered (number, i)
                             join lateral (select id from place where kind = 'unit' order by id offset i % 40 limit 1) p on true""")
-                .bind("admin", admin.value())
-                .bind("numbers", numbers(tickets))
-                .bind("open", open)
-                .then()).as(program.bean(TransactionalOperator.class)::transactional)
+                        .bind("admin", admin.value())
+                        .bind("numbers", numbers(tickets))
+                        .bind("open", open)
+                        .then())
+                .as(program.bean(TransactionalOperator.class)::transactional)
                 .block();
         database.sql("update ticket set remind_at = due_at - interval '1 minute' where open")
                 .then()

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bandeng.dialog.Question;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
@@ -39,6 +40,7 @@ final class Flow {
             if (may.containsKey(i)) {
                 check(i, problems, notes);
                 checkCall(i, problems);
+                checkUsed(i, notes);
                 leave(i);
             }
         }
@@ -62,6 +64,39 @@ final class Flow {
                         at,
                         "\"%s\" may be empty in this sentence, where nobody was asked for it or nobody answered"
                                 .formatted(name)));
+            }
+        }
+    }
+
+    /** A ticket takes the place and the pictures by itself. The answers of a part are for its callers. */
+    private void checkUsed(int at, Consumer<Problem> notes) {
+        if (script.steps().get(at) instanceof Step.Ask ask
+                && !script.isPart()
+                && ask.question().isAsked()) {
+            String slot = ask.question().slot();
+            List<Step> all = Stream.concat(
+                            script.steps().stream(),
+                            script.steps().stream()
+                                    .map(step -> step instanceof Step.Call call
+                                            ? call.dialog()
+                                            : step instanceof Step.GoTo next ? next.dialog() : "")
+                                    .flatMap(name -> scripts.named(name).stream())
+                                    .flatMap(other -> other.steps().stream()))
+                    .toList();
+            boolean automatic =
+                    List.of("place", "image").contains(ask.question().kind().name())
+                            && all.stream()
+                                    .anyMatch(step -> step instanceof Step.OpenTicket
+                                            || step instanceof Step.Work
+                                            || step instanceof Step.Perform);
+            if (!automatic
+                    && all.stream()
+                            .filter(step -> !(step instanceof Step.Confirm))
+                            .noneMatch(step -> read(step).contains(slot))) {
+                notes.accept(problem(
+                        at,
+                        "the answer \"%s\" is never used, so nobody will see it; put {%s} into the summary, or do not ask"
+                                .formatted(slot, slot)));
             }
         }
     }

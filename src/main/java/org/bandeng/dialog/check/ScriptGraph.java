@@ -150,6 +150,16 @@ final class ScriptGraph {
                             "\"%s\" starts \"%s\", too; take it out of one of them".formatted(word, other.name()));
                 }
             }
+            for (String event : script.head().events()) {
+                Script other = first.putIfAbsent("on: " + event, script);
+                if (other != null) {
+                    problem(
+                            script,
+                            0,
+                            "\"on: %s\" belongs to the script \"%s\", too; keep it in one of them"
+                                    .formatted(event, other.name()));
+                }
+            }
             for (String example : script.head().examples()) {
                 Script other = first.putIfAbsent("e.g. " + example, script);
                 if (other != null && !other.name().equals(script.name())) {

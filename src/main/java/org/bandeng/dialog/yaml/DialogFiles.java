@@ -57,9 +57,9 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
     private record Source(String file, String text, String examples, Map<String, Map<String, ValueType>> called) {}
 
     /** The ending of the file with a script's training examples. */
-public static final String EXAMPLES = ".examples.yaml";
+    public static final String EXAMPLES = ".examples.yaml";
 
-private static final String PHRASES = "phrases.yaml";
+    private static final String PHRASES = "phrases.yaml";
 
     /** Files of the folder that are no scripts. */
     private static final Set<String> OTHERS = Set.of(
@@ -195,7 +195,12 @@ private static final String PHRASES = "phrases.yaml";
      */
     public static Script script(String name, String text, Scripts others) {
         ScriptReader reader = new ScriptReader(name);
-        return reader.read(text, others.named(name.replace(".yaml", "")).map(present -> present.head().examples()).orElse(List.of()), other -> others.named(other).map(DialogFiles::slots).orElse(Map.of()))
+        return reader.read(
+                        text,
+                        others.named(name.replace(".yaml", ""))
+                                .map(present -> present.head().examples())
+                                .orElse(List.of()),
+                        other -> others.named(other).map(DialogFiles::slots).orElse(Map.of()))
                 .orElseThrow(() -> new ProblemsException(reader.problems()));
     }
 
@@ -218,9 +223,10 @@ private static final String PHRASES = "phrases.yaml";
     }
 
     /** Scripts that are called are read before those that call them, because they tell what they find out. */
-    private static Map<String, Script> scripts(String folder, Map<String, String> sources, Map<String, String> texts, List<Problem> problems) {
+    private static Map<String, Script> scripts(
+            String folder, Map<String, String> sources, Map<String, String> texts, List<Problem> problems) {
         Map<String, Script> scripts = new LinkedHashMap<>();
-        Map<String, String> files = new HashMap<>();
+
         Set<String> order = new LinkedHashSet<>();
         sources.keySet().forEach(name -> inOrder(name, sources, order, new HashSet<>()));
         for (String fileName : order) {
@@ -228,44 +234,44 @@ private static final String PHRASES = "phrases.yaml";
             String file = folder + "/" + fileName;
             Map<String, Map<String, ValueType>> called = called(text, scripts);
             String examples = texts.getOrDefault(fileName.replace(".yaml", EXAMPLES), "");
-YamlFile examplesFile = new YamlFile(file.replace(".yaml", EXAMPLES));
-Source source = new Source(file, text, examples, called);
+            YamlFile examplesFile = new YamlFile(file.replace(".yaml", EXAMPLES));
+            Source source = new Source(file, text, examples, called);
             Script known = READ.getIfPresent(source);
             ScriptReader reader = new ScriptReader(file);
             Optional.ofNullable(known)
-                    .or(() -> reader.read(text, examples(examplesFile, examples), name -> called.getOrDefault(name, Map.of()))).filter(script -> examplesFile.problems().isEmpty())
+                    .or(() -> reader.read(
+                            text, examples(examplesFile, examples), name -> called.getOrDefault(name, Map.of())))
+                    .filter(script -> examplesFile.problems().isEmpty())
                     .ifPresent(script -> {
                         READ.put(source, script);
-                        if (!fileName.equals(script.name() + ".yaml")) {
-                            problems.add(new Problem(
+                        String own = fileName.replace(".yaml", "");
+                        if (own.equals(script.name())) {
+                            scripts.put(own, script);
+                        } else {
+                            problems.add(Problem.at(
                                     file,
-                                    1,
-                                    1,
-                                    "this file has the script \"%s\"; name it %s.yaml, so that people find it"
-                                            .formatted(script.name(), script.name())));
+                                    text,
+                                    "dialog:",
+                                    texts.containsKey(script.name() + ".yaml")
+                                            ? "the script \"%s\" exists already; give this one its own name: \"dialog: %s\""
+                                                    .formatted(script.name(), own)
+                                            : "this file must have the name of its script \"%s\"; write \"dialog: %s\""
+                                                    .formatted(script.name(), own)));
                         }
-                        String other = files.put(script.name(), file);
-                        if (other != null) {
-                            problems.add(new Problem(
-                                    file,
-                                    1,
-                                    1,
-                                    "%s has the script \"%s\", too; rename one".formatted(other, script.name())));
-                        }
-                        scripts.put(script.name(), script);
                     });
-            problems.addAll(reader.problems()); problems.addAll(examplesFile.problems());
+            problems.addAll(reader.problems());
+            problems.addAll(examplesFile.problems());
         }
         return new TreeMap<>(scripts);
     }
 
     private static List<String> examples(YamlFile file, String text) {
-Optional<YamlMap> top = text.isBlank() ? Optional.empty() : file.read(text);
-top.ifPresent(map -> map.allowOnly(List.of("examples")));
-return top.map(map -> map.texts("examples")).orElse(List.of());
-}
+        Optional<YamlMap> top = text.isBlank() ? Optional.empty() : file.read(text);
+        top.ifPresent(map -> map.allowOnly(List.of("examples")));
+        return top.map(map -> map.texts("examples")).orElse(List.of());
+    }
 
-/** What the scripts find out that a script calls, by their names. */
+    /** What the scripts find out that a script calls, by their names. */
     private static Map<String, Map<String, ValueType>> called(String text, Map<String, Script> scripts) {
         return CALL.matcher(text)
                 .results()
@@ -386,6 +392,16 @@ return top.map(map -> map.texts("examples")).orElse(List.of());
             return goTo.dialog();
         }
         return step instanceof Step.Call call ? call.dialog() : "";
+    }
+
+    /** Finds files that look like scripts but are not read, such as {@code a.yml} and {@code a.yaml.txt}. */
+    public static List<Problem> misnamed(Path folder) {
+        return Stream.of(Objects.requireNonNullElse(folder.toFile().list(), new String[0]))
+                .filter(name -> name.matches("(?i)[^.].*\\.ya?ml(?:\\.txt)?") && !name.endsWith(".yaml"))
+                .sorted()
+                .map(name -> new Problem(
+                        folder.getFileName() + "/" + name, 1, 1, "this file is not read; its name must end in .yaml"))
+                .toList();
     }
 
     private static List<Path> yamlFiles(Path folder) {

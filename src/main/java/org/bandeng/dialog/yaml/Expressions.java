@@ -76,7 +76,7 @@ final class Expressions {
     static Expression compile(String source, Map<String, ValueType> known) throws MistakeException {
         if (source.length() > MAX_CHARACTERS) {
             throw new MistakeException(
-                    0, "this expression is longer than " + MAX_CHARACTERS + " characters; use several \"when\"");
+                    0, "this expression is longer than %d characters; use several \"when\"".formatted(MAX_CHARACTERS));
         }
         CelCompilerBuilder builder = CelCompilerFactory.standardCelCompilerBuilder();
         Variable.all().values().forEach(variable -> builder.addVar(variable.name(), TYPES.get(variable.type())));
@@ -85,12 +85,12 @@ final class Expressions {
         try {
             CelValidationResult result = compiler.compile(source);
             if (result.hasError()) {
-                throw mistake(result.getErrors().get(0), known);
+                throw mistake(result.getErrors().get(0), source, known);
             }
             CelAbstractSyntaxTree tree = result.getAst();
             return new Compiled(source, type(tree.getResultType()), names(source, known), RUNTIME.createProgram(tree));
         } catch (CelValidationException e) {
-            throw mistake(e.getErrors().get(0), known);
+            throw mistake(e.getErrors().get(0), source, known);
         } catch (CelEvaluationException e) {
             throw new MistakeException(0, "this expression cannot be evaluated: " + e.getMessage());
         }
@@ -107,7 +107,7 @@ final class Expressions {
                                 + result.name()));
     }
 
-    private static MistakeException mistake(CelIssue issue, Map<String, ValueType> known) {
+    private static MistakeException mistake(CelIssue issue, String source, Map<String, ValueType> known) {
         Matcher undeclared = UNDECLARED.matcher(issue.getMessage());
         Set<String> names = new TreeSet<>(known.keySet());
         names.addAll(Variable.all().keySet());
@@ -120,6 +120,12 @@ final class Expressions {
         } else if (overload.matches()) {
             message = "\"%s\" cannot be done with %s; compare texts with \"…\" and numbers with digits"
                     .formatted(overload.group(1), overload.group(2));
+        } else if (source.matches(".*[^=!<>]=[^=].*")) {
+            message = "a comparison needs two equals signs: ==";
+        } else if (source.matches(".*[“”‘’（）＝！＞＜≥≤].*")) {
+            message = "write the signs of a condition with the English keyboard: \"…\" ( ) == != > <";
+        } else if (source.matches(".*(?: and | or |并且|或者).*")) {
+            message = "write && for \"and\", and || for \"or\"";
         } else {
             message = "this is no expression: " + message.lines().findFirst().orElse("");
         }

@@ -1,7 +1,5 @@
 package org.bandeng.dialog.yaml;
 
-import java.util.stream.Stream;
-
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -12,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.ValueType;
 import org.bandeng.yaml.Nearest;
@@ -27,7 +26,8 @@ final class ScriptReader {
 
     ScriptReader(String fileName) {
         this.fileName = fileName;
-        this.file = new YamlFile(fileName);
+        this.file = new YamlFile(
+                fileName, Grammar.STEPS.stream().map(Grammar.Form::name).toList());
     }
 
     /**
@@ -45,7 +45,8 @@ final class ScriptReader {
         return file.problems();
     }
 
-    private Script script(YamlMap top, String text, List<String> examples, Function<String, Map<String, ValueType>> slotsOf) {
+    private Script script(
+            YamlMap top, String text, List<String> examples, Function<String, Map<String, ValueType>> slotsOf) {
         top.allowOnly(Grammar.names(Grammar.SCRIPT));
         String name = top.text("dialog");
         if (!name.isEmpty() && !name.matches("[a-z][a-z0-9-]{0,40}")) {
@@ -74,7 +75,9 @@ final class ScriptReader {
                 new LinkedHashSet<>(top.texts("start")),
                 top.flag("interrupts"),
                 events,
-                Stream.concat(examples.stream(), top.texts("examples").stream()).distinct().toList(),
+                Stream.concat(examples.stream(), top.texts("examples").stream())
+                        .distinct()
+                        .toList(),
                 top.flag("in passing"),
                 top.texts("spreads"),
                 top.texts("about"));

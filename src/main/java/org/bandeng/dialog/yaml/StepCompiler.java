@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.bandeng.dialog.ChoiceSlot;
 import org.bandeng.dialog.Expression;
 import org.bandeng.dialog.Prompt;
@@ -200,7 +201,15 @@ final class StepCompiler {
                     key, "\"%s\" cannot be a name; use small letters, digits and _, such as \"lamp\"".formatted(slot));
         }
         if (Variable.of(slot).isPresent()) {
-            map.problemAt(key, "\"%s\" is a name of the house; choose another".formatted(slot));
+            map.problemAt(
+                    key,
+                    "\"%s\" is reserved; choose another name (reserved: %s)"
+                            .formatted(
+                                    slot,
+                                    Variable.all().keySet().stream()
+                                            .filter(each -> !each.contains("."))
+                                            .sorted()
+                                            .collect(Collectors.joining(", "))));
         }
         return slot;
     }

@@ -24,6 +24,7 @@ import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseBody;
 import reactor.core.publisher.Mono;
 
 /** Staff report something: for somebody who rang up, or of what they saw themselves. */
@@ -109,6 +110,19 @@ class StaffReportController {
         return "ticket/report";
     }
 
+    /** The category and the place that the words of a report suggest; each may be empty. */
+    record Suggestion(String category, String place) {}
+
+    @GetMapping("/inbox/report-suggestion")
+    @ResponseBody
+    Mono<Suggestion> suggest(@RequestParam(defaultValue = "") String words) {
+        return corrections
+                .placeSaid(words)
+                .map(Place::fullName)
+                .defaultIfEmpty("")
+                .map(place -> new Suggestion(corrections.categoryOf(words), place));
+    }
+
     /** What was typed stays on the page when something is missing. */
     @PostMapping("/inbox/report")
     Mono<String> open(@AuthenticationPrincipal StaffUser user, @ModelAttribute("report") Report report, Model model) {
@@ -133,6 +147,9 @@ class StaffReportController {
     Mono<String> openFor(
             @AuthenticationPrincipal StaffUser user, @PathVariable long id, @ModelAttribute("report") Report report) {
         String title = corrections.categories().get(report.category() == null ? "" : report.category());
+        if (Mentions.isIn(report.said())) {
+            return Mono.just("redirect:/inbox/residents/%d?problem=mention".formatted(id));
+        }
         if (title == null || report.said().isEmpty() || report.where().isEmpty()) {
             return Mono.just("redirect:/inbox/residents/%d?problem=incomplete".formatted(id));
         }

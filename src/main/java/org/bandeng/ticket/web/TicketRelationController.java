@@ -10,6 +10,7 @@ import org.bandeng.inbox.TicketActions;
 import org.bandeng.survey.Surveys;
 import org.bandeng.ticket.IllegalTicketActionException;
 import org.bandeng.ticket.Labels;
+import org.bandeng.ticket.Mentions;
 import org.bandeng.ticket.NewTicket;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketChangedException;
@@ -131,6 +132,9 @@ class TicketRelationController {
             @AuthenticationPrincipal StaffUser user, @PathVariable String number, @ModelAttribute Wanted wanted) {
         String category = wanted.category() == null ? "" : wanted.category();
         String title = corrections.categories().get(category);
+        if (Mentions.isIn(wanted.said())) {
+            return Mono.just(back(number, "mention"));
+        }
         if (title == null || wanted.said().isEmpty()) {
             return Mono.just(back(number, "note"));
         }

@@ -112,7 +112,15 @@ class UndoController {
                         undoing(TicketAction.DISPATCH, who)
                                 .to(before.assignee())
                                 .at(before.level()));
-            case RESOLVE -> ticketActions.change(now.number(), now.version(), undoing(TicketAction.REOPEN, who));
+            case RESOLVE ->
+                ticketActions
+                        .change(now.number(), now.version(), undoing(TicketAction.REOPEN, who))
+                        .flatMap(open -> user.id().equals(open.assignee())
+                                ? ticketActions.change(
+                                        open.number(),
+                                        open.version(),
+                                        undoing(TicketAction.ACCEPT, who).inPrivate())
+                                : Mono.just(open));
             default -> ticketActions.change(now.number(), now.version(), undoing(TicketAction.RESUME, who));
         };
     }

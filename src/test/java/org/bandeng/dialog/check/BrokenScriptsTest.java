@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -40,6 +41,8 @@ class BrokenScriptsTest {
         List<Problem> problems = problems(name, text);
 
         assertThat(problems).isNotEmpty();
+        assertThat(problems).as("each has a Chinese text").noneMatch(problem -> problem.in(Locale.CHINA)
+                .equals(problem));
         Problem first = problems.get(0);
         assertThat(first.message()).contains(expected.group(2));
         if (first.file().endsWith(".yaml")) {

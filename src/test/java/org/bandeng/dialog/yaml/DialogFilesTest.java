@@ -103,7 +103,8 @@ class DialogFilesTest {
     void twoFilesWithOneNameAreRefused() throws IOException {
         Files.copy(folder.resolve("help.yaml"), folder.resolve("help-again.yaml"));
 
-        assertThat(problems()).anySatisfy(problem -> assertThat(problem).contains("the script \"help\", too"));
+        assertThat(problems())
+                .anySatisfy(problem -> assertThat(problem).contains("its own name: \"dialog: help-again\""));
     }
 
     @Test

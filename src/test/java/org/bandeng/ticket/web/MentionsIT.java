@@ -99,7 +99,7 @@ class MentionsIT {
                 fields);
 
         return !program.rows(
-                        "select id from message where direction = 'out' and resident_id = %s and content like '%%%s%%'"
+                        "select id from message where direction = 'out' and resident_id = %1$s and content like '%%%2$s%%' union all select id from ticket where resident_id = %1$s and summary || place_text like '%%%2$s%%'"
                                 .formatted(ticket.get("resident_id"), words))
                 .isEmpty();
     }

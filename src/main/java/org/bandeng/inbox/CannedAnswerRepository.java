@@ -1,0 +1,67 @@
+package org.bandeng.inbox;
+
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.bandeng.data.Sql;
+import org.springframework.stereotype.Repository;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Stores canned answers (快捷回复) and counts their use. */
+@Repository
+public class CannedAnswerRepository {
+
+    private final Sql sql;
+
+    CannedAnswerRepository(Sql sql) {
+        this.sql = sql;
+    }
+
+    /**
+     * A canned answer.
+     *
+     * @param category of the tickets that it is for; empty: all
+     */
+    public record CannedAnswer(long id, String title, String category, String content) {
+
+        CannedAnswer filled(Map<String, String> facts) {
+            return new CannedAnswer(
+                    id,
+                    title,
+                    category,
+                    Pattern.compile("\\{([a-z.]+)}")
+                            .matcher(content)
+                            .replaceAll(blank -> Matcher.quoteReplacement(facts.getOrDefault(blank.group(1), ""))));
+        }
+    }
+
+    /** Returns those of a category, then those for all; the most used first. */
+    Flux<CannedAnswer> of(String category) {
+        return sql.query(
+                CannedAnswer.class,
+                "select * from canned_answer where category in ('', $1) order by category = '', used desc, id",
+                category);
+    }
+
+    Mono<Void> used(long id) {
+        return sql.execute("update canned_answer set used = used + 1 where id = $1", id);
+    }
+
+    public Flux<CannedAnswer> all() {
+        return sql.query(CannedAnswer.class, "select * from canned_answer order by title");
+    }
+
+    /** Replaces all answers. One that keeps its title keeps its count. */
+    public Mono<Void> replace(List<CannedAnswer> answers) {
+        return sql.execute(
+                """
+                with gone as (delete from canned_answer where title <> all($1))
+                insert into canned_answer (title, category, content) select * from unnest($1, $2, $3)
+                on conflict (title) do update set category = excluded.category, content = excluded.content""",
+                answers.stream().map(CannedAnswer::title).toList(),
+                answers.stream().map(CannedAnswer::category).toList(),
+                answers.stream().map(CannedAnswer::content).toList());
+    }
+}

@@ -1,0 +1,226 @@
+package org.bandeng.studio;
+
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.LocalDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import org.bandeng.community.PlaceDirectory;
+import org.bandeng.community.Places;
+import org.bandeng.conversation.DialogPublisher;
+import org.bandeng.conversation.DialogRelease;
+import org.bandeng.conversation.PublishedDialogs;
+import org.bandeng.dialog.DialogFrame;
+import org.bandeng.dialog.Input;
+import org.bandeng.dialog.Script;
+import org.bandeng.dialog.Step;
+import org.bandeng.dialog.check.Checker;
+import org.bandeng.dialog.check.Report;
+import org.bandeng.dialog.yaml.DialogFiles;
+import org.bandeng.yaml.Problem;
+import org.bandeng.yaml.ProblemsException;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+import reactor.core.publisher.Mono;
+
+/** Checks a draft and talks to it. Nothing here reaches a resident or opens a ticket. */
+@Service
+class DraftService {
+
+    private static final String PLACEHOLDER = "【请填写";
+
+    /** What the author says to send a picture. */
+    private static final String PICTURE = "📷";
+
+    private final PublishedDialogs dialogs;
+    private final DialogPublisher publisher;
+    private final Places places;
+    private final Clock clock;
+
+    DraftService(PublishedDialogs dialogs, DialogPublisher publisher, Places places, Clock clock) {
+        this.dialogs = dialogs;
+        this.publisher = publisher;
+        this.places = places;
+        this.clock = clock;
+    }
+
+    /** Returns the problems and the warnings of a draft. It trains no model, so it is fast enough for every pause in typing. */
+    Mono<Report> check(String file, String text) {
+        return publisher
+                .draft(file, text)
+                .map(release -> {
+                    Optional<Script> script =
+                            release.scripts().named(nameOf(file)).filter(found -> DialogFiles.isScript(file));
+                    Report report = Checker.checkChanged(release.scripts(), Set.of(nameOf(file)));
+                    return new Report(
+                            Stream.concat(report.problems().stream(), placeholders(file, text).stream())
+                                    .toList(),
+                            Stream.concat(
+                                            report.notes().stream()
+                                                    .filter(note -> note.file().endsWith("/" + file)),
+                                            script.stream()
+                                                    .flatMap(found -> ScriptWarnings.of(found, release).stream()))
+                                    .toList(),
+                            List.of());
+                })
+                .onErrorResume(
+                        ProblemsException.class,
+                        broken -> Mono.just(new Report(broken.problems(), List.of(), List.of())));
+    }
+
+    static List<Problem> placeholders(String file, String text) {
+        return text.lines()
+                .filter(line -> line.contains(PLACEHOLDER))
+                .map(line -> Problem.at(file, text, line, "replace the template's placeholder with your own words"))
+                .toList();
+    }
+
+    static String nameOf(String file) {
+        return file.replaceFirst("\\..*", "");
+    }
+
+    /** One message and what came of it. */
+    record Turn(String said, DialogSimulator.Turned result, List<RanStep> steps) {}
+
+    /**
+     * A step that ran.
+     *
+     * @param outcome the end of the key of the message that explains it; empty: it needs no explanation
+     */
+    record RanStep(String file, String title, int line, String source, String outcome) {}
+
+    /** Plays the whole conversation with the draft. Fails with a {@link ProblemsException} if the draft has mistakes. */
+    Mono<List<Turn>> simulate(String file, String text, List<String> messages) {
+        return withDraft(file, text, (release, directory) -> {
+            DialogSimulator simulator = new DialogSimulator(
+                    release,
+                    directory,
+                    new Coverage(),
+                    nameOf(file),
+                    "",
+                    Map.of(),
+                    List.of(),
+                    LocalDateTime.now(clock));
+            return messages.stream()
+                    .map(said -> {
+                        DialogSimulator.Turned result =
+                                said.equals(PICTURE) ? simulator.take(new Input.Picture("7")) : simulator.say(said);
+                        return new Turn(
+                                said,
+                                result,
+                                steps(release, result.steps(), simulator.state().top()));
+                    })
+                    .toList();
+        });
+    }
+
+    private static List<RanStep> steps(DialogRelease release, List<String> ran, @Nullable DialogFrame waiting) {
+        Map<String, RanStep> byLine = new LinkedHashMap<>();
+        for (String each : ran) {
+            String[] parts = each.split(":", 2);
+            int at = Integer.parseInt(parts[1]);
+            release.scripts()
+                    .named(parts[0])
+                    .filter(script ->
+                            at < script.steps().size() && !(script.steps().get(at) instanceof Step.Jump))
+                    .ifPresent(script -> {
+                        Step step = script.steps().get(at);
+                        String file = script.name() + ".yaml";
+                        int line = script.lines().get(at).line();
+                        String outcome = waiting != null && each.equals(waiting.dialog() + ":" + waiting.at())
+                                ? "waits"
+                                : step instanceof Step.Branch
+                                        ? String.valueOf(ran.contains(parts[0] + ":" + (at + 1)))
+                                        : step instanceof Step.Ask ? "known" : "";
+                        byLine.putIfAbsent(
+                                file + line,
+                                new RanStep(
+                                        file,
+                                        script.title(),
+                                        line,
+                                        release.texts()
+                                                .getOrDefault(file, "")
+                                                .lines()
+                                                .skip(line - 1L)
+                                                .findFirst()
+                                                .orElse("")
+                                                .replaceAll("^[ -]++| #.*", ""),
+                                        outcome));
+                    });
+        }
+        return List.copyOf(byLine.values());
+    }
+
+    /** Adds a conversation to the script's stories. Fails with an {@link UncheckedIOException} if the folder cannot be written to. */
+    Mono<Path> saveStory(String file, String text, List<String> messages) {
+        Story story = new Story(
+                file,
+                1,
+                nameOf(file),
+                String.join(" → ", messages),
+                LocalDateTime.now(clock).truncatedTo(ChronoUnit.MINUTES),
+                "",
+                "",
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                messages.stream()
+                        .map(said ->
+                                new Story.Turn(0, said, said.equals(PICTURE), null, null, List.of(), List.of(), null))
+                        .toList());
+        return withDraft(
+                file,
+                text,
+                (release, directory) -> save(story, new StoryPlayer(release, directory, new Coverage()).record(story)));
+    }
+
+    /** The same conversation replaces its earlier story. */
+    private synchronized Path save(Story story, List<Story.Turn> played) {
+        List<Story> others = stories(story.file()).stream()
+                .filter(each -> !each.title().equals(story.title()))
+                .toList();
+        return DialogFiles.save(
+                dialogs.updatedFolder(),
+                story.dialog() + ".test.yaml",
+                StoryWriter.file(
+                        Stream.concat(others.stream(), Stream.of(story)).toList(),
+                        Stream.concat(others.stream().map(Story::turns), Stream.of(played))
+                                .toList()));
+    }
+
+    /** Reads files; call it on a worker thread. */
+    List<Story> stories(String file) {
+        return StoryFile.read(dialogs.updatedFolder(), (nameOf(file) + ".test.yaml")::equals);
+    }
+
+    /** Returns the stories that the draft breaks. A story that fails in the same way with the published text is not the draft's fault. */
+    Mono<List<Problem>> brokenStories(String file, String text) {
+        return withDraft(file, text, (release, directory) -> stories(file).stream()
+                .flatMap(story -> {
+                    List<StoryPlayer.Mismatch> before =
+                            new StoryPlayer(dialogs.release(), directory, new Coverage()).play(story);
+                    return new StoryPlayer(release, directory, new Coverage())
+                            .play(story).stream()
+                                    .filter(each -> !before.contains(each))
+                                    .limit(1);
+                })
+                .map(each -> new Problem(
+                        each.file(),
+                        each.line(),
+                        1,
+                        "the story \"%s\" now goes differently: %s".formatted(each.title(), each.found())))
+                .toList());
+    }
+
+    private <T> Mono<T> withDraft(String file, String text, BiFunction<DialogRelease, PlaceDirectory, T> work) {
+        return places.directory()
+                .flatMap(directory -> publisher.tried(file, text).map(release -> work.apply(release, directory)));
+    }
+}

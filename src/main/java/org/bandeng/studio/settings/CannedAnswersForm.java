@@ -1,0 +1,117 @@
+package org.bandeng.studio.settings;
+
+import static org.bandeng.studio.settings.Table.Column.optional;
+import static org.bandeng.studio.settings.Table.Column.required;
+import static org.bandeng.studio.settings.Table.Input.CHOICE;
+import static org.bandeng.studio.settings.Table.Input.LINES;
+import static org.bandeng.studio.settings.Table.Input.TEXT;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.bandeng.community.StaffId;
+import org.bandeng.conversation.DialogPublisher;
+import org.bandeng.conversation.DialogVersions;
+import org.bandeng.conversation.PublishedDialogs;
+import org.bandeng.conversation.StaffReplies;
+import org.bandeng.dialog.yaml.DialogFiles;
+import org.bandeng.inbox.CannedAnswerRepository;
+import org.bandeng.yaml.Nearest;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+
+/** Canned answers. They live in the database, which counts their use; only their history is a text. */
+@Component
+class CannedAnswersForm extends SettingsForm {
+
+    private static final Pattern BLANK = Pattern.compile("[{｛][^{}｛｝]*[}｝]");
+    private static final List<String> BLANKS =
+            List.of("{ticket.number}", "{ticket.title}", "{ticket.place}", "{ticket.office}", "{due}", "{staff.name}");
+
+    private final CannedAnswerRepository answers;
+    private final DialogVersions versions;
+
+    CannedAnswersForm(
+            PublishedDialogs dialogs,
+            DialogPublisher publisher,
+            CannedAnswerRepository answers,
+            DialogVersions versions) {
+        super("answers", "canned-answers", dialogs, publisher);
+        this.answers = answers;
+        this.versions = versions;
+    }
+
+    @Override
+    List<Table> read(String text) {
+        return List.of(new Table(
+                name,
+                List.of(
+                        required("title", TEXT),
+                        optional("category", CHOICE).with(categories()),
+                        required("content", LINES)),
+                rows(text, name),
+                1));
+    }
+
+    @Override
+    Map<String, Object> write(List<Table> tables) {
+        return Map.of(name, tables.get(0).rows());
+    }
+
+    @Override
+    Mono<String> text() {
+        return answers.all()
+                .map(each -> new TreeMap<>(
+                        Map.of("title", each.title(), "category", each.category(), "content", each.content())))
+                .collectList()
+                .map(all -> dump(Map.of(name, all)));
+    }
+
+    @Override
+    Mono<Void> check(String text) {
+        return Mono.fromSupplier(() -> answers(text)).then();
+    }
+
+    @Override
+    Mono<Void> save(String base, String text, StaffId staff) {
+        return text().doOnNext(present -> DialogPublisher.requireUnchanged(file, base, present))
+                .then(Mono.defer(() -> answers.replace(answers(text))))
+                .then(text())
+                .flatMap(saved -> versions.keep(file, DialogFiles.revision(saved), saved, staff, ""))
+                .then();
+    }
+
+    private List<CannedAnswerRepository.CannedAnswer> answers(String text) {
+        Set<String> titles = new HashSet<>();
+        return rows(text, name).stream()
+                .map(row -> {
+                    String title = row.getOrDefault("title", "");
+                    String content = row.getOrDefault("content", "");
+                    if (!titles.add(title)) {
+                        throw problem("each canned answer needs its own title; \"%s\" stands twice".formatted(title));
+                    }
+                    if (title.length() > 20) {
+                        throw problem("a name of at most %d characters fits where it is shown".formatted(20));
+                    }
+                    if (content.length() > StaffReplies.MAX_LENGTH) {
+                        throw problem("an answer has at most %d characters; this one has %d"
+                                .formatted(StaffReplies.MAX_LENGTH, content.length()));
+                    }
+                    BLANK.matcher(content)
+                            .results()
+                            .map(MatchResult::group)
+                            .filter(blank -> !BLANKS.contains(blank))
+                            .findFirst()
+                            .ifPresent(blank -> {
+                                throw problem("an answer cannot speak of \"%s\"; did you mean \"%s\"?"
+                                        .formatted(blank, Nearest.to(blank, BLANKS)));
+                            });
+                    return new CannedAnswerRepository.CannedAnswer(0, title, row.getOrDefault("category", ""), content);
+                })
+                .toList();
+    }
+}

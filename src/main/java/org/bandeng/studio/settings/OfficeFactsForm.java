@@ -1,0 +1,45 @@
+package org.bandeng.studio.settings;
+
+import static org.bandeng.studio.settings.Table.Column.optional;
+import static org.bandeng.studio.settings.Table.Column.required;
+import static org.bandeng.studio.settings.Table.Input.DATE;
+import static org.bandeng.studio.settings.Table.Input.LINES;
+import static org.bandeng.studio.settings.Table.Input.TEXT;
+
+import java.util.List;
+import java.util.Map;
+import org.bandeng.conversation.DialogPublisher;
+import org.bandeng.conversation.DialogRelease;
+import org.bandeng.conversation.PublishedDialogs;
+import org.springframework.stereotype.Component;
+
+/** What only the office knows, as questions with answers: telephone numbers, hours, fees, announced outages. */
+@Component
+class OfficeFactsForm extends SettingsForm {
+
+    OfficeFactsForm(PublishedDialogs dialogs, DialogPublisher publisher) {
+        super("faq", DialogRelease.OFFICE_FAQ, dialogs, publisher);
+    }
+
+    @Override
+    List<Table> read(String text) {
+        return List.of(new Table(
+                "faq",
+                List.of(
+                        required("questions", LINES),
+                        required("answer", LINES),
+                        optional("until", DATE),
+                        optional("source", TEXT)),
+                rows(text, "faq"),
+                1));
+    }
+
+    @Override
+    Map<String, Object> write(List<Table> tables) {
+        List<Map<String, Object>> entries = tables.get(0).rows().stream()
+                .map(row -> values(tables.get(0), row, "questions"))
+                .toList();
+        entries.forEach(entry -> entry.putIfAbsent("source", "本社区"));
+        return Map.of("faq", entries);
+    }
+}

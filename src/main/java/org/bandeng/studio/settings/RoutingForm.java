@@ -1,0 +1,163 @@
+package org.bandeng.studio.settings;
+
+import static org.bandeng.studio.settings.Table.Column.optional;
+import static org.bandeng.studio.settings.Table.Column.required;
+import static org.bandeng.studio.settings.Table.Input.CHOICE;
+import static org.bandeng.studio.settings.Table.Input.CHOICES;
+import static org.bandeng.studio.settings.Table.Input.FIXED;
+import static org.bandeng.studio.settings.Table.Input.LINES;
+import static org.bandeng.studio.settings.Table.Input.TEXT;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.bandeng.conversation.DialogPublisher;
+import org.bandeng.conversation.PublishedDialogs;
+import org.bandeng.yaml.YamlMap;
+import org.springframework.stereotype.Component;
+
+/** What goes to whom, and how long each level has. */
+@Component
+class RoutingForm extends SettingsForm {
+
+    private static final List<String> LEVELS = List.of("building", "compound", "community", "street");
+    private static final List<String> UNITS = List.of("m", "h", "d");
+    private static final List<String> CHINESE_UNITS = List.of("分钟", "小时", "天");
+
+    RoutingForm(PublishedDialogs dialogs, DialogPublisher publisher) {
+        super("routing", "routing.yaml", dialogs, publisher);
+    }
+
+    @Override
+    List<Table> read(String text) {
+        Optional<YamlMap> top = parse(text);
+        List<Map<String, String>> routes = rows(text, "routes");
+        Table.Column accept = optional("accept", TEXT);
+        Table.Column resolve = optional("resolve", TEXT);
+        return Stream.of(
+                        new Table(
+                                "routes",
+                                List.of(
+                                        optional("order", TEXT),
+                                        required("level", CHOICE).with("level.", LEVELS.toArray(String[]::new)),
+                                        optional("for", CHOICES).with(categories()),
+                                        optional("places", LINES),
+                                        optional("urgent", CHOICE).with("table.routes.urgent.", "true", "false"),
+                                        optional("hours", CHOICE).with("rules.", "open", "closed"),
+                                        optional("role", TEXT),
+                                        accept,
+                                        resolve),
+                                IntStream.range(0, routes.size())
+                                        .mapToObj(i -> with(routes.get(i), "order", String.valueOf(i + 1)))
+                                        .toList(),
+                                1),
+                        new Table(
+                                "levels",
+                                List.of(
+                                        required("level", FIXED).with("level.", LEVELS.toArray(String[]::new)),
+                                        optional("role", TEXT),
+                                        optional("office", TEXT),
+                                        accept,
+                                        resolve),
+                                LEVELS.stream()
+                                        .map(level ->
+                                                with(row(top.flatMap(map -> map.map("levels")), level), "level", level))
+                                        .toList(),
+                                0),
+                        new Table("urgent", List.of(accept, resolve), List.of(row(top, "urgent")), 0),
+                        new Table(
+                                "after",
+                                Stream.of("remind", "unconfirmed", "share", "check")
+                                        .map(key -> optional(key, TEXT))
+                                        .toList(),
+                                List.of(row(top, "after")),
+                                0),
+                        new Table(
+                                "work",
+                                List.of(
+                                        optional("remind", TEXT),
+                                        optional("longest-wait", TEXT),
+                                        optional("photo", CHOICES).with(categories()),
+                                        optional("reasons", LINES)),
+                                List.of(top.map(SettingsForm::cells).orElse(Map.of())),
+                                0))
+                .map(table -> withUnits(table, UNITS, CHINESE_UNITS))
+                .toList();
+    }
+
+    @Override
+    Map<String, Object> write(List<Table> sent) {
+        Map<String, Object> top = new HashMap<>();
+        for (Table shown : sent) {
+            Table table = withUnits(shown, CHINESE_UNITS, UNITS);
+            List<Map<String, Object>> rows = table.rows().stream()
+                    .map(row -> values(table, row, "for", "places", "photo", "reasons"))
+                    .filter(row -> !row.isEmpty())
+                    .toList();
+            switch (table.name()) {
+                case "routes" -> top.put("routes", inOrder(rows));
+                case "levels" ->
+                    top.put(
+                            "levels",
+                            rows.stream()
+                                    .filter(row -> row.size() > 1)
+                                    .collect(Collectors.toMap(
+                                            row -> row.remove("level"),
+                                            row -> row,
+                                            (one, same) -> one,
+                                            LinkedHashMap::new)));
+                case "work" -> rows.forEach(top::putAll);
+                default -> rows.forEach(row -> top.put(table.name(), row));
+            }
+        }
+        return top;
+    }
+
+    /** A rule that gets another's number takes its place. One without a number comes right after the rules for emergencies, where it takes effect. */
+    private static List<Map<String, Object>> inOrder(List<Map<String, Object>> routes) {
+        long urgent = routes.stream()
+                .takeWhile(route -> "true".equals(route.get("urgent")))
+                .count();
+        double[] order = new double[routes.size()];
+        for (int i = 0; i < order.length; i++) {
+            String typed = String.valueOf(routes.get(i).remove("order"));
+            long wanted = typed.matches("[0-9]{1,3}") ? Long.parseLong(typed) : urgent + 1;
+            order[i] = wanted + Long.signum(wanted - (i + 1)) / 4.0;
+        }
+        return IntStream.range(0, order.length)
+                .boxed()
+                .sorted(Comparator.comparingDouble(i -> order[i]))
+                .map(routes::get)
+                .toList();
+    }
+
+    private static Table withUnits(Table table, List<String> from, List<String> to) {
+        Pattern span = Pattern.compile("^([0-9]+) ?个?(" + String.join("|", from) + ")$");
+        return new Table(
+                table.name(),
+                table.columns(),
+                table.rows().stream()
+                        .map(row -> row.entrySet().stream()
+                                .collect(Collectors.toMap(Map.Entry::getKey, cell -> span.matcher(cell.getValue())
+                                        .replaceFirst(found -> found.group(1) + to.get(from.indexOf(found.group(2)))))))
+                        .toList(),
+                table.blankRows());
+    }
+
+    private static Map<String, String> row(Optional<YamlMap> parent, String key) {
+        return parent.flatMap(map -> map.map(key)).map(SettingsForm::cells).orElse(Map.of());
+    }
+
+    private static Map<String, String> with(Map<String, String> row, String column, String value) {
+        Map<String, String> more = new HashMap<>(row);
+        more.put(column, value);
+        return more;
+    }
+}

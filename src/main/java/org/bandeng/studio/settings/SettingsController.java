@@ -1,0 +1,167 @@
+package org.bandeng.studio.settings;
+
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.UnaryOperator;
+import org.bandeng.conversation.DialogPublisher;
+import org.bandeng.conversation.DialogVersions;
+import org.bandeng.dialog.yaml.DialogFiles;
+import org.bandeng.ui.Form;
+import org.bandeng.ui.Times;
+import org.bandeng.web.StaffUser;
+import org.bandeng.yaml.ProblemsException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.MessageSource;
+import org.springframework.security.core.annotation.AuthenticationPrincipal;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import reactor.core.publisher.Mono;
+
+/** Shows a settings form. A change is first previewed and then saved; so is the return to an earlier version. */
+@Controller
+@RequestMapping("/inbox/{name:faq|answers|hours|routing}")
+class SettingsController {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SettingsController.class);
+    private static final int VERSIONS = 20;
+
+    private final List<SettingsForm> forms;
+    private final DialogVersions versions;
+    private final MessageSource messages;
+    private final Times times;
+
+    SettingsController(List<SettingsForm> forms, DialogVersions versions, MessageSource messages, Times times) {
+        this.forms = forms;
+        this.versions = versions;
+        this.messages = messages;
+        this.times = times;
+    }
+
+    /** A row that a change adds or removes, in words. */
+    record Change(String table, String row, boolean added) {}
+
+    /** A version, and what it changed. */
+    record Saved(DialogVersions.Version version, List<Change> changes) {}
+
+    @GetMapping
+    Mono<String> page(
+            @AuthenticationPrincipal StaffUser user,
+            @PathVariable String name,
+            @RequestParam(defaultValue = "0") long version,
+            @RequestParam(defaultValue = "") String said,
+            Locale language,
+            Model model) {
+        SettingsForm settings = named(name);
+        model.addAttribute("user", user).addAttribute("said", said);
+        return settings.text().flatMap(present -> versions.of(settings.file, VERSIONS)
+                .filter(each -> each.id() == version)
+                .next()
+                .map(DialogVersions.Version::content)
+                .doOnNext(earlier -> model.addAttribute("changes", changes(settings, present, earlier, language)))
+                .defaultIfEmpty(present)
+                .map(text -> show(settings, settings.read(text), DialogFiles.revision(present), language, model)));
+    }
+
+    /** Previews what was sent; with the field {@code save} it saves it. */
+    @PostMapping
+    Mono<String> change(@PathVariable String name, Form form, Locale language, Model model) {
+        SettingsForm settings = named(name);
+        String base = form.text("base", 40);
+        List<Table> tables = settings.read("").stream()
+                .map(table -> table.sent(form.fields()))
+                .toList();
+        model.addAttribute("user", form.user());
+        return settings.text()
+                .flatMap(present -> {
+                    DialogPublisher.requireUnchanged(settings.file, base, present);
+                    tables.forEach(table -> requireFilled(settings, table, language));
+                    String text = SettingsForm.dump(settings.write(tables));
+                    // The first change can be undone too.
+                    return form.has("save")
+                            ? versions.keep(settings.file, base, present, null, "")
+                                    .then(settings.save(base, text, form.user().id()))
+                                    .thenReturn("redirect:/inbox/" + name + "?said=saved")
+                            : settings.check(text)
+                                    .then(Mono.fromSupplier(() -> show(
+                                            settings,
+                                            settings.read(text),
+                                            base,
+                                            language,
+                                            model.addAttribute(
+                                                    "changes", changes(settings, present, text, language)))));
+                })
+                .onErrorResume(
+                        ProblemsException.class,
+                        broken -> Mono.just(show(
+                                settings, tables, base, language, model.addAttribute("problems", broken.problems()))))
+                .onErrorResume(UncheckedIOException.class, locked -> {
+                    LOG.warn("{} could not be saved", settings.file, locked);
+                    return Mono.just(show(settings, tables, base, language, model.addAttribute("said", "locked")));
+                });
+    }
+
+    private void requireFilled(SettingsForm settings, Table table, Locale language) {
+        for (Table.Column column : table.columns()) {
+            if (column.required() && table.rows().stream().anyMatch(row -> "".equals(row.get(column.name())))) {
+                throw settings.problem(messages.getMessage(
+                        "table.required",
+                        new Object[] {texts(language).apply("table." + table.name() + "." + column.name())},
+                        language));
+            }
+        }
+    }
+
+    private String show(SettingsForm settings, List<Table> tables, String base, Locale language, Model model) {
+        model.addAttribute("name", settings.name)
+                .addAttribute("tables", tables)
+                .addAttribute("base", base)
+                .addAttribute("times", times)
+                .addAttribute(
+                        "summaries",
+                        tables.stream()
+                                .map(table -> table.describe(texts(language)))
+                                .toList())
+                .addAttribute(
+                        "history",
+                        versions.of(settings.file, VERSIONS)
+                                .buffer(2, 1)
+                                .map(pair -> new Saved(
+                                        pair.get(0),
+                                        changes(
+                                                settings,
+                                                pair.get(pair.size() - 1).content(),
+                                                pair.get(0).content(),
+                                                language))));
+        return "studio/settings";
+    }
+
+    private List<Change> changes(SettingsForm settings, String before, String after, Locale language) {
+        List<Change> changes = new ArrayList<>();
+        List<Table> earlier = settings.read(before);
+        List<Table> later = settings.read(after);
+        for (int i = 0; i < later.size(); i++) {
+            String table = later.get(i).name();
+            List<String> old = earlier.get(i).describe(texts(language));
+            List<String> rows = later.get(i).describe(texts(language));
+            old.stream().filter(row -> !rows.contains(row)).forEach(row -> changes.add(new Change(table, row, false)));
+            rows.stream().filter(row -> !old.contains(row)).forEach(row -> changes.add(new Change(table, row, true)));
+        }
+        return changes;
+    }
+
+    private UnaryOperator<String> texts(Locale language) {
+        return key -> String.valueOf(messages.getMessage(key, null, key, language));
+    }
+
+    private SettingsForm named(String name) {
+        return forms.stream().filter(form -> form.name.equals(name)).findFirst().orElseThrow();
+    }
+}

@@ -1,0 +1,105 @@
+package org.bandeng.studio.settings;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.bandeng.community.StaffId;
+import org.bandeng.conversation.DialogPublisher;
+import org.bandeng.conversation.PublishedDialogs;
+import org.bandeng.dialog.Script;
+import org.bandeng.yaml.Problem;
+import org.bandeng.yaml.ProblemsException;
+import org.bandeng.yaml.YamlFile;
+import org.bandeng.yaml.YamlMap;
+import org.yaml.snakeyaml.DumperOptions;
+import org.yaml.snakeyaml.Yaml;
+import reactor.core.publisher.Mono;
+
+/** Shows a YAML text as tables and writes it back. By default the text is a file of the dialogs. Methods report bad input as a {@link ProblemsException}. */
+abstract class SettingsForm {
+
+    /** The last segment of its URL. */
+    final String name;
+
+    final String file;
+    final PublishedDialogs dialogs;
+    private final DialogPublisher publisher;
+
+    SettingsForm(String name, String file, PublishedDialogs dialogs, DialogPublisher publisher) {
+        this.name = name;
+        this.file = file;
+        this.dialogs = dialogs;
+        this.publisher = publisher;
+    }
+
+    abstract List<Table> read(String text);
+
+    abstract Map<String, Object> write(List<Table> tables);
+
+    Mono<String> text() {
+        return Mono.fromSupplier(() -> dialogs.release().texts().getOrDefault(file, ""));
+    }
+
+    Mono<Void> check(String text) {
+        return publisher.draft(file, text).then();
+    }
+
+    /** Saves a text, unless the present one no longer has the revision {@code base}. */
+    Mono<Void> save(String base, String text, StaffId staff) {
+        return publisher.publish(file, base, text, staff, "");
+    }
+
+    ProblemsException problem(String message) {
+        return new ProblemsException(List.of(new Problem(file, 1, 1, message)));
+    }
+
+    Map<String, String> categories() {
+        return dialogs.scripts().matters().stream()
+                .collect(Collectors.toMap(Script::name, Script::title, (one, same) -> one, LinkedHashMap::new));
+    }
+
+    Optional<YamlMap> parse(String text) {
+        return new YamlFile(file).read(text);
+    }
+
+    List<Map<String, String>> rows(String text, String key) {
+        return parse(text).stream()
+                .flatMap(top -> top.maps(key).stream())
+                .map(SettingsForm::cells)
+                .toList();
+    }
+
+    static Map<String, String> cells(YamlMap map) {
+        return map.names().stream().collect(Collectors.toMap(key -> key, key -> String.join("\n", map.texts(key))));
+    }
+
+    /** Returns the filled cells of a row in the order of the columns. Those named in {@code lists} become lists. */
+    static Map<String, Object> values(Table table, Map<String, String> row, String... lists) {
+        Map<String, Object> values = new LinkedHashMap<>();
+        for (Table.Column column : table.columns()) {
+            String cell = row.getOrDefault(column.name(), "");
+            if (!cell.isEmpty()) {
+                values.put(
+                        column.name(),
+                        List.of(lists).contains(column.name())
+                                ? cell.lines()
+                                        .map(String::strip)
+                                        .filter(line -> !line.isEmpty())
+                                        .distinct()
+                                        .toList()
+                                : cell);
+            }
+        }
+        return values;
+    }
+
+    static String dump(Map<String, Object> values) {
+        DumperOptions options = new DumperOptions();
+        options.setSplitLines(false);
+        options.setDereferenceAliases(true);
+        return new Yaml(options).dump(new TreeMap<>(values));
+    }
+}

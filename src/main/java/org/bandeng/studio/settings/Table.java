@@ -1,0 +1,105 @@
+package org.bandeng.studio.settings;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.bandeng.text.Markup;
+import org.springframework.util.MultiValueMap;
+
+/**
+ * One part of a settings form. Its texts are {@code table.NAME} and {@code table.NAME.COLUMN}.
+ *
+ * @param rows the cells by column; several values stand in lines
+ * @param blankRows how many new rows the form offers; 0: rows can be neither added nor deleted
+ */
+record Table(String name, List<Column> columns, List<Map<String, String>> rows, int blankRows) {
+
+    /** How a cell is edited. */
+    enum Input {
+        FIXED,
+        TEXT,
+        LINES,
+        DATE,
+        CHOICE,
+        CHOICES
+    }
+
+    /**
+     * A field of each row.
+     *
+     * @param options captions or message keys, by value
+     */
+    record Column(String name, Input input, boolean required, Map<String, String> options) {
+
+        static Column optional(String name, Input input) {
+            return new Column(name, input, false, Map.of());
+        }
+
+        static Column required(String name, Input input) {
+            return new Column(name, input, true, Map.of());
+        }
+
+        Column with(Map<String, String> captions) {
+            return new Column(name, input, required, captions);
+        }
+
+        Column with(String keyPrefix, String... values) {
+            Map<String, String> keys = new LinkedHashMap<>();
+            Stream.of(values).forEach(value -> keys.put(value, keyPrefix + value));
+            return with(keys);
+        }
+    }
+
+    /** The same table with the rows that a form has sent, without empty and deleted ones. */
+    Table sent(MultiValueMap<String, String> fields) {
+        List<Map<String, String>> sent = new ArrayList<>();
+        for (int i = 0; fields.containsKey(name + "." + i); i++) {
+            String row = name + "." + i + ".";
+            Map<String, String> cells = columns.stream()
+                    .collect(Collectors.toMap(Column::name, column -> Markup.removed(
+                                    String.join("\n", fields.getOrDefault(row + column.name, List.of())))
+                            .replaceAll("[\\p{Cntrl}&&[^\\n]]", "")
+                            .strip()));
+            if (blankRows == 0
+                    || !fields.containsKey(row + "delete")
+                            && !String.join("", cells.values()).isEmpty()) {
+                sent.add(cells);
+            }
+        }
+        return new Table(name, columns, sent, blankRows);
+    }
+
+    public String cell(int row, String column) {
+        return row < rows.size() ? rows.get(row).getOrDefault(column, "") : "";
+    }
+
+    public boolean has(int row, String column, String value) {
+        return cell(row, column).lines().anyMatch(value::equals);
+    }
+
+    /** Puts each row into words. */
+    List<String> describe(UnaryOperator<String> texts) {
+        return IntStream.range(0, rows.size())
+                .mapToObj(row -> columns.stream()
+                        .filter(column -> !cell(row, column.name).isEmpty())
+                        .map(column -> {
+                            Stream<String> values = column.options.isEmpty()
+                                    ? cell(row, column.name).lines()
+                                    : column.options.entrySet().stream()
+                                            .filter(option -> has(row, column.name, option.getKey()))
+                                            .map(Map.Entry::getValue)
+                                            .map(texts);
+                            return (column.input == Input.FIXED
+                                            ? ""
+                                            : texts.apply("table." + name + "." + column.name) + "：")
+                                    + values.collect(Collectors.joining("、"));
+                        })
+                        .collect(Collectors.joining(" · ")))
+                .toList();
+    }
+}

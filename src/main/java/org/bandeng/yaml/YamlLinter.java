@@ -1,0 +1,90 @@
+package org.bandeng.yaml;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds the typing mistakes of people who write YAML with a Chinese keyboard. A parser notices them lines later, or never. Pure. */
+public final class YamlLinter {
+
+    private static final String KEY = "^ *+(?:- )?+[a-z][a-z0-9 -]{0,30}+";
+    private static final String DASH = "this line needs \"- \" before it, in line with the other dashes";
+
+    /** A mistake stands where its pattern ends. */
+    private record Rule(Pattern pattern, String message) {
+        Rule(String regex, String message) {
+            this(Pattern.compile(regex), message);
+        }
+    }
+
+    private static final List<Rule> SYNTAX = List.of(
+            new Rule(
+                    "(?:^[ -]*+|" + KEY + ":)(?=[\\u3000\\u00A0\\t])",
+                    "this is a full-width blank or a tab; use ordinary blanks"),
+            new Rule(
+                    KEY + "(?=：)|[{,] ?(?:label|words)(?=：)",
+                    "a key ends in the colon \":\" and a blank, not in \"：\""),
+            new Rule(KEY + ":(?=[^ /])", "a blank must follow the colon"),
+            new Rule("^ *+-(?=[^ -])", "a blank must follow the dash"),
+            new Rule("^ *+(?=[－—–])", DASH),
+            new Rule(
+                    KEY + ": (?=[^\\[{\"'#| ][^#]*:(?: |$)|\\{[a-z0-9_.]++}|[@*%!])",
+                    "this text has a colon or begins with a sign; put it in plain quotation marks: \"…\""),
+            new Rule(
+                    KEY + ": (?=(?:\\[[^\\]]++|\\{[^}]++|\"[^\"]++)(?<!,)$)",
+                    "a bracket or quotation mark of this line is not closed with an English one"));
+
+    private static final List<Rule> SILENT = List.of(
+            new Rule(
+                    "(?:" + KEY + ": |^ *+- )(?=[“‘][^”’]*+[”’\"]$)|(?:label: |\\[)(?=“)",
+                    "residents would see these curly quotation marks; remove them or write \"…\""),
+            new Rule(
+                    "\\b(?:start|about|words|spreads): (?=[【［]|[^\\]#]*[，、])",
+                    "this counts as one word; write a list as [a, b] with English commas and brackets"),
+            new Rule("^ ++(?=\\p{IsHan}[^:\\]\"]*+(?<!,)$)", DASH));
+
+    private YamlLinter() {}
+
+    /**
+     * Explains why a file has problems. Some of these patterns are valid in rare places, so a file without problems is not asked.
+     *
+     * @param itemKeys keys that only ever begin an item of a list
+     */
+    static List<Problem> errors(String name, String text, Collection<String> itemKeys) {
+        Stream<Rule> dashes =
+                itemKeys.stream().map(key -> new Rule("^ *+(?=" + key + ":(?! (?:\\{|past|future|any)))", DASH));
+        return find(name, text, Stream.concat(SYNTAX.stream(), dashes).toList());
+    }
+
+    /** Finds what is valid YAML, but hardly what the author meant. */
+    public static List<Problem> warnings(String name, String text) {
+        return find(name, text, SILENT);
+    }
+
+    private static List<Problem> find(String name, String text, List<Rule> rules) {
+        List<Problem> found = new ArrayList<>();
+        int number = 0;
+        int blockIndent = Integer.MAX_VALUE;
+        for (String line : text.lines().toList()) {
+            number++;
+            int indent = line.length() - line.replaceFirst("^[ -]++", "").length();
+            if (line.matches(" *+(?:#.*)?") || indent > blockIndent) {
+                continue;
+            }
+            // The lines below "text: |" or "- |" may contain anything.
+            blockIndent =
+                    line.matches(".*[:-] [|>][+-]? *+") ? indent - (line.contains(":") ? 0 : 1) : Integer.MAX_VALUE;
+            for (Rule rule : rules) {
+                Matcher mistake = rule.pattern.matcher(line);
+                if (mistake.find()) {
+                    found.add(new Problem(name, number, mistake.end() + 1, rule.message));
+                    break;
+                }
+            }
+        }
+        return found;
+    }
+}

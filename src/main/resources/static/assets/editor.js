@@ -1,0 +1,140 @@
+// The script editor: CodeMirror with completion from the JSON schema, a check at every pause, and a simulator that talks to the draft.
+import { all, create, on, one, request, toast } from './dom.js';
+import './forms.js';
+
+const form = one('#editor');
+const { file, busy } = form.dataset;
+const editor = CodeMirror.fromTextArea(one('#text'), {
+  mode: 'yaml', theme: 'bandeng', lineNumbers: true, lineWrapping: true, screenReaderLabel: one('#text').ariaLabel, specialChars: /[\u3000\u00a0\u200b]/,
+  extraKeys: { Tab: 'indentMore', 'Shift-Tab': 'indentLess', 'Ctrl-Space': complete, Esc: () => one('#note').focus(), Enter: newLine }
+});
+editor.getScrollerElement().tabIndex = 0;
+let said = [];
+
+// An unpublished draft stays in this browser, with the revision that it was made from.
+const key = `draft ${file} ${new URLSearchParams(location.search).get('template') ?? ''}`;
+const kept = JSON.parse(localStorage.getItem(key));
+if (kept && kept.text !== editor.getValue() && !location.search.includes('version=')) {
+  editor.setValue(kept.text);
+  form.elements.base.value = kept.base;
+  one('#restored').hidden = false;
+}
+on('click', '#discard', () => { localStorage.removeItem(key); location.reload(); });
+
+async function post(action, target) {
+  editor.save();
+  const body = new FormData(form);
+  body.set('said', said.join('\n'));
+  const own = target.request = {};
+  const hint = create('p', { className: 'hint', textContent: busy });
+  const slow = action !== '/check' && setTimeout(() => { target.append(hint); hint.scrollIntoView({ block: 'nearest' }); }, 800);
+  try {
+    const response = await request(form.getAttribute('action') + action, { method: 'POST', body });
+    const html = await response.text();
+    if (response.redirected) {
+      localStorage.removeItem(key);
+      location.href = response.url;
+    } else if (own === target.request) {
+      target.innerHTML = html;
+    }
+  } catch {
+    toast(one('#toast').dataset.failed);
+  }
+  clearTimeout(slow);
+  hint.remove();
+}
+
+const isHere = item => item.dataset.file.split('/').pop() === file;
+let marks = [];
+async function check() {
+  await post('/check', one('#report'));
+  editor.operation(() => {
+    marks.forEach(mark => { mark.clear(); editor.removeLineClass(mark.line, 'wrap'); });
+    marks = all('#report [data-line]').filter(isHere).map(item => {
+      const line = Math.min(item.dataset.line - 1, editor.lastLine());
+      if (item.closest('#problems')) { editor.addLineClass(line, 'wrap', 'has-problem'); }
+      return editor.addLineWidget(line, create('div', { className: 'finding', textContent: item.lastElementChild.textContent }));
+    });
+  });
+}
+
+let pause;
+editor.on('change', () => {
+  localStorage.setItem(key, JSON.stringify({ text: editor.getValue(), base: form.elements.base.value }));
+  one('#status').replaceChildren();
+  clearTimeout(pause);
+  pause = setTimeout(check, 700);
+});
+check();
+
+on('click', '[data-line]', item => {
+  if (isHere(item)) { editor.focus(); editor.setCursor(item.dataset.line - 1); }
+});
+on('submit', '#editor', (_, event) => event.preventDefault());
+on('click', '[data-action]', async button => {
+  if (button.dataset.action === '/story' && !said.length) { return one('#said').reportValidity(); }
+  button.disabled = true;
+  await post(button.dataset.action, one('#status'));
+  one('#status').scrollIntoView({ block: 'nearest' });
+  button.disabled = false;
+});
+
+// The server keeps nothing: each message plays the whole conversation with the draft as it is now.
+async function play(messages) {
+  said = messages.filter(each => each.trim());
+  await post('/simulate', one('#turns'));
+  one('#turns').scrollTop = one('#turns').scrollHeight;
+}
+on('submit', '#say', (say, event) => {
+  event.preventDefault();
+  play([...said, one('#said').value]);
+  say.reset();
+});
+on('click', '#picture', () => play([...said, '📷']));
+on('click', '[data-says]', button => play(button.dataset.says.split('\n')));
+
+// Completion
+
+const schema = JSON.parse(form.dataset.schema ?? 'null');
+const steps = Object.fromEntries((schema?.$defs.step.anyOf ?? []).map(step => [Object.keys(step.properties)[0], step.properties]));
+const stepKeys = Object.fromEntries(Object.entries(steps).map(([name, keys]) => [name, keys[name]]));
+one('#reference')?.append(...Object.entries(stepKeys).flatMap(([name, { description }]) => [create('dt', { textContent: `- ${name}:` }), create('dd', { textContent: description })]));
+
+/** The keys that may stand in a line: those of the script, the names of steps, or the keys of the step above. */
+function keysAt(number, lead) {
+  if (!lead) { return schema.properties; }
+  if (lead.includes('-')) { return stepKeys; }
+  const step = editor.getRange({ line: 0, ch: 0 }, { line: number, ch: 0 }).split('\n').map(line => /^( *- )([a-z ]+):/.exec(line)).findLast(found => found?.[1].length === lead.length);
+  return steps[step?.[2]] ?? {};
+}
+
+function hints() {
+  const to = editor.getCursor();
+  const before = editor.getLine(to.line).slice(0, to.ch);
+  const [, lead, name, value] = /^( *(?:- )?)([a-z][a-z ]*)?(?:: ([a-z-]*))?$/.exec(before) ?? [];
+  const [, blank] = /\{([a-z0-9_.]*)$/.exec(before) ?? [];
+  const typed = blank ?? value ?? name ?? '';
+  let choices = [];
+  if (blank !== undefined) {
+    choices = [...[...editor.getValue().matchAll(/- (?:ask|choose|hear|set): (\w+)/g)].map(slot => [`${slot[1]}}`, '']), ...all('#variables option').map(each => [`${each.value}}`, each.label])];
+  } else if (value !== undefined) {
+    const property = keysAt(to.line, lead)[name];
+    choices = (property?.enum ?? property?.anyOf?.[0].enum ?? (property?.type === 'boolean' ? ['true', 'false'] : [])).map(word => [word, '']);
+  } else if (lead !== undefined) {
+    choices = Object.entries(keysAt(to.line, lead)).map(([each, { description }]) => [`${each}: `, description]);
+  }
+  const list = choices.filter(([text]) => text.startsWith(typed) && text !== typed).map(([text, meaning]) => ({ text, displayText: `${text.replace(/}$/, '')} ${meaning}` }));
+  return { list, from: { line: to.line, ch: to.ch - typed.length }, to };
+}
+
+function complete() {
+  if (schema) { editor.showHint({ hint: hints, completeSingle: false }); }
+}
+editor.on('inputRead', (_, change) => { if (change.origin === '+input' && /([a-z{]|: )$/.test(editor.getLine(change.to.line).slice(0, editor.getCursor().ch))) { complete(); } });
+editor.on('change', (_, change) => { if (change.origin === 'complete') { setTimeout(complete); } });
+
+/** The next line begins below the key of a step, and deeper after a key without a value. */
+function newLine() {
+  const before = editor.getLine(editor.getCursor().line).slice(0, editor.getCursor().ch);
+  editor.replaceSelection('\n' + ' '.repeat(/^ *(- (?=[a-z ]+: ))?/.exec(before)[0].length + (/^ *[a-z]+:$/.test(before) ? 2 : 0)));
+}

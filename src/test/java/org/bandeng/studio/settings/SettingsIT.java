@@ -1,0 +1,122 @@
+package org.bandeng.studio.settings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URLEncoder;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bandeng.TownStories;
+import org.bandeng.community.BusinessCalendar;
+import org.bandeng.conversation.DialogRelease;
+import org.bandeng.conversation.PublishedDialogs;
+import org.bandeng.support.TestResident;
+import org.bandeng.ticket.Routing;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
+import org.jsoup.nodes.Element;
+import org.jsoup.nodes.FormElement;
+import org.junit.jupiter.api.Test;
+
+/** An administrator changes the office's settings in forms: preview, save, undo. */
+class SettingsIT extends TownStories {
+
+    /** Sends the form as a browser does, with some fields changed. */
+    private Document send(Document page, Map<String, String> typed) throws Exception {
+        FormElement form = page.expectForm("#settings");
+        form.select("button").remove();
+        HttpResponse<String> answer = clerk.postForm(
+                form.attr("action"),
+                Stream.concat(
+                                form.formData().stream()
+                                        .filter(each -> !typed.containsKey(each.key()))
+                                        .map(each -> Map.entry(
+                                                each.key(),
+                                                form.select("textarea[name='" + each.key() + "']").stream()
+                                                        .map(Element::wholeText)
+                                                        .findFirst()
+                                                        .orElse(each.value()))),
+                                typed.entrySet().stream())
+                        .map(each -> each.getKey() + "=" + URLEncoder.encode(each.getValue(), StandardCharsets.UTF_8))
+                        .collect(Collectors.joining("&")));
+        return answer.statusCode() == 303
+                ? page(answer.headers().firstValue("location").orElseThrow())
+                : Jsoup.parse(answer.body());
+    }
+
+    private Document save(Document preview) throws Exception {
+        Document saved = send(preview, Map.of("save", "true"));
+        assertThat(saved.text()).contains("保存了");
+        return saved;
+    }
+
+    private void undo(Document saved) throws Exception {
+        save(page(saved.select("#undo").attr("href")));
+    }
+
+    private static DialogRelease release() {
+        return program.bean(PublishedDialogs.class).release();
+    }
+
+    @Test
+    void hoursAndHolidaysChangeOnlyAfterThePreview() throws Exception {
+        BusinessCalendar before = release().calendar();
+        Document preview = send(
+                page("/inbox/hours"),
+                Map.of(
+                        "week.6.hours",
+                        "9：00到11：00",
+                        "holidays.7.from",
+                        "2030-12-31",
+                        "holidays.7.until",
+                        "2031-01-02"));
+        assertThat(preview.select("#changes ins").eachText())
+                .hasSize(2)
+                .first()
+                .asString()
+                .contains("9:00-11:00");
+        assertThat(release().calendar()).isEqualTo(before);
+
+        Document saved = save(preview);
+        assertThat(release().calendar().hoursOn(LocalDate.of(2031, 1, 2))).isEmpty();
+        assertThat(send(preview, Map.of("save", "true")).text()).contains("别人刚刚改过");
+        undo(saved);
+        assertThat(release().calendar()).isEqualTo(before);
+    }
+
+    @Test
+    void aNewRoutingRuleTakesEffect() throws Exception {
+        Routing before = release().routing();
+        Document saved = save(send(
+                page("/inbox/routing"),
+                Map.of("routes.4.for", "lighting", "routes.4.level", "community", "levels.2.accept", "3小时")));
+        assertThat(TestResident.of(program).says("1号楼3单元楼道灯坏了")).contains("社区服务中心");
+        undo(saved);
+        assertThat(release().routing()).isEqualTo(before);
+    }
+
+    @Test
+    void aTelephoneNumberIsToldUntilItIsNoLongerTrue() throws Exception {
+        Document saved = save(send(
+                page("/inbox/faq"), Map.of("faq.0.questions", "物业电话是多少\n物业前台电话", "faq.0.answer", "物业前台 0731-5550123")));
+        assertThat(TestResident.of(program).says("物业前台的电话是多少")).contains("0731-5550123", "本社区");
+        save(send(saved, Map.of("faq.0.until", "2020-01-01")));
+        assertThat(TestResident.of(program).says("物业前台的电话是多少"))
+                .doesNotContain("5550123")
+                .contains("编号");
+    }
+
+    @Test
+    void aRefusedAnswerIsNotLostAndADeletedOneComesBack() throws Exception {
+        assertThat(send(page("/inbox/answers"), Map.of("answers.3.title", "问好", "answers.3.content", "您好，{居民}"))
+                        .text())
+                .contains("回答里不能用", "您好，{居民}");
+        Document saved = save(send(page("/inbox/answers"), Map.of("answers.0.delete", "on")));
+        assertThat(program.rows("select 1 from canned_answer")).hasSize(2);
+        undo(saved);
+        assertThat(program.rows("select 1 from canned_answer")).hasSize(3);
+    }
+}

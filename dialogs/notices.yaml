@@ -76,6 +76,11 @@ answer-unchanged: |-
   {options}
   要是您说的是别的事，回复“别的事”，我另外办。
 resolved-with-photo: 已经处理好了，拍了现场照片
+reported-by-neighbour: 邻居报的
+ticket-not-found: 没有找到编号 {number}。请再看一下数字，或者回复“查进度”看您登记的所有事情。
+open311-created: 已转给{ticket.office}，最晚{due}接单
+not-saved: 抱歉，刚才没有记下来，麻烦您过一会儿再发一次。有危险请马上打 119、110 或 120。
+system-slow: 现在系统有点慢。过几分钟还没收到回复的话，麻烦您再发一次。有危险请马上打 119、110 或 120。
 answer-not-meant: 好的，这句话另外办。
 mine: |-
   您最近的记录：

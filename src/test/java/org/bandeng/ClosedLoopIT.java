@@ -26,7 +26,7 @@ import org.bandeng.ticket.SlaJobs;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRelations;
-import org.bandeng.ticket.Tickets;
+import org.bandeng.ticket.TicketRepository;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -350,7 +350,7 @@ class ClosedLoopIT {
         program.bean(TicketRelations.class)
                 .merge(
                         second,
-                        program.bean(Tickets.class).numbered(second).block().version(),
+                        program.bean(TicketRepository.class).byNumber(second).block().version(),
                         first,
                         wangFang.id())
                 .block();

@@ -29,7 +29,7 @@ import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketNumber;
-import org.bandeng.ticket.Tickets;
+import org.bandeng.ticket.TicketRepository;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.AfterEach;
@@ -222,7 +222,7 @@ public abstract class TownStories {
     }
 
     protected static Ticket ticket(TicketNumber number) {
-        return program.bean(Tickets.class).numbered(number).block();
+        return program.bean(TicketRepository.class).byNumber(number).block();
     }
 
     protected static String found(String text, String pattern) {

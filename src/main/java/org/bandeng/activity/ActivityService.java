@@ -19,7 +19,7 @@ import org.bandeng.notification.ChatQuestion;
 import org.bandeng.notification.Notice;
 import org.bandeng.notification.NotificationService;
 import org.bandeng.ticket.PlannedTicketService;
-import org.bandeng.ticket.Tickets;
+import org.bandeng.ticket.TicketRepository;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
@@ -38,7 +38,7 @@ public class ActivityService implements JobHandler {
     private final ActivityNotices notices;
     private final NotificationService notifications;
     private final PlannedTicketService plannedTickets;
-    private final Tickets tickets;
+    private final TicketRepository tickets;
     private final JobScheduler scheduler;
     private final Clock clock;
 
@@ -47,7 +47,7 @@ public class ActivityService implements JobHandler {
             ActivityNotices notices,
             NotificationService notifications,
             PlannedTicketService plannedTickets,
-            Tickets tickets,
+            TicketRepository tickets,
             JobScheduler scheduler,
             Clock clock) {
         this.activities = activities;
@@ -163,7 +163,7 @@ public class ActivityService implements JobHandler {
                 .mapNotNull(SignUp::residentId)
                 .concatWith(activities
                         .tickets(activity.id())
-                        .concatMap(tickets::numbered)
+                        .concatMap(tickets::byNumber)
                         .concatMap(tickets::reportersOf))
                 .collectList()
                 .flatMap(involved -> everybody

@@ -8,7 +8,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongFunction;
-import org.bandeng.community.Places;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.JobHandler;
@@ -39,7 +39,7 @@ public class WorksService implements TicketListener, JobHandler {
     private final NotificationService notifications;
     private final ObjectProvider<PlannedTicketService> tickets;
     private final VolunteerService volunteers;
-    private final Places places;
+    private final PlaceRepository places;
     private final JobScheduler scheduler;
     private final Clock clock;
 
@@ -49,7 +49,7 @@ public class WorksService implements TicketListener, JobHandler {
             NotificationService notifications,
             ObjectProvider<PlannedTicketService> tickets,
             VolunteerService volunteers,
-            Places places,
+            PlaceRepository places,
             JobScheduler scheduler,
             Clock clock) {
         this.activities = activities;

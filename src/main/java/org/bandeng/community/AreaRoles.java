@@ -73,11 +73,11 @@ public class AreaRoles {
     }
 
     /** Gives each person of the rows the posts that the rows name for them, and no other; whoever is in no row keeps theirs. */
-    Mono<Void> save(List<PeopleFile.Row> rows, PlaceDirectory placeDirectory) {
+    Mono<Void> save(List<PeopleFile.Row> rows, PlaceDirectory directory) {
         Map<String, PlaceId> places = new HashMap<>();
-        placeDirectory.places().forEach(place -> places.put(place.fullName(), place.id()));
+        directory.places().forEach(place -> places.put(place.fullName(), place.id()));
         Map<String, GridId> grids = new HashMap<>();
-        placeDirectory.grids().forEach(grid -> grids.put(grid.fullName(), grid.id()));
+        directory.grids().forEach(grid -> grids.put(grid.fullName(), grid.id()));
         Map<String, List<PeopleFile.Row>> byPerson = new LinkedHashMap<>();
         rows.forEach(row ->
                 byPerson.computeIfAbsent(row.code(), code -> new ArrayList<>()).add(row));
@@ -152,7 +152,7 @@ public class AreaRoles {
         Long place = row.get("place_id", Long.class);
         Long grid = row.get("grid_id", Long.class);
         return new AreaRole(
-                StaffAccounts.member(row),
+                StaffRepository.member(row),
                 row.get("post", String.class),
                 place == null ? null : new PlaceId(place),
                 grid == null ? null : new GridId(grid),

@@ -38,12 +38,12 @@ public class DirectoryImport {
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryImport.class);
 
     private final CommunityProperties properties;
-    private final Places places;
+    private final PlaceRepository places;
     private final AreaRoles areaRoles;
     private final TransactionalOperator transaction;
 
     DirectoryImport(
-            CommunityProperties properties, Places places, AreaRoles areaRoles, TransactionalOperator transaction) {
+            CommunityProperties properties, PlaceRepository places, AreaRoles areaRoles, TransactionalOperator transaction) {
         this.properties = properties;
         this.places = places;
         this.areaRoles = areaRoles;
@@ -165,7 +165,7 @@ public class DirectoryImport {
         return snapshot().flatMap(before -> parse(files)
                 .flatMap(parsed -> places.save(parsed.places())
                         .then(Mono.defer(places::fresh))
-                        .flatMap(placeDirectory -> areaRoles.save(parsed.people(), placeDirectory)))
+                        .flatMap(directory -> areaRoles.save(parsed.people(), directory)))
                 .then(Mono.defer(this::snapshot))
                 .map(after -> differences(before, after)));
     }
@@ -173,7 +173,7 @@ public class DirectoryImport {
     private record Parsed(List<DirectoryFile.Row> places, List<PeopleFile.Row> people) {}
 
     private Mono<Parsed> parse(List<NamedFile> files) {
-        return places.fresh().flatMap(placeDirectory -> Mono.fromCallable(() -> parse(files, placeDirectory)));
+        return places.fresh().flatMap(directory -> Mono.fromCallable(() -> parse(files, directory)));
     }
 
     private static Parsed parse(List<NamedFile> files, PlaceDirectory present) throws IOException {

@@ -67,7 +67,7 @@ public class LinkCodes {
                 .bind("resident", resident.value())
                 .bind("hash", hash(code))
                 .bind("now", Instant.now(clock))
-                .map(row -> StaffAccounts.member(row))
+                .map(row -> StaffRepository.member(row))
                 .one()
                 .doOnNext(bound -> areaRoles.changed());
     }

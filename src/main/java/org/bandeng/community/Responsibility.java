@@ -21,10 +21,10 @@ public class Responsibility {
      *
      * @param id null: the whole community, or nowhere in the directory
      */
-    public Mono<Boolean> has(StaffMember member, @Nullable PlaceId id, PlaceDirectory placeDirectory) {
+    public Mono<Boolean> has(StaffMember member, @Nullable PlaceId id, PlaceDirectory directory) {
         if (member.role() == StaffMember.Role.STEWARD) {
-            Place place = id == null ? null : placeDirectory.place(id).orElse(null);
-            return areaRoles.crew().map(roleAssignments -> roleAssignments.around(place, placeDirectory).stream()
+            Place place = id == null ? null : directory.place(id).orElse(null);
+            return areaRoles.crew().map(roleAssignments -> roleAssignments.around(place, directory).stream()
                     .anyMatch(each -> each.id().equals(member.id())));
         }
         return scopes.of(member.id()).map(scope -> scope.isEverywhere() || id != null && scope.contains(id));

@@ -40,11 +40,11 @@ public final class RoleAssignments {
      * @param place null: not known; then only who is there for the whole community
      */
     public List<StaffMember> asked(
-            String role, @Nullable Place place, PlaceDirectory placeDirectory, LocalDateTime now) {
+            String role, @Nullable Place place, PlaceDirectory directory, LocalDateTime now) {
         return posts(role)
                 .filter(areaRole ->
                         areaRole.holder().canBeTold() && areaRole.duty().isOpen(now))
-                .map(areaRole -> reach(areaRole, place, placeDirectory).map(size -> Map.entry(size, areaRole)))
+                .map(areaRole -> reach(areaRole, place, directory).map(size -> Map.entry(size, areaRole)))
                 .flatMap(Optional::stream)
                 .sorted(Comparator.comparing(Map.Entry<Integer, AreaRole>::getKey)
                         .thenComparing(each -> each.getValue().rank())
@@ -55,11 +55,11 @@ public final class RoleAssignments {
     }
 
     /** Everybody who is anything there and could be told, the nearest first. */
-    public List<StaffMember> around(@Nullable Place place, PlaceDirectory placeDirectory) {
+    public List<StaffMember> around(@Nullable Place place, PlaceDirectory directory) {
         return byRole.values().stream()
                 .flatMap(List::stream)
                 .filter(areaRole -> areaRole.holder().canBeTold())
-                .map(areaRole -> reach(areaRole, place, placeDirectory).map(size -> Map.entry(size, areaRole)))
+                .map(areaRole -> reach(areaRole, place, directory).map(size -> Map.entry(size, areaRole)))
                 .flatMap(Optional::stream)
                 .sorted(Comparator.comparing(Map.Entry<Integer, AreaRole>::getKey)
                         .thenComparing(each -> each.getValue().rank()))
@@ -77,9 +77,9 @@ public final class RoleAssignments {
     }
 
     /** The places of a kind for which nobody has such a post, not even for a larger part of the community. */
-    public List<Place> without(String role, Place.Kind kind, PlaceDirectory placeDirectory) {
-        return placeDirectory.ofKind(kind).stream()
-                .filter(place -> posts(role).noneMatch(areaRole -> reach(areaRole, place, placeDirectory)
+    public List<Place> without(String role, Place.Kind kind, PlaceDirectory directory) {
+        return directory.ofKind(kind).stream()
+                .filter(place -> posts(role).noneMatch(areaRole -> reach(areaRole, place, directory)
                         .isPresent()))
                 .toList();
     }
@@ -97,7 +97,7 @@ public final class RoleAssignments {
     }
 
     /** How large the part of a post is; empty if the place is not in it. */
-    private static Optional<Integer> reach(AreaRole areaRole, @Nullable Place place, PlaceDirectory placeDirectory) {
+    private static Optional<Integer> reach(AreaRole areaRole, @Nullable Place place, PlaceDirectory directory) {
         if (areaRole.place() == null && areaRole.grid() == null) {
             return Optional.of(SIZES.size());
         }
@@ -105,12 +105,12 @@ public final class RoleAssignments {
             return Optional.empty();
         }
         if (areaRole.place() != null) {
-            return placeDirectory
+            return directory
                     .place(areaRole.place())
-                    .filter(part -> placeDirectory.isWithin(place, part))
+                    .filter(part -> directory.isWithin(place, part))
                     .map(part -> SIZES.indexOf(part.kind()));
         }
-        return placeDirectory.gridsOf(place).stream()
+        return directory.gridsOf(place).stream()
                 .filter(grid -> grid.id().equals(areaRole.grid()))
                 .findFirst()
                 .map(grid -> SIZES.indexOf(grid.kind()));

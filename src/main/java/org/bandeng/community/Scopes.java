@@ -23,11 +23,11 @@ public class Scopes {
     private static final Duration MAX_AGE = Duration.ofSeconds(5);
 
     private final DatabaseClient database;
-    private final Places places;
+    private final PlaceRepository places;
     private final TransactionalOperator transaction;
     private final ReadThroughCache<StaffId, Scope> copy = new ReadThroughCache<>(MAX_AGE, this::load);
 
-    Scopes(DatabaseClient database, Places places, TransactionalOperator transaction) {
+    Scopes(DatabaseClient database, PlaceRepository places, TransactionalOperator transaction) {
         this.database = database;
         this.places = places;
         this.transaction = transaction;
@@ -54,14 +54,14 @@ public class Scopes {
                 .all();
     }
 
-    private static Scope scope(List<Part> parts, PlaceDirectory placeDirectory) {
+    private static Scope scope(List<Part> parts, PlaceDirectory directory) {
         List<Place> outer = parts.stream()
-                .flatMap(part -> placeDirectory.place(new PlaceId(part.place)).stream())
+                .flatMap(part -> directory.place(new PlaceId(part.place)).stream())
                 .toList();
         Set<GridId> grids = parts.stream().map(part -> new GridId(part.grid)).collect(Collectors.toSet());
-        return Scope.of(placeDirectory.places().stream()
-                .filter(place -> outer.stream().anyMatch(each -> placeDirectory.isWithin(place, each))
-                        || placeDirectory.gridsOf(place).stream().anyMatch(grid -> grids.contains(grid.id())))
+        return Scope.of(directory.places().stream()
+                .filter(place -> outer.stream().anyMatch(each -> directory.isWithin(place, each))
+                        || directory.gridsOf(place).stream().anyMatch(grid -> grids.contains(grid.id())))
                 .map(Place::id)
                 .collect(Collectors.toSet()));
     }
@@ -86,17 +86,17 @@ public class Scopes {
                 });
     }
 
-    private static Optional<String> name(Part part, PlaceDirectory placeDirectory) {
-        return placeDirectory
+    private static Optional<String> name(Part part, PlaceDirectory directory) {
+        return directory
                 .place(new PlaceId(part.place))
                 .map(Place::fullName)
-                .or(() -> placeDirectory.grid(new GridId(part.grid)).map(Grid::fullName));
+                .or(() -> directory.grid(new GridId(part.grid)).map(Grid::fullName));
     }
 
     /** Those of the names that there is no place and no part of the grid of. */
     public Mono<List<String>> unknown(List<String> names) {
-        return places.directory().map(placeDirectory -> names.stream()
-                .filter(name -> part(name, placeDirectory).isEmpty())
+        return places.directory().map(directory -> names.stream()
+                .filter(name -> part(name, directory).isEmpty())
                 .toList());
     }
 
@@ -107,20 +107,20 @@ public class Scopes {
      * @return those of the names that there is nothing of; then nothing was changed
      */
     public Mono<List<String>> narrow(StaffId staff, List<String> names) {
-        return places.directory().flatMap(placeDirectory -> {
+        return places.directory().flatMap(directory -> {
             List<Part> parts = new ArrayList<>();
             List<String> unknown = new ArrayList<>();
-            names.forEach(name -> part(name, placeDirectory).ifPresentOrElse(parts::add, () -> unknown.add(name)));
+            names.forEach(name -> part(name, directory).ifPresentOrElse(parts::add, () -> unknown.add(name)));
             return unknown.isEmpty() ? replace(staff, parts).thenReturn(unknown) : Mono.just(unknown);
         });
     }
 
-    private static Optional<Part> part(String name, PlaceDirectory placeDirectory) {
-        Optional<Part> place = placeDirectory.places().stream()
+    private static Optional<Part> part(String name, PlaceDirectory directory) {
+        Optional<Part> place = directory.places().stream()
                 .filter(each -> each.fullName().equals(name))
                 .findFirst()
                 .map(each -> new Part(each.id().value(), 0));
-        return place.or(() -> placeDirectory.grids().stream()
+        return place.or(() -> directory.grids().stream()
                 .filter(each -> each.fullName().equals(name))
                 .findFirst()
                 .map(each -> new Part(0, each.id().value())));

@@ -1,5 +1,7 @@
 package org.bandeng.conversation;
 
+import org.bandeng.ticket.Routing;
+
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -10,7 +12,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bandeng.community.LinkCodes;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffMember;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Candidate;
@@ -19,7 +21,7 @@ import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
-import org.bandeng.ticket.Tickets;
+import org.bandeng.ticket.TicketRepository;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
@@ -82,14 +84,14 @@ class AssigneeCommandParser {
     /** So long after they did something somebody still means that with a picture. */
     private static final Duration AT_WORK = Duration.ofHours(1);
 
-    private final StaffAccounts staff;
+    private final StaffRepository staff;
     private final LinkCodes linkCodes;
-    private final Tickets tickets;
+    private final TicketRepository tickets;
     private final TicketFormatter words;
     private final Clock clock;
 
     AssigneeCommandParser(
-            StaffAccounts staff, LinkCodes linkCodes, Tickets tickets, TicketFormatter words, Clock clock) {
+            StaffRepository staff, LinkCodes linkCodes, TicketRepository tickets, TicketFormatter words, Clock clock) {
         this.staff = staff;
         this.linkCodes = linkCodes;
         this.tickets = tickets;
@@ -104,53 +106,53 @@ class AssigneeCommandParser {
     }
 
     /** What is to be done about words or a tap; empty: they are nothing for those who work here. */
-    Mono<Input.Event> parse(MessageContext messageContext, String said, String choice) {
+    Mono<Input.Event> parse(MessageContext context, String said, String choice) {
         Matcher invited = INVITED.matcher(said.strip());
         if (invited.matches()) {
-            return messageContext
+            return context
                     .change(() -> linkCodes.accept(
-                            messageContext.resident().id(), invited.group(1).replaceAll("[— ]", "-")))
+                            context.resident().id(), invited.group(1).replaceAll("[— ]", "-")))
                     .map(StaffMember::name)
                     .map(name -> Input.Event.of("invited", Map.of("staff.name", name, "bound", "false")))
-                    .switchIfEmpty(Mono.defer(() -> notInvited(messageContext)));
+                    .switchIfEmpty(Mono.defer(() -> notInvited(context)));
         }
         if (Set.of("绑定", "邀请码").contains(said.strip())) {
-            return notInvited(messageContext);
+            return notInvited(context);
         }
         Matcher tapped = TAPPED.matcher(choice);
         if (tapped.matches() && TAPPABLE.contains(tapped.group(1))) {
-            return staff.inWeChat(messageContext.resident().id())
-                    .flatMap(member -> about(messageContext, member, tapped.group(1), tapped.group(2), ""));
+            return staff.inWeChat(context.resident().id())
+                    .flatMap(member -> about(context, member, tapped.group(1), tapped.group(2), ""));
         }
         Matcher command = COMMAND.matcher(said.strip());
         if (!command.matches()) {
             return Mono.empty();
         }
-        return event(messageContext, command);
+        return event(context, command);
     }
 
-    private Mono<Input.Event> event(MessageContext messageContext, Matcher command) {
+    private Mono<Input.Event> event(MessageContext context, Matcher command) {
         String word = command.group("word");
         String deed = String.valueOf(WORDS.get(word));
         String number = command.group("number");
         if (number != null) {
-            String told = told(deed, command.group("told").strip(), messageContext);
-            return staff.inWeChat(messageContext.resident().id())
-                    .flatMap(member -> about(messageContext, member, deed, number, told));
+            String told = told(deed, command.group("told").strip(), context);
+            return staff.inWeChat(context.resident().id())
+                    .flatMap(member -> about(context, member, deed, number, told));
         }
         boolean certain = CERTAIN.contains(word);
         String words =
                 command.group("words") == null ? "" : command.group("words").strip();
         // 修好了 is also the answer to how it went, and 修好了，谢谢 what a resident says.
-        if (words.isEmpty() ? messageContext.isAtWork() : !certain) {
+        if (words.isEmpty() ? context.isAtWork() : !certain) {
             return Mono.empty();
         }
-        return staff.inWeChat(messageContext.resident().id())
-                .flatMap(member -> fitting(messageContext, member, deed, certain, told(deed, words, messageContext)));
+        return staff.inWeChat(context.resident().id())
+                .flatMap(member -> fitting(context, member, deed, certain, told(deed, words, context)));
     }
 
-    private Mono<Input.Event> notInvited(MessageContext messageContext) {
-        return staff.inWeChat(messageContext.resident().id())
+    private Mono<Input.Event> notInvited(MessageContext context) {
+        return staff.inWeChat(context.resident().id())
                 .hasElement()
                 .map(bound -> Input.Event.of("invited", Map.of("staff.name", "", "bound", String.valueOf(bound))));
     }
@@ -162,41 +164,41 @@ class AssigneeCommandParser {
     }
 
     /** What was said with the number; empty if it tells nobody anything, so that they are asked. */
-    private static String told(String deed, String said, MessageContext messageContext) {
+    private static String told(String deed, String said, MessageContext context) {
         String told = deed.equals("explain")
-                ? Reasons.said(said, messageContext.release().routing().reasons())
+                ? Reasons.said(said, context.release().config(Routing.class).reasons())
                 : said;
         return AnswerPatterns.isSentence(told) ? said : "";
     }
 
     /** A new order takes the place of the question that the one before had left open. */
-    MessageContext withoutWork(MessageContext messageContext) {
-        return messageContext.isAtWork()
-                ? messageContext.with(messageContext.before().withoutTop())
-                : messageContext;
+    MessageContext withoutWork(MessageContext context) {
+        return context.isAtWork()
+                ? context.with(context.before().withoutTop())
+                : context;
     }
 
     /** Whoever has no desk knows of those tickets only that they were given. */
     private Mono<Input.Event> about(
-            MessageContext messageContext, StaffMember member, String deed, String number, String said) {
-        Map<String, String> known = known(messageContext, deed, said);
+            MessageContext context, StaffMember member, String deed, String number, String said) {
+        Map<String, String> known = known(context, deed, said);
         boolean all = member.role() != StaffMember.Role.STEWARD;
         return Mono.justOrEmpty(TicketNumber.parse(number))
-                .flatMap(tickets::numbered)
+                .flatMap(tickets::byNumber)
                 .filterWhen(ticket -> all ? Mono.just(true) : tickets.wasGivenTo(ticket, member.id()))
                 .map(ticket -> {
-                    known.putAll(words.known(ticket, messageContext.release().notices()));
+                    known.putAll(words.known(ticket, context.release().notices()));
                     if (mustBeAcceptedFirst(ticket, deed)) {
                         known.put("deed", "accept-first");
                     }
                     return event(known, List.of());
                 })
-                .switchIfEmpty(Mono.fromSupplier(() -> event(known(messageContext, "list", number), List.of())));
+                .switchIfEmpty(Mono.fromSupplier(() -> event(known(context, "list", number), List.of())));
     }
 
     /** Of what they have, what the deed is possible for: if it is one, that; if there are several, they are asked which. */
     private Mono<Input.Event> fitting(
-            MessageContext messageContext, StaffMember member, String deed, boolean certain, String said) {
+            MessageContext context, StaffMember member, String deed, boolean certain, String said) {
         return tickets.heldBy(member.id())
                 .filter(ticket ->
                         !ACTIONS.containsKey(deed) || ACTIONS.get(deed).stream().anyMatch(ticket::allows))
@@ -205,39 +207,39 @@ class AssigneeCommandParser {
                 .filter(fit -> certain || !fit.isEmpty())
                 .map(fit -> {
                     if (fit.isEmpty() || deed.equals("list")) {
-                        return event(known(messageContext, "list", ""), List.of());
+                        return event(known(context, "list", ""), List.of());
                     }
-                    return oneOf(fit, deed, said, messageContext);
+                    return oneOf(fit, deed, said, context);
                 });
     }
 
     /** Whoever sends a picture by itself shows what they are working on; empty: they are working on nothing. */
-    Mono<Input.Event> see(MessageContext messageContext) {
-        return staff.inWeChat(messageContext.resident().id())
+    Mono<Input.Event> see(MessageContext context) {
+        return staff.inWeChat(context.resident().id())
                 .flatMapMany(
                         member -> tickets.workedOn(member.id(), clock.instant().minus(AT_WORK)))
                 .collectList()
                 .filter(fit -> !fit.isEmpty())
-                .map(fit -> oneOf(fit, "photo", "", messageContext));
+                .map(fit -> oneOf(fit, "photo", "", context));
     }
 
     /** If there are several they are asked which. */
-    private Input.Event oneOf(List<Ticket> fit, String deed, String said, MessageContext messageContext) {
-        NotificationTexts notificationTexts = messageContext.release().notices();
-        Map<String, String> known = known(messageContext, deed, said);
+    private Input.Event oneOf(List<Ticket> fit, String deed, String said, MessageContext context) {
+        NotificationTexts texts = context.release().notices();
+        Map<String, String> known = known(context, deed, said);
         if (fit.size() > 1) {
-            return event(known, words.listed(fit, notificationTexts));
+            return event(known, words.listed(fit, texts));
         }
-        known.putAll(words.known(fit.get(0), notificationTexts));
+        known.putAll(words.known(fit.get(0), texts));
         return event(known, List.of());
     }
 
-    private static Map<String, String> known(MessageContext messageContext, String deed, String said) {
+    private static Map<String, String> known(MessageContext context, String deed, String said) {
         Map<String, String> known = new HashMap<>();
         known.put("deed", deed);
         known.put("said", said);
-        known.put("picture", messageContext.media() == null ? "" : String.valueOf(messageContext.media()));
-        known.put("reasons", Reasons.numbered(messageContext.release().routing().reasons()));
+        known.put("picture", context.media() == null ? "" : String.valueOf(context.media()));
+        known.put("reasons", Reasons.numbered(context.release().config(Routing.class).reasons()));
         return known;
     }
 

@@ -1,5 +1,7 @@
 package org.bandeng.conversation;
 
+import org.bandeng.ticket.Routing;
+
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -7,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.dialog.AnswerPatterns;
@@ -25,7 +27,7 @@ import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketCommand;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketService;
-import org.bandeng.ticket.Tickets;
+import org.bandeng.ticket.TicketRepository;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
@@ -37,40 +39,40 @@ class AssigneeCommands {
     private static final Set<String> READ_BY_OTHERS =
             Set.of("note", "wait-resident", "wait-parts", "wait-office", "decline", "hand-over", "resolve", "explain");
 
-    private final StaffAccounts staff;
-    private final Tickets tickets;
-    private final TicketService desk;
+    private final StaffRepository staff;
+    private final TicketRepository tickets;
+    private final TicketService ticketService;
     private final Transcript transcript;
     private final TicketFormatter words;
     private final Clock clock;
 
     AssigneeCommands(
-            StaffAccounts staff,
-            Tickets tickets,
-            TicketService desk,
+            StaffRepository staff,
+            TicketRepository tickets,
+            TicketService ticketService,
             Transcript transcript,
             TicketFormatter words,
             Clock clock) {
         this.staff = staff;
         this.tickets = tickets;
-        this.desk = desk;
+        this.ticketService = ticketService;
         this.transcript = transcript;
         this.words = words;
         this.clock = clock;
     }
 
     /** Does it; the outcome says whether it could be done, and where the ticket stands. */
-    Mono<Input.Outcome> carryOut(DialogAction.Work work, MessageContext messageContext) {
-        return staff.inWeChat(messageContext.resident().id())
+    Mono<Input.Outcome> carryOut(DialogAction.Work work, MessageContext context) {
+        return staff.inWeChat(context.resident().id())
                 .flatMap(member ->
-                        work.deed().equals("list") ? list(member, messageContext) : one(work, member, messageContext))
+                        work.deed().equals("list") ? list(member, context) : one(work, member, context))
                 .defaultIfEmpty(
                         Input.Outcome.of(Map.of("done", "false", "lacks", "", "tickets.count", "0", "tickets", "")));
     }
 
-    private Mono<Input.Outcome> list(StaffMember member, MessageContext messageContext) {
+    private Mono<Input.Outcome> list(StaffMember member, MessageContext context) {
         return tickets.heldBy(member.id()).collectList().map(held -> {
-            List<Candidate> lines = words.listed(held, messageContext.release().notices());
+            List<Candidate> lines = words.listed(held, context.release().notices());
             Map<String, String> values = Map.of(
                     "tickets.count", String.valueOf(held.size()),
                     "tickets.open", String.valueOf(held.size()),
@@ -79,47 +81,47 @@ class AssigneeCommands {
         });
     }
 
-    private Mono<Input.Outcome> one(DialogAction.Work work, StaffMember member, MessageContext messageContext) {
+    private Mono<Input.Outcome> one(DialogAction.Work work, StaffMember member, MessageContext context) {
         return Mono.justOrEmpty(TicketNumber.parse(work.ticket()))
-                .flatMap(tickets::numbered)
-                .flatMap(ticket -> saysTooLittle(work, messageContext)
-                        ? Mono.just(outcome(ticket, false, "words", messageContext))
-                        : attempt(work, ticket, member, messageContext));
+                .flatMap(tickets::byNumber)
+                .flatMap(ticket -> saysTooLittle(work, context)
+                        ? Mono.just(outcome(ticket, false, "words", context))
+                        : attempt(work, ticket, member, context));
     }
 
     private Mono<Input.Outcome> attempt(
-            DialogAction.Work work, Ticket ticket, StaffMember member, MessageContext messageContext) {
+            DialogAction.Work work, Ticket ticket, StaffMember member, MessageContext context) {
         // What was shown before it was resolved counts.
         return Mono.just(ticket)
                 .filter(each -> each.allows(TicketAction.NOTE, Actor.of(member)))
-                .flatMap(each -> shown(work, each, messageContext))
-                .then(Mono.defer(() -> done(work, ticket, member, messageContext)))
-                .map(changed -> outcome(changed, true, "", messageContext))
+                .flatMap(each -> shown(work, each, context))
+                .then(Mono.defer(() -> done(work, ticket, member, context)))
+                .map(changed -> outcome(changed, true, "", context))
                 .onErrorResume(
-                        IllegalTicketActionException.class, no -> Mono.just(outcome(ticket, false, "", messageContext)))
+                        IllegalTicketActionException.class, no -> Mono.just(outcome(ticket, false, "", context)))
                 .onErrorResume(
-                        PhotoMissingException.class, no -> Mono.just(outcome(ticket, false, "photo", messageContext)))
+                        PhotoMissingException.class, no -> Mono.just(outcome(ticket, false, "photo", context)))
                 .onErrorResume(
-                        TasksOpenException.class, no -> Mono.just(outcome(ticket, false, "part", messageContext)))
+                        TasksOpenException.class, no -> Mono.just(outcome(ticket, false, "part", context)))
                 .onErrorResume(
-                        MentionException.class, no -> Mono.just(outcome(ticket, false, "mention", messageContext)))
-                .defaultIfEmpty(outcome(ticket, false, "", messageContext));
+                        MentionException.class, no -> Mono.just(outcome(ticket, false, "mention", context)))
+                .defaultIfEmpty(outcome(ticket, false, "", context));
     }
 
     /** A number or a sign tells nobody anything. */
-    private static boolean saysTooLittle(DialogAction.Work work, MessageContext messageContext) {
-        return READ_BY_OTHERS.contains(work.deed()) && !AnswerPatterns.isSentence(told(work, messageContext));
+    private static boolean saysTooLittle(DialogAction.Work work, MessageContext context) {
+        return READ_BY_OTHERS.contains(work.deed()) && !AnswerPatterns.isSentence(told(work, context));
     }
 
-    private static String told(DialogAction.Work work, MessageContext messageContext) {
+    private static String told(DialogAction.Work work, MessageContext context) {
         return work.deed().equals("explain")
-                ? Reasons.said(work.note(), messageContext.release().routing().reasons())
+                ? Reasons.said(work.note(), context.release().config(Routing.class).reasons())
                 : work.note();
     }
 
     /** The ticket after it; empty if whoever it is to go to is not known. */
     private Mono<Ticket> done(
-            DialogAction.Work work, Ticket ticket, StaffMember member, MessageContext messageContext) {
+            DialogAction.Work work, Ticket ticket, StaffMember member, MessageContext context) {
         Actor who = Actor.of(member);
         return switch (work.deed()) {
             case "accept" ->
@@ -132,15 +134,15 @@ class AssigneeCommands {
                                 ticket.allows(TicketAction.RESUME) ? TicketAction.RESUME : TicketAction.START,
                                 who,
                                 ""));
-            case "wait-resident" -> change(ticket, waits(work, who, OnHold.For.RESIDENT, messageContext));
-            case "wait-parts" -> change(ticket, waits(work, who, OnHold.For.PARTS, messageContext));
-            case "wait-office" -> change(ticket, waits(work, who, OnHold.For.OFFICE, messageContext));
+            case "wait-resident" -> change(ticket, waits(work, who, OnHold.For.RESIDENT, context));
+            case "wait-parts" -> change(ticket, waits(work, who, OnHold.For.PARTS, context));
+            case "wait-office" -> change(ticket, waits(work, who, OnHold.For.OFFICE, context));
             case "note" -> change(ticket, TicketCommand.of(TicketAction.NOTE, who, work.note()));
             case "resolve" -> change(ticket, TicketCommand.fixed(who, work.note()));
-            case "explain" -> change(ticket, TicketCommand.explained(who, told(work, messageContext)));
+            case "explain" -> change(ticket, TicketCommand.explained(who, told(work, context)));
             case "photo" ->
                 ticket.allows(TicketAction.NOTE, who)
-                        ? shown(work, ticket, messageContext)
+                        ? shown(work, ticket, context)
                                 .filter(pictures -> pictures > 0)
                                 .thenReturn(ticket)
                         : Mono.empty();
@@ -154,19 +156,19 @@ class AssigneeCommands {
         };
     }
 
-    private Mono<Long> shown(DialogAction.Work work, Ticket ticket, MessageContext messageContext) {
+    private Mono<Long> shown(DialogAction.Work work, Ticket ticket, MessageContext context) {
         List<Long> media = Transcript.media(work.pictures());
-        return transcript.show(messageContext.resident().id(), media, ticket.id());
+        return transcript.show(context.resident().id(), media, ticket.id().value());
     }
 
     /** Until the evening of that day, as at the desk; no longer than the rules allow. */
-    private TicketCommand waits(DialogAction.Work work, Actor who, OnHold.For what, MessageContext messageContext) {
-        Duration longest = messageContext.release().routing().longestWait();
+    private TicketCommand waits(DialogAction.Work work, Actor who, OnHold.For what, MessageContext context) {
+        Duration longest = context.release().config(Routing.class).longestWait();
         return TicketCommand.waits(who, what, OnHold.untilEvening(work.days(), longest, clock), work.note());
     }
 
-    private Mono<Ticket> change(Ticket ticket, TicketCommand ticketCommand) {
-        return desk.change(ticket.number(), ticketCommand);
+    private Mono<Ticket> change(Ticket ticket, TicketCommand command) {
+        return ticketService.change(ticket.number(), command);
     }
 
     /** Somebody by name; empty if there is nobody, or several. */
@@ -178,9 +180,9 @@ class AssigneeCommands {
     }
 
     /** @param lacks what must come first: a photo, another party's part, words that say something, or words without a mention */
-    private Input.Outcome outcome(Ticket ticket, boolean done, String lacks, MessageContext messageContext) {
+    private Input.Outcome outcome(Ticket ticket, boolean done, String lacks, MessageContext context) {
         Map<String, String> values =
-                new HashMap<>(words.known(ticket, messageContext.release().notices()));
+                new HashMap<>(words.known(ticket, context.release().notices()));
         values.put("done", String.valueOf(done));
         values.put("lacks", lacks);
         return Input.Outcome.of(values);

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.bandeng.community.ResidentId;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.notification.Outbox;
 import org.bandeng.notification.OutgoingMessage;
@@ -16,7 +16,7 @@ import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketEvent;
 import org.bandeng.ticket.TicketListener;
 import org.bandeng.ticket.TicketStatus;
-import org.bandeng.ticket.Tickets;
+import org.bandeng.ticket.TicketRepository;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
@@ -27,16 +27,16 @@ class AssigneeNotifications implements TicketListener {
 
     private final Outbox outbox;
     private final PublishedDialogs dialogs;
-    private final StaffAccounts staff;
-    private final Tickets tickets;
+    private final StaffRepository staff;
+    private final TicketRepository tickets;
     private final TicketPictures pictures;
     private final TicketFormatter words;
 
     AssigneeNotifications(
             Outbox outbox,
             PublishedDialogs dialogs,
-            StaffAccounts staff,
-            Tickets tickets,
+            StaffRepository staff,
+            TicketRepository tickets,
             TicketPictures pictures,
             TicketFormatter words) {
         this.outbox = outbox;

@@ -57,7 +57,7 @@ class ChatCommandHandler {
      *
      * @param rest words that must still be handled as an ordinary message; empty: none
      */
-    record Handled(MessageContext.TurnResult result, String rest) {}
+    record Handled(TurnResult result, String rest) {}
     /** Handles what comes before everything else: a tap, an urgent command, a line of a dictation. */
     Mono<Handled> first(MessageContext context, String words, String choice) {
         if (choice.contains(":")) {
@@ -139,7 +139,7 @@ class ChatCommandHandler {
                     && asked.adjacent()
                     && NOT_MEANT.matcher(input.text()).matches()) {
                 return Mono.just(new Handled(
-                        MessageContext.TurnResult.of(
+                        TurnResult.of(
                                 notifications.text(Notice.of("answer-not-meant")), context.before()),
                         unclear));
             }
@@ -302,12 +302,12 @@ class ChatCommandHandler {
                 || command.is(Flag.PICTURES)
                 || question != null && (!question.followUp() || question.type() == Type.TEXT);
         return (command.is(Flag.CONFIDENTIAL) || notice.confidential()
-                        ? transcript.seal(context.messageId())
+                        ? transcript.redact(context.messageId())
                         : Mono.<Void>empty())
                 .then(question == null ? Mono.empty() : questions.add(context, question))
                 .then(
                         alone
-                                ? Mono.just(MessageContext.TurnResult.of(reply.text(), context.before()))
+                                ? Mono.just(TurnResult.of(reply.text(), context.before()))
                                 : dialogs.say(context, reply.text()))
                 .map(result -> new Handled(result, notice.facts().getOrDefault(ChatCommand.FORWARD, "")));
     }

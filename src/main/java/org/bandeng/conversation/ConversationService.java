@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import org.bandeng.community.PlaceDirectory;
-import org.bandeng.community.Places;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Resident;
-import org.bandeng.community.Residents;
+import org.bandeng.community.ResidentRepository;
 import org.bandeng.notification.MessagingWindow;
 import org.bandeng.notification.Outbox;
 import org.bandeng.notification.OutboxRelay;
@@ -28,11 +28,7 @@ public class ConversationService {
 
     private static final Logger LOG = LoggerFactory.getLogger(ConversationService.class);
 
-    /** Said when nothing at all could be written down; so it cannot be a notice that somebody might forget. */
-    private static final Reply NOT_SAVED = new Reply("抱歉，刚才没有记下来，麻烦您过一会儿再发一次。有危险请马上打 119、110 或 120。", null);
-
-    /** Said when the database does not answer at all: the message may yet be taken, or not. */
-    private static final Reply SLOW = new Reply("现在系统有点慢。过几分钟还没收到回复的话，麻烦您再发一次。有危险请马上打 119、110 或 120。", null);
+    
 
     /** How long a late call may take to be kept; with the patience it stays below the five seconds that WeChat waits. */
     private static final Duration KEEPING = Duration.ofMillis(300);
@@ -43,8 +39,8 @@ public class ConversationService {
     private final ConversationLock conversationLock;
     private final InboundMessageWriter inboundMessageWriter;
     private final TurnRepository turns;
-    private final Residents residents;
-    private final Places places;
+    private final ResidentRepository residents;
+    private final PlaceRepository places;
     private final Transcript transcript;
     private final MessageRouter messageRouter;
     private final SpeechToText speechToText;
@@ -62,8 +58,8 @@ public class ConversationService {
             ConversationLock conversationLock,
             InboundMessageWriter inboundMessageWriter,
             TurnRepository turns,
-            Residents residents,
-            Places places,
+            ResidentRepository residents,
+            PlaceRepository places,
             Transcript transcript,
             MessageRouter messageRouter,
             SpeechToText speechToText,
@@ -129,7 +125,7 @@ public class ConversationService {
                                 .then(showTyping(inboundMessage))
                                 .thenReturn(Reply.NONE)
                                 .onErrorResume(
-                                        problem -> follows(inboundMessage) ? Mono.just(SLOW) : Mono.error(problem))
+                                        problem -> follows(inboundMessage) ? Mono.just(unsaved("system-slow")) : Mono.error(problem))
                         : work));
     }
 
@@ -157,15 +153,15 @@ public class ConversationService {
 
     private Mono<Void> takeSilence(Resident resident, ConversationLock.Acquired turn, long waits, boolean last) {
         Mono<Taken> work = places.directory()
-                .flatMap(placeDirectory -> transaction.transactional(residents
+                .flatMap(directory -> transaction.transactional(residents
                         .takeTurn(turn.openId(), resident.account(), turn.fence())
                         .filter(present -> !present.isErased() && turn.state().waits() == waits)
                         .flatMap(present -> {
-                            HomeAddress homeAddress = HomeAddress.at(present.home(), present.homeRoom(), placeDirectory)
+                            HomeAddress homeAddress = HomeAddress.at(present.home(), present.homeRoom(), directory)
                                     .orElse(null);
                             InputInterpreter inputInterpreter = new InputInterpreter(
-                                    dialogs.release(), placeDirectory, homeAddress, LocalDateTime.now(clock));
-                            MessageContext messageContext = new MessageContext(
+                                    dialogs.release(), directory, homeAddress, LocalDateTime.now(clock));
+                            MessageContext context = new MessageContext(
                                     present,
                                     turn.state(),
                                     new InboundMessage.Content.Silent("silence"),
@@ -175,8 +171,8 @@ public class ConversationService {
                                     inputInterpreter,
                                     true);
                             return messageRouter
-                                    .silence(messageContext, last)
-                                    .flatMap(result -> write(messageContext, result));
+                                    .silence(context, last)
+                                    .flatMap(result -> write(context, result));
                         })));
         return work.flatMap(taken -> conversationLock.commit(turn, resident.id(), taken.after, Reply.NONE))
                 .switchIfEmpty(Mono.defer(() -> conversationLock.release(turn)))
@@ -225,10 +221,10 @@ public class ConversationService {
 
     private Mono<Reply> take(InboundMessage inboundMessage, ConversationLock.Acquired turn) {
         Mono<Taken> work = places.directory()
-                .flatMap(placeDirectory -> recognized(inboundMessage, turn, placeDirectory)
-                        .flatMap(recognized -> ordinary(recognized, turn, placeDirectory)
+                .flatMap(directory -> recognized(inboundMessage, turn, directory)
+                        .flatMap(recognized -> ordinary(recognized, turn, directory)
                                 .switchIfEmpty(Mono.defer(() -> transaction.transactional(
-                                        inTransaction(recognized, turn.fence(), turn.state(), placeDirectory))))))
+                                        inTransaction(recognized, turn.fence(), turn.state(), directory))))))
                 .timeout(LONGEST_TURN);
         return Mono.firstWithSignal(work, conversationLock.renew(turn).then(Mono.never()))
                 .flatMap(taken -> conversationLock
@@ -242,12 +238,12 @@ public class ConversationService {
     }
 
     private Mono<Recognized> recognized(
-            InboundMessage inboundMessage, ConversationLock.Acquired turn, PlaceDirectory placeDirectory) {
+            InboundMessage inboundMessage, ConversationLock.Acquired turn, PlaceDirectory directory) {
         return isHurried(inboundMessage, turn)
                 ? Mono.just(new Recognized(
                         inboundMessage, FallbackClassifier.Opinion.NONE, turn.pace() - properties.mostAtOnce()))
                 : recognized(inboundMessage).flatMap(each -> fallbackClassification
-                        .of(each.with(each.content().toRead()), turn.state(), placeDirectory)
+                        .of(each.with(each.content().toRead()), turn.state(), directory)
                         .map(opinion -> new Recognized(each, opinion, 0)));
     }
 
@@ -282,17 +278,17 @@ public class ConversationService {
     }
 
     /** Says so once, and keeps the rest for the staff to see. */
-    private Mono<Taken> slowDown(MessageContext messageContext, int tooMany) {
+    private Mono<Taken> slowDown(MessageContext context, int tooMany) {
         return write(
-                messageContext,
+                context,
                 tooMany == 1
-                        ? MessageContext.TurnResult.of(
-                                dialogs.notices().say("too-fast", Map.of()), messageContext.before())
-                        : MessageContext.TurnResult.silent(messageContext.before()));
+                        ? TurnResult.of(
+                                dialogs.notices().say("too-fast", Map.of()), context.before())
+                        : TurnResult.silent(context.before()));
     }
 
     /** Answers words that change nothing but the conversation. Empty: these may change more, nothing has happened yet. */
-    private Mono<Taken> ordinary(Recognized recognized, ConversationLock.Acquired turn, PlaceDirectory placeDirectory) {
+    private Mono<Taken> ordinary(Recognized recognized, ConversationLock.Acquired turn, PlaceDirectory directory) {
         InboundMessage inboundMessage = recognized.incoming();
         if (!(inboundMessage.content() instanceof InboundMessage.Content.Text)
                 || !follows(inboundMessage)
@@ -300,14 +296,14 @@ public class ConversationService {
             return Mono.empty();
         }
         return turns.lookUp(inboundMessage.openId())
-                .map(arrival -> contextOf(arrival, turn.state(), recognized, placeDirectory, false))
-                .flatMap(messageContext -> messageRouter.route(messageContext).flatMap(result -> turns.storeOrdinary(
-                                messageContext,
+                .map(arrival -> contextOf(arrival, turn.state(), recognized, directory, false))
+                .flatMap(context -> messageRouter.route(context).flatMap(result -> turns.storeOrdinary(
+                                context,
                                 result,
-                                pendingQuestions.after(messageContext, result.after()),
+                                pendingQuestions.after(context, result.after()),
                                 inboundMessage,
                                 turn.fence())
-                        .map(id -> taken(messageContext, result, id))))
+                        .map(id -> taken(context, result, id))))
                 .onErrorResume(MessageContext.TransactionMissingException.class, missing -> Mono.empty())
                 .onErrorResume(problem -> {
                     // It may be the fault of another message of the same moment, and this one may even be stored: the
@@ -317,16 +313,16 @@ public class ConversationService {
                 });
     }
 
-    private static Taken taken(MessageContext messageContext, MessageContext.TurnResult result, long reply) {
+    private static Taken taken(MessageContext context, TurnResult result, long reply) {
         return new Taken(
-                messageContext.resident(),
+                context.resident(),
                 result.after(),
                 reply == 0 ? Reply.NONE : new Reply(result.reply(), reply),
                 false);
     }
 
     private Mono<Taken> inTransaction(
-            Recognized recognized, long fence, StoredConversation before, PlaceDirectory placeDirectory) {
+            Recognized recognized, long fence, StoredConversation before, PlaceDirectory directory) {
         InboundMessage inboundMessage = recognized.incoming();
         return inboundMessageWriter
                 .write(inboundMessage, fence)
@@ -335,21 +331,21 @@ public class ConversationService {
                         ? transcript
                                 .replyTo(inboundMessage.key())
                                 .map(reply -> new Taken(arrival.resident(), before, reply, true))
-                        : answer(recognized, contextOf(arrival, before, recognized, placeDirectory, true)));
+                        : answer(recognized, contextOf(arrival, before, recognized, directory, true)));
     }
 
     private MessageContext contextOf(
             InboundMessageWriter.Arrival arrival,
             StoredConversation before,
             Recognized recognized,
-            PlaceDirectory placeDirectory,
+            PlaceDirectory directory,
             boolean inTransaction) {
         Resident resident = arrival.resident();
         long message = Objects.requireNonNull(arrival.messageId());
-        HomeAddress homeAddress = HomeAddress.at(resident.home(), resident.homeRoom(), placeDirectory)
+        HomeAddress homeAddress = HomeAddress.at(resident.home(), resident.homeRoom(), directory)
                 .orElse(null);
         InputInterpreter inputInterpreter = new InputInterpreter(
-                dialogs.release(), placeDirectory, homeAddress, LocalDateTime.now(clock), recognized.opinion(), true);
+                dialogs.release(), directory, homeAddress, LocalDateTime.now(clock), recognized.opinion(), true);
         return new MessageContext(
                 resident,
                 before,
@@ -365,45 +361,45 @@ public class ConversationService {
         return inboundMessage.interaction() != MessagingWindow.NONE;
     }
 
-    private Mono<Taken> answer(Recognized recognized, MessageContext messageContext) {
-        return recognized.tooMany == 0 ? answer(messageContext) : slowDown(messageContext, recognized.tooMany);
+    private Mono<Taken> answer(Recognized recognized, MessageContext context) {
+        return recognized.tooMany == 0 ? answer(context) : slowDown(context, recognized.tooMany);
     }
 
-    private Mono<Taken> answer(MessageContext messageContext) {
-        Mono<MessageContext.TurnResult> outcome =
-                messageContext.content() instanceof InboundMessage.Content.Unreadable unreadable
+    private Mono<Taken> answer(MessageContext context) {
+        Mono<TurnResult> outcome =
+                context.content() instanceof InboundMessage.Content.Unreadable unreadable
                         ? transcript
-                                .keepUnreadable(messageContext.messageId(), unreadable.raw())
-                                .thenReturn(MessageContext.TurnResult.of(
-                                        dialogs.notices().say("unreadable", Map.of()), messageContext.before()))
-                        : messageRouter.route(messageContext);
-        return outcome.flatMap(result -> write(messageContext, result));
+                                .keepUnreadable(context.messageId(), unreadable.raw())
+                                .thenReturn(TurnResult.of(
+                                        dialogs.notices().say("unreadable", Map.of()), context.before()))
+                        : messageRouter.route(context);
+        return outcome.flatMap(result -> write(context, result));
     }
 
-    private Mono<Taken> write(MessageContext messageContext, MessageContext.TurnResult turnResult) {
-        PendingQuestions.Change question = pendingQuestions.after(messageContext, turnResult.after());
+    private Mono<Taken> write(MessageContext context, TurnResult turnResult) {
+        PendingQuestions.Change question = pendingQuestions.after(context, turnResult.after());
         // Whoever cannot be read cannot be answered passively either: the call gets "success", the notice goes by push.
-        boolean push = messageContext.content() instanceof InboundMessage.Content.Unreadable
-                || messageContext.messageId() == 0;
+        boolean push = context.content() instanceof InboundMessage.Content.Unreadable
+                || context.messageId() == 0;
         if (!push || turnResult.reply().isEmpty()) {
-            return turns.store(messageContext, turnResult, question).map(id -> taken(messageContext, turnResult, id));
+            return turns.store(context, turnResult, question).map(id -> taken(context, turnResult, id));
         }
         OutgoingMessage reply = OutgoingMessage.reply(
-                messageContext.resident().id(),
+                context.resident().id(),
                 turnResult.reply(),
                 turnResult.choices(),
-                messageContext.messageId(),
+                context.messageId(),
                 Duration.ZERO);
         return outbox.put(reply)
-                .then(turns.store(messageContext, turnResult.withoutReply(), question))
-                .thenReturn(taken(messageContext, turnResult, 0));
+                .then(turns.store(context, turnResult.withoutReply(), question))
+                .thenReturn(taken(context, turnResult, 0));
     }
 
     /** Redis is away: half a dialog may be lost, but not what the resident said, and a person will read it. */
     private Mono<Reply> takeWithoutState(InboundMessage inboundMessage, Throwable away) {
         LOG.warn("Redis does not answer; the message goes to the staff", away);
         return transaction.transactional(inboundMessageWriter
-                .write(inboundMessage, Residents.NEXT_FENCE)
+                .write(inboundMessage, ResidentRepository.NEXT_FENCE)
                 .flatMap(arrival -> arrival.messageId() == null
                         ? transcript.replyTo(inboundMessage.key())
                         : follows(inboundMessage)
@@ -420,11 +416,11 @@ public class ConversationService {
     /** Whoever leaves, agrees or is reported on says no word that a dialog would be needed for. */
     private Mono<Reply> answerWithoutState(InboundMessageWriter.Arrival arrival, InboundMessage inboundMessage) {
         return places.directory()
-                .flatMap(placeDirectory -> answer(contextOf(
+                .flatMap(directory -> answer(contextOf(
                         arrival,
                         StoredConversation.EMPTY,
                         new Recognized(inboundMessage, FallbackClassifier.Opinion.NONE, 0),
-                        placeDirectory,
+                        directory,
                         true)))
                 .thenReturn(Reply.NONE);
     }
@@ -439,7 +435,7 @@ public class ConversationService {
             return Mono.error(problem);
         }
         LOG.error("A message could not be taken; the resident was asked to send it again", problem);
-        return Mono.just(NOT_SAVED);
+        return Mono.just(unsaved("not-saved"));
     }
 
     private static boolean isRedisAway(Throwable problem) {
@@ -450,4 +446,7 @@ public class ConversationService {
 
     /** @param again whether the message had been answered before */
     private record Taken(Resident resident, StoredConversation after, Reply reply, boolean again) {}
+
+/** A reply that needs no database. */
+private Reply unsaved(String notice) { return new Reply(dialogs.notices().say(notice, Map.of()), null); }
 }

@@ -25,7 +25,6 @@ import org.bandeng.data.DueJob;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.check.Checker;
 import org.bandeng.dialog.yaml.DialogFiles;
-import org.bandeng.learning.StaffCorrections;
 import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.ProblemsException;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +51,7 @@ public class DialogPublisher {
 
     private final PublishedDialogs dialogs;
     private final DialogVersions versions;
-    private final StaffCorrections staffCorrections;
+    private final LearnedExamplesSource staffCorrections;
     private final Clock clock;
     private static final Pattern MENU_CLICK = Pattern.compile("click: *\"?([^\\s,}\"]+)");
 
@@ -64,7 +63,7 @@ public class DialogPublisher {
     DialogPublisher(
             PublishedDialogs dialogs,
             DialogVersions versions,
-            StaffCorrections staffCorrections,
+            LearnedExamplesSource staffCorrections,
             DialogProperties properties,
             Clock clock) {
         this.dialogs = dialogs;
@@ -160,7 +159,7 @@ public class DialogPublisher {
     public Mono<DialogRelease> tried(String file, String text) {
         return draft(file, text)
                 .doOnNext(next -> walk(next, dialogs.release()))
-                .map(next -> next.knowing(dialogs.taught()));
+                .map(next -> next.withLearned(dialogs.taught()));
     }
 
     /** Reads a text for a file on a worker thread, without walking its script. */

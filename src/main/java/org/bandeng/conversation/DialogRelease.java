@@ -21,8 +21,6 @@ import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
 import org.bandeng.dialog.Variables;
 import org.bandeng.dialog.yaml.DialogFiles;
-import org.bandeng.ticket.Routing;
-import org.bandeng.ticket.RoutingFile;
 import org.bandeng.understanding.Analysis;
 import org.bandeng.understanding.ExampleUnderstanding;
 import org.bandeng.understanding.Faq;
@@ -44,7 +42,7 @@ public record DialogRelease(
         Scripts scripts,
         NotificationTexts notices,
         BusinessCalendar calendar,
-        Routing routing,
+        
         Announcements announcements,
         Faq faq,
         Map<Class<?>, Object> featureFiles,
@@ -54,7 +52,7 @@ public record DialogRelease(
     private static final int ORDINARY = 3;
 
     private static final String CALENDAR = "calendar.yaml";
-    private static final String ROUTING = "routing.yaml";
+    
     private static final String ANNOUNCEMENTS = "announcements.yaml";
     private static final String FAQ = "faq.yaml";
 
@@ -107,12 +105,7 @@ public record DialogRelease(
                 .filter(Script::isMatter)
                 .map(Script::name)
                 .collect(Collectors.toSet());
-        Routing routing = optional(
-                folder,
-                ROUTING,
-                texts,
-                Routing.DEFAULT,
-                (name, text) -> RoutingFile.read(name, text, matters, problems));
+        
         Announcements announcements = optional(
                 folder,
                 ANNOUNCEMENTS,
@@ -124,7 +117,7 @@ public record DialogRelease(
         Map<Class<?>, Object> featureFiles =
                 ServiceLoader.load(FeatureFile.class, FeatureFile.class.getClassLoader()).stream()
                         .map(ServiceLoader.Provider::get)
-                        .collect(Collectors.toMap(FeatureFile::type, file -> read(folder, file, texts, problems)));
+                        .collect(Collectors.toMap(FeatureFile::type, file -> read(folder, file, texts, matters, problems)));
         if (problems.isEmpty() && !calendar.hasHours()) {
             problems.add(new Problem(
                     folder + "/" + CALENDAR, 1, 1, "the office is never open; no time limit could be kept"));
@@ -136,7 +129,6 @@ public record DialogRelease(
                 files.scripts(),
                 files.notices(),
                 calendar,
-                routing,
                 announcements,
                 faq,
                 featureFiles,
@@ -151,9 +143,9 @@ public record DialogRelease(
     }
 
     private static <T> Object read(
-            String folder, FeatureFile<T> file, Map<String, String> texts, List<Problem> problems) {
+            String folder, FeatureFile<T> file, Map<String, String> texts, Set<String> matters, List<Problem> problems) {
         return optional(
-                folder, file.name(), texts, file.defaultValue(), (name, text) -> file.read(name, text, problems));
+                folder, file.name(), texts, file.defaultValue(), (name, text) -> file.read(name, text, matters, problems));
     }
 
     /** What a {@link FeatureFile} of that type had in this state of the folder. */
@@ -233,12 +225,11 @@ public record DialogRelease(
     }
 
     /** The same, with what staff taught. */
-    public DialogRelease knowing(LearnedExamples taught) {
+    public DialogRelease withLearned(LearnedExamples taught) {
         return new DialogRelease(
                 scripts,
                 notices,
                 calendar,
-                routing,
                 announcements,
                 faq,
                 featureFiles,
@@ -264,14 +255,14 @@ public record DialogRelease(
     }
 
     /** The place that words name. */
-    public PlaceReading placeIn(String words, PlaceDirectory placeDirectory) {
-        return understanding.place(words, placeDirectory);
+    public PlaceReading placeIn(String words, PlaceDirectory directory) {
+        return understanding.place(words, directory);
     }
 
     /** The same, with older revisions of scripts for conversations that began with them. */
     public DialogRelease with(Scripts more) {
         return new DialogRelease(
-                more, notices, calendar, routing, announcements, faq, featureFiles, understanding, texts);
+                more, notices, calendar, announcements, faq, featureFiles, understanding, texts);
     }
 
     /** What scripts may know at a moment. */

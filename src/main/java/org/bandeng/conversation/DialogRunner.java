@@ -24,46 +24,46 @@ import reactor.core.publisher.Mono;
 @Component
 class DialogRunner {
 
-    private final DialogActionExecutor dialogActionExecutor;
+    private final DialogActionExecutor actions;
     private final CommunityProperties community;
     private final Clock clock;
 
-    DialogRunner(DialogActionExecutor dialogActionExecutor, CommunityProperties community, Clock clock) {
-        this.dialogActionExecutor = dialogActionExecutor;
+    DialogRunner(DialogActionExecutor actions, CommunityProperties community, Clock clock) {
+        this.actions = actions;
         this.community = community;
         this.clock = clock;
     }
 
     /** Runs the script for an event. */
-    Mono<MessageContext.TurnResult> on(String event, MessageContext messageContext) {
-        return take(messageContext, Input.Event.of(event));
+    Mono<TurnResult> on(String event, MessageContext context) {
+        return take(context, Input.Event.of(event));
     }
 
     /** Takes a turn. */
-    Mono<MessageContext.TurnResult> take(MessageContext messageContext, Input input) {
-        Run run = new Run(messageContext, messageContext.facts(community.name()), Instant.now(clock));
+    Mono<TurnResult> take(MessageContext context, Input input) {
+        Run run = new Run(context, context.facts(community.name()), Instant.now(clock));
         return go(run, run.turn(input)).map(run::outcome);
     }
 
     /** Says what no dialog says, and asks again what a dialog had asked. */
-    Mono<MessageContext.TurnResult> say(MessageContext messageContext, String text) {
-        Run run = new Run(messageContext, messageContext.facts(community.name()), Instant.now(clock));
-        return go(run, run.repeat(text)).map(run::outcome).map(MessageContext.TurnResult::unrecorded);
+    Mono<TurnResult> say(MessageContext context, String text) {
+        Run run = new Run(context, context.facts(community.name()), Instant.now(clock));
+        return go(run, run.repeat(text)).map(run::outcome).map(TurnResult::unrecorded);
     }
 
     private Mono<Result> go(Run run, Result result) {
-        DialogAction dialogAction = result.effect();
-        return dialogAction == null
+        DialogAction action = result.effect();
+        return action == null
                 ? Mono.just(result)
-                : dialogActionExecutor
-                        .carryOut(dialogAction, run.messageContext)
-                        .flatMap(outcome -> go(run, run.next(dialogAction, outcome)));
+                : actions
+                        .carryOut(action, run.context)
+                        .flatMap(outcome -> go(run, run.next(action, outcome)));
     }
 
     /** What has come together in one turn. */
     private final class Run {
 
-        private final MessageContext messageContext;
+        private final MessageContext context;
         private final Variables variables;
         private final Instant now;
         private final List<Input> inputs = new ArrayList<>();
@@ -76,23 +76,23 @@ class DialogRunner {
         private @Nullable Result latest;
         private StoredConversation.@Nullable Emergency emergency;
 
-        Run(MessageContext messageContext, Variables variables, Instant now) {
+        Run(MessageContext context, Variables variables, Instant now) {
             this.now = now;
-            this.messageContext = messageContext;
+            this.context = context;
             this.variables = variables;
         }
 
         Result repeat(String text) {
             replies.add(text);
-            return take(Engine.repeat(messageContext.release().scripts(), messageContext.talk(), variables));
+            return take(Engine.repeat(context.release().scripts(), context.talk(), variables));
         }
 
         Result turn(Input input) {
             inputs.add(input);
             Result before = latest;
             return take(Engine.turn(
-                    messageContext.release().scripts(),
-                    before == null ? messageContext.talk() : before.state(),
+                    context.release().scripts(),
+                    before == null ? context.talk() : before.state(),
                     input,
                     variables));
         }
@@ -105,16 +105,16 @@ class DialogRunner {
             return result;
         }
 
-        Result next(DialogAction dialogAction, Input.Outcome outcome) {
-            done.add(dialogAction);
-            if (dialogAction instanceof DialogAction.OpenTicket open && open.urgent()) {
+        Result next(DialogAction action, Input.Outcome outcome) {
+            done.add(action);
+            if (action instanceof DialogAction.OpenTicket open && open.urgent()) {
                 emergency = new StoredConversation.Emergency(
                         outcome.values().getOrDefault("ticket.number", ""), alarm(), now, null);
             }
-            if (dialogAction instanceof DialogAction.FindTickets) {
+            if (action instanceof DialogAction.FindTickets) {
                 shown = outcome.offered().stream().map(Candidate::value).toList();
             }
-            if (dialogAction instanceof DialogAction.FindAnswer find
+            if (action instanceof DialogAction.FindAnswer find
                     && !outcome.values().getOrDefault("answer", "").isEmpty()) {
                 question = find.question();
             }
@@ -128,47 +128,47 @@ class DialogRunner {
                     : "";
         }
 
-        MessageContext.TurnResult outcome(Result last) {
+        TurnResult outcome(Result last) {
             List<String> said = new ArrayList<>(announcements());
             said.addAll(replies);
-            StoredConversation after = messageContext.before().in(last.state(), waits(), now, shown, question);
-            return new MessageContext.TurnResult(
+            StoredConversation after = context.before().in(last.state(), waits(), now, shown, question);
+            return new TurnResult(
                     said, last.choices(), emergency == null ? after : after.during(emergency), record(last));
         }
 
         /** A reminder does not change which message the waiting question answered. */
         private long waits() {
-            return messageContext.messageId() == 0 ? messageContext.before().waits() : messageContext.messageId();
+            return context.messageId() == 0 ? context.before().waits() : context.messageId();
         }
 
         /** What is to be said first to who begins something. */
         private List<String> announcements() {
-            Set<String> before = messageContext.talk().stack().stream()
+            Set<String> before = context.talk().stack().stream()
                     .map(DialogFrame::dialog)
                     .collect(Collectors.toSet());
             return ran.stream()
                     .filter(step -> step.endsWith(":0"))
                     .map(step -> step.substring(0, step.length() - 2))
                     .filter(dialog -> !before.contains(dialog))
-                    .flatMap(dialog -> messageContext
+                    .flatMap(dialog -> context
                             .release()
                             .announcements()
                             .on(
                                     dialog,
-                                    messageContext
+                                    context
                                             .release()
                                             .scripts()
                                             .named(dialog)
                                             .filter(Script::isMatter)
                                             .isPresent(),
-                                    messageContext.interpreter().now()))
+                                    context.interpreter().now()))
                     .distinct()
                     .toList();
         }
 
         private DialogTurn record(Result last) {
             return DialogTurn.of(
-                    messageContext, new DialogTurn.Run(inputs, variables, done, notes, List.copyOf(ran), last.state()));
+                    context, new DialogTurn.Run(inputs, variables, done, notes, List.copyOf(ran), last.state()));
         }
     }
 }

@@ -48,27 +48,27 @@ record DialogTurn(
             List<String> steps,
             ConversationState after) {}
 
-    static DialogTurn of(MessageContext messageContext, Run run) {
+    static DialogTurn of(MessageContext context, Run run) {
         DialogFrame top = run.after().top();
-        DialogFrame before = messageContext.talk().top();
+        DialogFrame before = context.talk().top();
         return new DialogTurn(
-                messageContext.talk().stack().isEmpty(),
+                context.talk().stack().isEmpty(),
                 DialogJson.write(new DialogJson.Played(run.inputs(), run.facts())),
                 top == null ? lastOf(run) : top.dialog(),
                 top == null ? "" : top.revision(),
-                waiting(messageContext, top),
+                waiting(context, top),
                 before == null ? "" : before.dialog(),
-                waiting(messageContext, before),
-                ending(messageContext, run),
+                waiting(context, before),
+                ending(context, run),
                 run.done().stream().map(each -> each.getClass().getSimpleName()).toList(),
                 DialogJson.write(run.notes()),
                 DialogJson.write(run.after()));
     }
 
-    private static String waiting(MessageContext messageContext, @Nullable DialogFrame top) {
+    private static String waiting(MessageContext context, @Nullable DialogFrame top) {
         return top == null
                 ? ""
-                : messageContext
+                : context
                         .release()
                         .scripts()
                         .of(top)
@@ -84,24 +84,24 @@ record DialogTurn(
         return step.substring(0, step.indexOf(':'));
     }
 
-    private static String ending(MessageContext messageContext, Run run) {
+    private static String ending(MessageContext context, Run run) {
         if (run.done().stream().anyMatch(DialogAction.HandOver.class::isInstance)) {
             return "person";
         }
-        if (messageContext.isInDialog() && run.steps().stream().anyMatch(step -> isCancel(messageContext, step))) {
+        if (context.isInDialog() && run.steps().stream().anyMatch(step -> isCancel(context, step))) {
             return "cancelled";
         }
         boolean putBy =
-                run.after().drafts().size() > messageContext.talk().drafts().size();
+                run.after().drafts().size() > context.talk().drafts().size();
         if (putBy && run.after().top() == null) {
             return "put-by";
         }
         return run.after().top() == null ? "done" : "";
     }
 
-    private static boolean isCancel(MessageContext messageContext, String ran) {
+    private static boolean isCancel(MessageContext context, String ran) {
         int at = Integer.parseInt(ran.substring(ran.indexOf(':') + 1));
-        return messageContext
+        return context
                 .release()
                 .scripts()
                 .named(dialogOf(ran))

@@ -48,32 +48,32 @@ class EmergencyFollowUp {
     /** 他手还在抖 is no second danger; whoever speaks of one plainly needs other advice. */
     private static final double PLAIN = 0.95;
 
-    private final DialogActionExecutor dialogActionExecutor;
+    private final TicketActionExecutor actions;
     private final Clock clock;
 
-    EmergencyFollowUp(DialogActionExecutor dialogActionExecutor, Clock clock) {
-        this.dialogActionExecutor = dialogActionExecutor;
+    EmergencyFollowUp(TicketActionExecutor actions, Clock clock) {
+        this.actions = actions;
         this.clock = clock;
     }
 
     /** What words are to the danger that the resident reported; empty: there is none, or they are about something else. */
-    Mono<Input.Event> reply(MessageContext messageContext, Input.Words words) {
-        StoredConversation.Emergency emergency = messageContext.before().emergency();
-        Optional<Script> command = messageContext.release().scripts().startedBy(words.text());
+    Mono<Input.Event> reply(MessageContext context, Input.Words words) {
+        StoredConversation.Emergency emergency = context.before().emergency();
+        Optional<Script> command = context.release().scripts().startedBy(words.text());
         if (emergency == null
                 || emergency.since().plus(LASTS).isBefore(Instant.now(clock))
                 || command.filter(EmergencyFollowUp::answersByItself).isPresent()
-                || corrects(messageContext, words)
-                || messageContext.isInDialog() && words.reading().place().named()) {
+                || corrects(context, words)
+                || context.isInDialog() && words.reading().place().named()) {
             return Mono.empty();
         }
         String alarm = words.reading().alarm();
         // 喂 and 救命 ask whether anybody is coming.
         Prediction<EmergencyReply> reply = command.isPresent()
                 ? new Prediction<>(EmergencyReply.HURRY, 1)
-                : messageContext.release().understanding().emergencyReply(words.text());
+                : context.release().understanding().emergencyReply(words.text());
         boolean sure = reply.probability() >= SURE;
-        Prediction<Intent> intent = messageContext.interpreter().intent(words.text(), false);
+        Prediction<Intent> intent = context.interpreter().intent(words.text(), false);
         boolean relapse = emergency.calledOffAt() != null;
         if (relapse
                 && (alarm.isEmpty() && intent.kind() != Intent.UNDONE
@@ -83,14 +83,14 @@ class EmergencyFollowUp {
         boolean over = !relapse && sure && reply.kind() == EmergencyReply.OVER && alarm.isEmpty();
         // 喷水池旁边 answers the question where it is; 没人被困 does not.
         boolean answers = !over
-                && messageContext.isInDialog()
+                && context.isInDialog()
                 && wants(reply.kind()).equals(MORE)
-                && Engine.answers(messageContext.release().scripts(), messageContext.talk(), words);
+                && Engine.answers(context.release().scripts(), context.talk(), words);
         if (answers || sure && reply.kind() == EmergencyReply.OTHER && alarm.isEmpty()) {
             return Mono.empty();
         }
         // 里面老人喘不上气 needs other advice than the lift.
-        DialogRelease release = messageContext.release();
+        DialogRelease release = context.release();
         String plain = release.advisedFor(release.understanding().alarm(words.text(), PLAIN));
         // 被困 sounds like a lift. In a fire its advice, to stay inside, could kill.
         boolean trapped = TRAPPED.matcher(words.text()).find();
@@ -103,13 +103,13 @@ class EmergencyFollowUp {
         boolean reports = alarm.isEmpty()
                 && !RESCUERS.matcher(words.text()).find()
                 && new FollowingWords(release, words, intent, null, Set.of()).areNew();
-        return dialogActionExecutor
-                .own(emergency.ticket(), messageContext)
+        return actions
+                .own(emergency.ticket(), context)
                 .filter(ticket -> ticket.status().isOpen() && !(reports && isElsewhere(words, ticket)))
                 .map(ticket -> {
-                    Map<String, String> known = new HashMap<>(dialogActionExecutor.facts(ticket, messageContext));
+                    Map<String, String> known = new HashMap<>(actions.facts(ticket, context));
                     if (over) {
-                        known.put("asking", String.valueOf(messageContext.isInDialog()));
+                        known.put("asking", String.valueOf(context.isInDialog()));
                     } else {
                         known.put("alarm", another ? plain : emergency.alarm());
                         // 2单元 asks for nothing.
@@ -142,9 +142,9 @@ class EmergencyFollowUp {
     }
 
     /** Where it is must be put right in the ticket at once. */
-    private static boolean corrects(MessageContext messageContext, Input.Words words) {
+    private static boolean corrects(MessageContext context, Input.Words words) {
         return words.reading().place().named()
-                && messageContext.interpreter().intent(words.text(), false).kind() == Intent.CORRECT;
+                && context.interpreter().intent(words.text(), false).kind() == Intent.CORRECT;
     }
 
     private static String wants(EmergencyReply reply) {

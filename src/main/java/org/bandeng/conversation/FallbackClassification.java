@@ -4,7 +4,7 @@ import java.time.LocalDateTime;
 import java.util.EnumSet;
 import java.util.Map;
 import org.bandeng.community.PlaceDirectory;
-import org.bandeng.community.Residents;
+import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.FallbackClassifier.Inquiry;
 import org.bandeng.conversation.FallbackClassifier.Opinion;
 import org.bandeng.dialog.ConversationState;
@@ -30,20 +30,20 @@ class FallbackClassification {
     private static final double SURE = 0.5;
 
     private final PublishedDialogs dialogs;
-    private final Residents residents;
+    private final ResidentRepository residents;
     private final @Nullable FallbackClassifier outside;
 
-    FallbackClassification(PublishedDialogs dialogs, Residents residents, ObjectProvider<FallbackClassifier> outside) {
+    FallbackClassification(PublishedDialogs dialogs, ResidentRepository residents, ObjectProvider<FallbackClassifier> outside) {
         this.dialogs = dialogs;
         this.residents = residents;
         this.outside = outside.getIfAvailable();
     }
 
     /** What the message is taken for; {@link Opinion#NONE} if nobody was asked, or nobody knew. */
-    Mono<Opinion> of(InboundMessage message, StoredConversation before, PlaceDirectory placeDirectory) {
+    Mono<Opinion> of(InboundMessage message, StoredConversation before, PlaceDirectory directory) {
         FallbackClassifier asked = outside;
         String words = words(message.content());
-        if (asked == null || words.length() < WORTH_ASKING || !isUnclear(words, before.talk(), placeDirectory)) {
+        if (asked == null || words.length() < WORTH_ASKING || !isUnclear(words, before.talk(), directory)) {
             return Mono.just(Opinion.NONE);
         }
         DialogRelease release = dialogs.release();
@@ -61,7 +61,7 @@ class FallbackClassification {
     }
 
     /** Dangers are never left to others: they cannot wait, and nobody must be able to argue them away. */
-    private boolean isUnclear(String words, ConversationState talk, PlaceDirectory placeDirectory) {
+    private boolean isUnclear(String words, ConversationState talk, PlaceDirectory directory) {
         DialogRelease release = dialogs.release();
         if (!release.understanding().alarm(words, 0).isEmpty()
                 || release.scripts().startedBy(words).isPresent()) {
@@ -75,7 +75,7 @@ class FallbackClassification {
             return release.isUnsureOf(words) || unsure;
         }
         Input.Words input =
-                new InputInterpreter(release, placeDirectory, null, LocalDateTime.MIN).interpret(words, "", talk);
+                new InputInterpreter(release, directory, null, LocalDateTime.MIN).interpret(words, "", talk);
         return unsure && !Engine.answers(release.scripts(), talk, input);
     }
 

@@ -1,5 +1,7 @@
 package org.bandeng.conversation;
 
+import java.util.Set;
+
 import java.util.List;
 import org.bandeng.yaml.Problem;
 
@@ -18,6 +20,6 @@ public interface FeatureFile<T> {
     /** What a folder without the file has. */
     T defaultValue();
 
-    /** @param problems what is wrong in it is added here */
-    T read(String name, String text, List<Problem> problems);
+    /** Reads the text and adds its mistakes to {@code problems}. The categories are the names of the scripts that register something. */
+    T read(String name, String text, Set<String> categories, List<Problem> problems);
 }

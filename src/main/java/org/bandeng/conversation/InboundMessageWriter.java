@@ -5,7 +5,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Objects;
 import org.bandeng.community.Resident;
-import org.bandeng.community.Residents;
+import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.InboundMessage.Content;
 import org.bandeng.notification.MessageQuota;
 import org.bandeng.notification.MessagingWindow;
@@ -41,10 +41,10 @@ class InboundMessageWriter {
             select %s, (select id from written) as message, (select id from medium) as medium,
                 exists (select 1 from delivery where resident_id = sender.id and %s) as held, %s
             from sender""".formatted(
-                    Residents.TAKE_TURN,
+                    ResidentRepository.TAKE_TURN,
                     MessageQuota.OPEN_WINDOW.formatted(
                             "select id, :interaction, :until, :remaining from sender where :remaining > 0"),
-                    Residents.COLUMNS,
+                    ResidentRepository.COLUMNS,
                     Outbox.HELD,
                     SUBJECTS);
 
@@ -88,21 +88,21 @@ class InboundMessageWriter {
      *
      * @param fence the turn's fencing token; empty if a later turn of the resident has already been here
      */
-    Mono<Arrival> write(InboundMessage inboundMessage, long fence) {
+    Mono<Arrival> write(InboundMessage message, long fence) {
         Instant now = Instant.now(clock);
-        MessagingWindow messagingWindow = inboundMessage.interaction();
+        MessagingWindow messagingWindow = message.interaction();
         return database.sql(ARRIVE)
-                .bind("openId", inboundMessage.openId().value())
-                .bind("account", inboundMessage.account())
+                .bind("openId", message.openId().value())
+                .bind("account", message.account())
                 .bind("follows", messagingWindow != MessagingWindow.NONE)
                 .bind("fence", fence)
                 .bind("now", now)
-                .bind("kind", TranscriptFormat.kind(inboundMessage.content()))
-                .bind("mediaId", mediaId(inboundMessage.content()))
-                .bind("content", TranscriptFormat.of(inboundMessage.content()))
-                .bind("key", inboundMessage.key())
+                .bind("kind", TranscriptFormat.kind(message.content()))
+                .bind("mediaId", mediaId(message.content()))
+                .bind("content", TranscriptFormat.of(message.content()))
+                .bind("key", message.key())
                 .bind("interaction", messagingWindow.stored())
-                .bind("until", inboundMessage.windowEnds(now))
+                .bind("until", message.windowEnds(now))
                 .bind("remaining", messagingWindow.messages())
                 .map(row -> new Held(arrival(row, row.get("medium", Long.class)), row.get("held", Boolean.class)))
                 .one()
@@ -111,10 +111,10 @@ class InboundMessageWriter {
                         : Mono.just(written.arrival));
     }
 
-    /** Reads {@link Residents#COLUMNS}, {@code message} and {@link #SUBJECTS}. */
+    /** Reads {@link ResidentRepository#COLUMNS}, {@code message} and {@link #SUBJECTS}. */
     static Arrival arrival(Readable row, @Nullable Long media) {
         return new Arrival(
-                Residents.resident(row),
+                ResidentRepository.resident(row),
                 row.get("message", Long.class),
                 media,
                 new Subjects(

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.bandeng.community.ResidentId;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffMember;
 import org.bandeng.notification.Outbox;
 import org.bandeng.notification.OutgoingMessage;
@@ -28,7 +28,7 @@ import reactor.core.publisher.Mono;
 class MentionNotifications implements TicketListener {
 
     private final Mentions mentions;
-    private final StaffAccounts staff;
+    private final StaffRepository staff;
     private final TicketViewers ticketViewers;
     private final Outbox outbox;
     private final PublishedDialogs dialogs;
@@ -37,7 +37,7 @@ class MentionNotifications implements TicketListener {
 
     MentionNotifications(
             Mentions mentions,
-            StaffAccounts staff,
+            StaffRepository staff,
             TicketViewers ticketViewers,
             Outbox outbox,
             PublishedDialogs dialogs,

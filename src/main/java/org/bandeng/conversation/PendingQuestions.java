@@ -45,11 +45,11 @@ class PendingQuestions {
     record Change(@Nullable Long askedIn, @Nullable Instant dueAt, boolean reminded, boolean answered) {}
 
     /** Whether a question waits after a turn, to be stored with it. */
-    Change after(MessageContext messageContext, StoredConversation after) {
+    Change after(MessageContext context, StoredConversation after) {
         if (after.talk().top() == null) {
-            return new Change(null, null, false, messageContext.isInDialog());
+            return new Change(null, null, false, context.isInDialog());
         }
-        boolean reminded = messageContext.messageId() == 0;
+        boolean reminded = context.messageId() == 0;
         Instant now = Instant.now(clock);
         return new Change(
                 after.waits(),

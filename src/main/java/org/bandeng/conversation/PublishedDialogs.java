@@ -12,7 +12,6 @@ import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
 import org.bandeng.dialog.yaml.DialogFiles;
-import org.bandeng.learning.StaffCorrections;
 import org.bandeng.notification.NoticeSource;
 import org.bandeng.understanding.LearnedExamples;
 import org.bandeng.yaml.Problem;
@@ -43,7 +42,7 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
             DialogProperties properties,
             DialogVersions versions,
             DialogUpdate update,
-            StaffCorrections staffCorrections,
+            LearnedExamplesSource staffCorrections,
             Clock clock,
             @Value("${bandeng.data-dir}") Path dataDir) {
         trained = dataDir.resolve("understanding").resolve("models.bin");
@@ -52,7 +51,7 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
         updated = CompletableFuture.runAsync(() -> update.run(folder));
         read = updated.thenRunAsync(() -> {
             taught = staffCorrections.taught().blockOptional().orElse(LearnedExamples.NOTHING);
-            DialogRelease first = begin(versions, clock).knowing(taught);
+            DialogRelease first = begin(versions, clock).withLearned(taught);
             first.understanding().prepare(trained);
             present = first;
         });
@@ -165,7 +164,7 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
 
     /** Residents who begin now meet the new release; who is in the middle goes on with the texts that they began with. */
     void publish(DialogRelease next) {
-        DialogRelease knowing = next.knowing(taught);
+        DialogRelease knowing = next.withLearned(taught);
         knowing.understanding().prepare(trained);
         synchronized (this) {
             present = knowing.with(knowing.scripts().withOlderOf(scripts()));
@@ -175,11 +174,11 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
 
     /** What staff taught; it is learned now, and from then on residents are understood by it. */
     void teach(LearnedExamples lessons) {
-        release().knowing(lessons).understanding().prepare(trained);
+        release().withLearned(lessons).understanding().prepare(trained);
         synchronized (this) {
             taught = lessons;
             // What came while it was learned is kept.
-            present = release().knowing(lessons);
+            present = release().withLearned(lessons);
         }
     }
 

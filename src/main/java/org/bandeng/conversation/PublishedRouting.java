@@ -17,7 +17,7 @@ class PublishedRouting implements RoutingRules {
 
     @Override
     public Routing routing() {
-        return dialogs.release().routing();
+        return dialogs.release().config(Routing.class);
     }
 
     @Override

@@ -112,7 +112,7 @@ public final class ReplyMatcher {
             List<RecentTicket> since = surveyedSince(kind, situation);
             return since.isEmpty()
                     ? PASS
-                    : clearly(kind, since, recentTicket -> Objects.requireNonNull(recentTicket.surveyAt()));
+                    : clearly(kind, since, ticket -> Objects.requireNonNull(ticket.surveyAt()));
         }
         return switch (kind) {
             case MARK ->
@@ -121,7 +121,7 @@ public final class ReplyMatcher {
                         : mark(words, situation);
             case CHOICE -> choice(words, situation);
             case DONE ->
-                among(kind, words, situation, recentTicket -> recentTicket.isOpen() || recentTicket.surveyAt() != null);
+                among(kind, words, situation, ticket -> ticket.isOpen() || ticket.surveyAt() != null);
             case UNDONE ->
                 situation.newMatter() && words.length() > SHORT
                         ? pastMatter(kind, words, situation)
@@ -153,8 +153,8 @@ public final class ReplyMatcher {
         Instant asked = Objects.requireNonNullElse(situation.asked(), Instant.MIN);
         List<RecentTicket> surveyed = kind == ReplyIntent.MARK ? surveyed(situation) : List.of();
         return surveyed.stream()
-                .filter(recentTicket ->
-                        Objects.requireNonNull(recentTicket.surveyAt()).isAfter(asked))
+                .filter(ticket ->
+                        Objects.requireNonNull(ticket.surveyAt()).isAfter(asked))
                 .toList();
     }
 
@@ -163,24 +163,24 @@ public final class ReplyMatcher {
         boolean digit = words.strip().matches("[1-9１-９]");
         if (digit && !situation.shown().isEmpty()) {
             Optional<RecentTicket> shown = shown(words, situation);
-            boolean both = surveyed.stream().anyMatch(recentTicket -> recentTicket.surveyAt() != null);
+            boolean both = surveyed.stream().anyMatch(ticket -> ticket.surveyAt() != null);
             if (shown.isPresent()) {
                 return both ? which(ReplyIntent.MARK, surveyed) : new Decision.To(ReplyIntent.CHOICE, shown.get());
             }
         }
-        return clearly(ReplyIntent.MARK, surveyed, recentTicket -> Objects.requireNonNull(recentTicket.surveyAt()));
+        return clearly(ReplyIntent.MARK, surveyed, ticket -> Objects.requireNonNull(ticket.surveyAt()));
     }
 
     private static List<RecentTicket> surveyed(Situation situation) {
         return situation.matters().stream()
-                .filter(recentTicket -> recentTicket.surveyAt() != null
-                        && recentTicket.surveyAt().isAfter(situation.now().minus(SURVEY_LIFE)))
+                .filter(ticket -> ticket.surveyAt() != null
+                        && ticket.surveyAt().isAfter(situation.now().minus(SURVEY_LIFE)))
                 .toList();
     }
 
     private static Decision choice(String words, Situation situation) {
         return shown(words, situation)
-                .<Decision>map(recentTicket -> new Decision.To(ReplyIntent.CHOICE, recentTicket))
+                .<Decision>map(ticket -> new Decision.To(ReplyIntent.CHOICE, ticket))
                 .orElse(PASS);
     }
 
@@ -193,7 +193,7 @@ public final class ReplyMatcher {
         return index < 0 || index >= situation.shown().size()
                 ? Optional.empty()
                 : situation.matters().stream()
-                        .filter(recentTicket -> recentTicket
+                        .filter(ticket -> ticket
                                 .number()
                                 .toString()
                                 .equals(situation.shown().get(index)))
@@ -212,16 +212,16 @@ public final class ReplyMatcher {
                 kind,
                 words,
                 situation,
-                recentTicket -> recentTicket.isOpen() || recentTicket.toldAt().isAfter(since));
+                ticket -> ticket.isOpen() || ticket.toldAt().isAfter(since));
     }
 
     /** 灯又不亮了 names what it is about: if that was reported before it is the same matter, else a new one. */
     private static Decision pastMatter(ReplyIntent kind, String words, Situation situation) {
         Instant since = situation.now().minus(REMEMBERED);
         List<RecentTicket> same = situation.matters().stream()
-                .filter(recentTicket ->
-                        recentTicket.isOpen() || recentTicket.toldAt().isAfter(since))
-                .filter(recentTicket -> speaksOf(words, recentTicket))
+                .filter(ticket ->
+                        ticket.isOpen() || ticket.toldAt().isAfter(since))
+                .filter(ticket -> speaksOf(words, ticket))
                 .toList();
         return same.isEmpty() ? PASS : clearly(kind, same, RecentTicket::toldAt);
     }
@@ -231,7 +231,7 @@ public final class ReplyMatcher {
                 ReplyIntent.WORDS,
                 situation,
                 FRESH,
-                recentTicket -> recentTicket.isOpen() || recentTicket.surveyAt() != null);
+                ticket -> ticket.isOpen() || ticket.surveyAt() != null);
     }
 
     private static Decision fresh(ReplyIntent kind, Situation situation, Duration age, Predicate<RecentTicket> fits) {
@@ -240,7 +240,7 @@ public final class ReplyMatcher {
                 kind,
                 situation.matters().stream()
                         .filter(fits)
-                        .filter(recentTicket -> recentTicket.toldAt().isAfter(since))
+                        .filter(ticket -> ticket.toldAt().isAfter(since))
                         .toList(),
                 situation);
     }
@@ -248,8 +248,8 @@ public final class ReplyMatcher {
     /** Who was told of one matter a moment ago speaks of that one. */
     private static Decision latest(ReplyIntent kind, List<RecentTicket> candidates, Situation situation) {
         List<RecentTicket> latest = candidates.stream()
-                .filter(recentTicket ->
-                        recentTicket.toldAt().isAfter(situation.now().minus(A_MOMENT)))
+                .filter(ticket ->
+                        ticket.toldAt().isAfter(situation.now().minus(A_MOMENT)))
                 .sorted(Comparator.comparing(RecentTicket::toldAt).reversed())
                 .toList();
         // Both were registered in one answer: more words about them are read by the same people.
@@ -270,7 +270,7 @@ public final class ReplyMatcher {
     /** Those that the words speak of; all, if they speak of none. */
     private static List<RecentTicket> named(String words, List<RecentTicket> candidates) {
         List<RecentTicket> named = candidates.stream()
-                .filter(recentTicket -> speaksOf(words, recentTicket))
+                .filter(ticket -> speaksOf(words, ticket))
                 .toList();
         return named.isEmpty() ? candidates : named;
     }
@@ -280,12 +280,12 @@ public final class ReplyMatcher {
         List<RecentTicket> own = named(
                 words,
                 situation.matters().stream()
-                        .filter(recentTicket -> recentTicket.isOpen() && recentTicket.own())
+                        .filter(ticket -> ticket.isOpen() && ticket.own())
                         .toList());
         if (own.size() > 1 && SEVERAL.matcher(words).find()) {
             return which(kind, own);
         }
-        Decision decision = fresh(kind, situation.about(own), FRESH, recentTicket -> true);
+        Decision decision = fresh(kind, situation.about(own), FRESH, ticket -> true);
         OptionalInt pointed = SharedCharacters.only(
                 words, own.stream().map(RecentTicket::words).toList());
         return decision instanceof Decision.To to
@@ -337,9 +337,9 @@ public final class ReplyMatcher {
     }
 
     /** Whether words name a matter: by what it is, or by where. */
-    private static boolean speaksOf(String words, RecentTicket recentTicket) {
-        return recentTicket.about().stream().anyMatch(words::contains)
-                || placesIn(recentTicket.place()).stream().anyMatch(placesIn(words)::contains);
+    private static boolean speaksOf(String words, RecentTicket ticket) {
+        return ticket.about().stream().anyMatch(words::contains)
+                || placesIn(ticket.place()).stream().anyMatch(placesIn(words)::contains);
     }
 
     /** The buildings named. */

@@ -3,7 +3,7 @@ package org.bandeng.conversation;
 import java.util.Map;
 import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentId;
-import org.bandeng.community.Residents;
+import org.bandeng.community.ResidentRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.live.ChangeFeed;
 import org.bandeng.notification.Outbox;
@@ -23,14 +23,14 @@ public class StaffReplies {
     /** Characters; with the name before it still one message of WeChat's 2048 bytes. */
     public static final int MAX_LENGTH = 600;
 
-    private final Residents residents;
+    private final ResidentRepository residents;
     private final Outbox outbox;
     private final ChangeFeed live;
     private final PublishedDialogs dialogs;
     private final TransactionalOperator transaction;
 
     StaffReplies(
-            Residents residents,
+            ResidentRepository residents,
             Outbox outbox,
             ChangeFeed live,
             PublishedDialogs dialogs,

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceId;
-import org.bandeng.community.Residents;
+import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.InboundMessage.Content;
 import org.bandeng.dialog.Input;
 import org.bandeng.notification.Attempts;
@@ -21,7 +21,7 @@ import reactor.core.publisher.Mono;
 class SubscriptionEventHandler {
 
     private final DialogRunner dialogs;
-    private final Residents residents;
+    private final ResidentRepository residents;
     private final MessageQuota messageQuota;
     private final Attempts attempts;
     private final Outbox outbox;
@@ -31,7 +31,7 @@ class SubscriptionEventHandler {
 
     SubscriptionEventHandler(
             DialogRunner dialogs,
-            Residents residents,
+            ResidentRepository residents,
             MessageQuota messageQuota,
             Attempts attempts,
             Outbox outbox,
@@ -49,66 +49,66 @@ class SubscriptionEventHandler {
     }
 
     /** Answers what it knows; empty for anything else. */
-    Mono<MessageContext.TurnResult> handle(MessageContext messageContext) {
-        Content content = messageContext.content();
+    Mono<TurnResult> handle(MessageContext context) {
+        Content content = context.content();
         if (content instanceof Content.Subscribed subscribed) {
             return subscribed.scene().isEmpty()
-                    ? dialogs.on("subscribe", messageContext)
-                    : scanned(messageContext, subscribed.scene(), "subscribe");
+                    ? dialogs.on("subscribe", context)
+                    : scanned(context, subscribed.scene(), "subscribe");
         }
         if (content instanceof Content.Scanned scan) {
-            return scanned(messageContext, scan.scene(), "scanned");
+            return scanned(context, scan.scene(), "scanned");
         }
         if (content instanceof Content.Unsubscribed) {
-            return leaves(messageContext, Instant.now(clock).plus(properties.eraseAfterUnfollow()));
+            return leaves(context, Instant.now(clock).plus(properties.eraseAfterUnfollow()));
         }
         if (content instanceof Content.ConsentWithdrawn) {
-            return leaves(messageContext, Instant.now(clock));
+            return leaves(context, Instant.now(clock));
         }
         if (content instanceof Content.TemplateChoices choices) {
             return Flux.fromIterable(choices.choices())
                     .concatMap(each ->
-                            messageQuota.consented(messageContext.resident().id(), each.templateId(), each.accepted()))
-                    .then(outbox.releaseHeld(messageContext.resident().id()))
-                    .thenReturn(MessageContext.TurnResult.silent(messageContext.before()));
+                            messageQuota.consented(context.resident().id(), each.templateId(), each.accepted()))
+                    .then(outbox.releaseHeld(context.resident().id()))
+                    .thenReturn(TurnResult.silent(context.before()));
         }
         if (content instanceof Content.DeliveryReports reports) {
             return Flux.fromIterable(reports.reports())
                     .concatMap(each -> attempts.reported(
-                            messageContext.resident().id(), each.platformId(), each.problem(), each.refused()))
-                    .then(Mono.just(MessageContext.TurnResult.silent(messageContext.before())));
+                            context.resident().id(), each.platformId(), each.problem(), each.refused()))
+                    .then(Mono.just(TurnResult.silent(context.before())));
         }
         return content instanceof Content.Silent || content instanceof Content.Unreadable
-                ? Mono.just(MessageContext.TurnResult.silent(messageContext.before()))
+                ? Mono.just(TurnResult.silent(context.before()))
                 : Mono.empty();
     }
 
     /** Whoever scans the code at their door lives there, and is not asked where any more. */
-    private Mono<MessageContext.TurnResult> scanned(MessageContext messageContext, String scene, String event) {
-        Optional<Place> place = placeOf(scene, messageContext);
+    private Mono<TurnResult> scanned(MessageContext context, String scene, String event) {
+        Optional<Place> place = placeOf(scene, context);
         if (place.isEmpty()) {
             return chatCommandHandler
-                    .scanned(messageContext, scene)
+                    .scanned(context, scene)
                     .map(ChatCommandHandler.Handled::result)
-                    .switchIfEmpty(Mono.defer(() -> dialogs.on(event, messageContext)));
+                    .switchIfEmpty(Mono.defer(() -> dialogs.on(event, context)));
         }
-        boolean sameHome = place.get().id().equals(messageContext.resident().home());
-        String room = sameHome ? messageContext.resident().homeRoom() : "";
+        boolean sameHome = place.get().id().equals(context.resident().home());
+        String room = sameHome ? context.resident().homeRoom() : "";
         return residents
-                .livesAt(messageContext.resident().id(), place.get().id(), room)
+                .livesAt(context.resident().id(), place.get().id(), room)
                 .then(Mono.defer(() -> dialogs.take(
-                        messageContext,
+                        context,
                         Input.Event.of(event, Map.of("home", place.get().fullName())))));
     }
 
-    private static Optional<Place> placeOf(String scene, MessageContext messageContext) {
-        return PlaceId.ofScene(scene).flatMap(id -> messageContext.directory().place(id));
+    private static Optional<Place> placeOf(String scene, MessageContext context) {
+        return PlaceId.ofScene(scene).flatMap(id -> context.directory().place(id));
     }
 
-    private Mono<MessageContext.TurnResult> leaves(MessageContext messageContext, Instant eraseFrom) {
+    private Mono<TurnResult> leaves(MessageContext context, Instant eraseFrom) {
         return residents
-                .unfollowed(messageContext.resident().id())
-                .then(residents.eraseFrom(messageContext.resident().id(), eraseFrom))
-                .thenReturn(MessageContext.TurnResult.silent(StoredConversation.EMPTY));
+                .unfollowed(context.resident().id())
+                .then(residents.eraseFrom(context.resident().id(), eraseFrom))
+                .thenReturn(TurnResult.silent(StoredConversation.EMPTY));
     }
 }

@@ -1,5 +1,7 @@
 package org.bandeng.conversation;
 
+import org.bandeng.ticket.Routing;
+
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -36,8 +38,8 @@ public class TicketFormatter {
     }
 
     /** Where it stands: 已派单, or, of one that has ended, how. */
-    public static String status(Ticket ticket, NotificationTexts notificationTexts) {
-        return notificationTexts.say("status-" + statusCode(ticket), Map.of());
+    public static String status(Ticket ticket, NotificationTexts texts) {
+        return texts.say("status-" + statusCode(ticket), Map.of());
     }
 
     private static String statusCode(Ticket ticket) {
@@ -48,7 +50,7 @@ public class TicketFormatter {
     }
 
     /** Where it stands, who has it, and until when: 已派单，等待接单（幸福里物业服务中心，最晚今天17:30）. */
-    public String standing(Ticket ticket, NotificationTexts notificationTexts) {
+    public String standing(Ticket ticket, NotificationTexts texts) {
         String until =
                 switch (ticket.status()) {
                     case OPENED, DISPATCHED -> "until-accepted";
@@ -57,18 +59,18 @@ public class TicketFormatter {
                     case RESOLVED, CLOSED, WITHDRAWN, MERGED -> "";
                 };
         return until.isEmpty()
-                ? status(ticket, notificationTexts)
-                : status(ticket, notificationTexts)
-                        + notificationTexts.say(until, with(facts(ticket), "next", next(ticket, notificationTexts)));
+                ? status(ticket, texts)
+                : status(ticket, texts)
+                        + texts.say(until, with(facts(ticket), "next", next(ticket, texts)));
     }
 
     /** To whom it climbs when that time is over; empty: nobody is above. */
-    private String next(Ticket ticket, NotificationTexts notificationTexts) {
+    private String next(Ticket ticket, NotificationTexts texts) {
         return dialogs.release()
-                .routing()
+                .config(Routing.class)
                 .above(ticket.level())
-                .map(level -> notificationTexts.say(
-                        "until-next", Map.of("next", notificationTexts.say("level-" + level.code(), Map.of()))))
+                .map(level -> texts.say(
+                        "until-next", Map.of("next", texts.say("level-" + level.code(), Map.of()))))
                 .orElse("");
     }
 
@@ -78,18 +80,18 @@ public class TicketFormatter {
     }
 
     /** A ticket in one line, for who may know its number. */
-    String line(Ticket ticket, NotificationTexts notificationTexts) {
-        return "编号 %s %s".formatted(ticket.number(), line(ticket, ticket.placeText(), notificationTexts));
+    String line(Ticket ticket, NotificationTexts texts) {
+        return "编号 %s %s".formatted(ticket.number(), line(ticket, ticket.placeText(), texts));
     }
 
     /** A ticket in one line, without its number: that belongs to who reported it. */
-    String line(Ticket ticket, String place, NotificationTexts notificationTexts) {
+    String line(Ticket ticket, String place, NotificationTexts texts) {
         String when = day(ticket.openedAt());
         return "%s（%s）：%s"
                 .formatted(
                         ticket.title(),
                         place.isEmpty() ? when : place + "，" + when,
-                        standing(ticket, notificationTexts));
+                        standing(ticket, texts));
     }
 
     private String day(Instant instant) {
@@ -99,11 +101,11 @@ public class TicketFormatter {
     }
 
     /** As many as fit into one message of WeChat's, in their order. */
-    List<Candidate> listed(List<Ticket> tickets, NotificationTexts notificationTexts) {
+    List<Candidate> listed(List<Ticket> tickets, NotificationTexts texts) {
         List<Candidate> listed = new ArrayList<>();
         int length = 0;
         for (Ticket ticket : tickets) {
-            Candidate candidate = new Candidate(ticket.number().toString(), line(ticket, notificationTexts));
+            Candidate candidate = new Candidate(ticket.number().toString(), line(ticket, texts));
             length += candidate.name().length() + 1;
             if (length > Variable.LONGEST_LIST) {
                 break;
@@ -114,14 +116,14 @@ public class TicketFormatter {
     }
 
     /** What scripts may know of it. */
-    public Map<String, String> known(Ticket ticket, NotificationTexts notificationTexts) {
+    public Map<String, String> known(Ticket ticket, NotificationTexts texts) {
         return Map.of(
                 "ticket.number", ticket.number().toString(),
                 "ticket.office", ticket.office(),
                 "ticket.title", ticket.title(),
                 "ticket.status", ticket.status().code(),
                 "ticket.due", due(ticket),
-                "ticket.line", line(ticket, notificationTexts));
+                "ticket.line", line(ticket, texts));
     }
 
     /** What notices may say of it without knowing what happened. */

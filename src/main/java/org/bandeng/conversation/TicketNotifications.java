@@ -7,15 +7,15 @@ import java.util.Optional;
 import java.util.Set;
 import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentId;
-import org.bandeng.community.Residents;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.ResidentRepository;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.Rating;
 import org.bandeng.notification.Outbox;
 import org.bandeng.notification.OutgoingMessage;
-import org.bandeng.survey.Surveys;
+import org.bandeng.survey.SurveyService;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.ChangeReason;
 import org.bandeng.ticket.OnHold;
@@ -24,7 +24,7 @@ import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketEvent;
 import org.bandeng.ticket.TicketListener;
-import org.bandeng.ticket.Tickets;
+import org.bandeng.ticket.TicketRepository;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
@@ -44,10 +44,10 @@ class TicketNotifications implements TicketListener {
 
     private final Outbox outbox;
     private final PublishedDialogs dialogs;
-    private final StaffAccounts staff;
-    private final Residents residents;
-    private final Tickets tickets;
-    private final Surveys surveys;
+    private final StaffRepository staff;
+    private final ResidentRepository residents;
+    private final TicketRepository tickets;
+    private final SurveyService surveys;
     private final Transcript transcript;
     private final TicketFormatter words;
     private final TicketLinks links;
@@ -55,10 +55,10 @@ class TicketNotifications implements TicketListener {
     TicketNotifications(
             Outbox outbox,
             PublishedDialogs dialogs,
-            StaffAccounts staff,
-            Residents residents,
-            Tickets tickets,
-            Surveys surveys,
+            StaffRepository staff,
+            ResidentRepository residents,
+            TicketRepository tickets,
+            SurveyService surveys,
             Transcript transcript,
             TicketFormatter words,
             TicketLinks links) {
@@ -226,10 +226,10 @@ class TicketNotifications implements TicketListener {
 
     /** The survey comes with the news of the resolution: WeChat lets only a few messages through between two of the resident's. */
     private String text(String notice, Map<String, String> facts, boolean asks) {
-        NotificationTexts notificationTexts = dialogs.notices();
+        NotificationTexts texts = dialogs.notices();
         String said =
-                notificationTexts.say(notice, facts) + (asks ? "\n" + notificationTexts.say("survey", facts) : "");
-        return facts.containsKey("page") ? said + "\n" + notificationTexts.say("page", facts) : said;
+                texts.say(notice, facts) + (asks ? "\n" + texts.say("survey", facts) : "");
+        return facts.containsKey("page") ? said + "\n" + texts.say("page", facts) : said;
     }
 
     private static Map<String, String> marks(Ticket ticket) {

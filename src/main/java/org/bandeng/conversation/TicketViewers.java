@@ -1,11 +1,11 @@
 package org.bandeng.conversation;
 
 import org.bandeng.community.Scopes;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffMember;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketVisibility;
-import org.bandeng.ticket.Tickets;
+import org.bandeng.ticket.TicketRepository;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -14,11 +14,11 @@ import reactor.core.publisher.Mono;
 @Component
 public class TicketViewers {
 
-    private final StaffAccounts staff;
+    private final StaffRepository staff;
     private final Scopes scopes;
-    private final Tickets tickets;
+    private final TicketRepository tickets;
 
-    TicketViewers(StaffAccounts staff, Scopes scopes, Tickets tickets) {
+    TicketViewers(StaffRepository staff, Scopes scopes, TicketRepository tickets) {
         this.staff = staff;
         this.scopes = scopes;
         this.tickets = tickets;

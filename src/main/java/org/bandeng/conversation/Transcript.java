@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.Rows;
-import org.bandeng.ticket.TicketId;
 import org.jspecify.annotations.Nullable;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Repository;
@@ -85,7 +84,7 @@ public class Transcript {
     }
 
     /** What somebody votes, or says in confidence: their words are wiped out, and the answer to them is shown to nobody. */
-    public Mono<Void> seal(long messageId) {
+    public Mono<Void> redact(long messageId) {
         return database.sql("update message set kind = 'sealed', content = '' where id = :id")
                 .bind("id", messageId)
                 .then();
@@ -122,11 +121,11 @@ public class Transcript {
     public record Medium(long id, String kind, boolean byResident, Instant at) {}
 
     /** The pictures, voices and videos that belong to a ticket and are here already. */
-    public Flux<Medium> mediaOf(TicketId ticket) {
+    public Flux<Medium> mediaOf(long ticket) {
         return database.sql("""
                         select m.media_id, e.kind, m.direction, m.created_at from message m join media e on e.id = m.media_id
                         where m.ticket_id = :ticket and e.status = 'stored' order by m.id""")
-                .bind("ticket", ticket.value())
+                .bind("ticket", ticket)
                 .map(row -> new Medium(
                         row.get("media_id", Long.class),
                         row.get("kind", String.class),
@@ -136,7 +135,7 @@ public class Transcript {
     }
 
     /** Writes down what a resident added to a ticket on its page. */
-    Mono<Void> addFromPage(ResidentId resident, TicketId ticket, String kind, String text, @Nullable Long media) {
+    Mono<Void> addFromPage(ResidentId resident, long ticket, String kind, String text, @Nullable Long media) {
         return database.sql("""
                         insert into message (resident_id, direction, author, kind, content, media_id, ticket_id, created_at)
                         values (:resident, 'in', 'resident', :kind, :text, :media, :ticket, :now)""")
@@ -144,7 +143,7 @@ public class Transcript {
                 .bind("kind", kind)
                 .bind("text", text)
                 .bind("media", bigint(media))
-                .bind("ticket", ticket.value())
+                .bind("ticket", ticket)
                 .bind("now", Instant.now(clock))
                 .then();
     }
@@ -176,13 +175,13 @@ public class Transcript {
     }
 
     /** Puts the message and the pictures just before it to a ticket. */
-    Mono<Void> attach(ResidentId resident, long messageId, TicketId ticket) {
+    Mono<Void> attach(ResidentId resident, long messageId, long ticket) {
         return database.sql("""
                         update message set ticket_id = :ticket
                         where resident_id = :resident and ticket_id is null
                           and direction = 'in'
                           and (id = :message or media_id is not null and kind <> 'sealed' and created_at > :since)""")
-                .bind("ticket", ticket.value())
+                .bind("ticket", ticket)
                 .bind("resident", resident.value())
                 .bind("message", messageId)
                 .bind("since", Instant.now(clock).minus(PICTURES_BEFORE_TICKET))
@@ -195,14 +194,14 @@ public class Transcript {
      * @param media our ids of them
      * @return how many were put there
      */
-    public Mono<Long> show(ResidentId resident, List<Long> media, TicketId ticket) {
+    public Mono<Long> show(ResidentId resident, List<Long> media, long ticket) {
         return media.isEmpty()
                 ? Mono.just(0L)
                 : database.sql("""
                                 update message set ticket_id = :ticket
                                 where resident_id = :resident and direction = 'in' and media_id = any(:media)
                                   and (ticket_id is null or ticket_id = :ticket)""")
-                        .bind("ticket", ticket.value())
+                        .bind("ticket", ticket)
                         .bind("resident", resident.value())
                         .bind("media", media.toArray(Long[]::new))
                         .fetch()
@@ -217,10 +216,10 @@ public class Transcript {
     }
 
     /** The notifications about a ticket that were written to those who work on it: recipient and name of each. */
-    Flux<Map.Entry<ResidentId, String>> notificationsToStaff(TicketId ticket) {
+    Flux<Map.Entry<ResidentId, String>> notificationsToStaff(long ticket) {
         return database.sql(
                         "select resident_id, notice from message where ticket_id = :ticket and direction = 'out' and notice like 'work-%'")
-                .bind("ticket", ticket.value())
+                .bind("ticket", ticket)
                 .map(row ->
                         Map.entry(new ResidentId(row.get("resident_id", Long.class)), row.get("notice", String.class)))
                 .all()

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.bandeng.community.OpenId;
-import org.bandeng.community.Residents;
+import org.bandeng.community.ResidentRepository;
 import org.bandeng.data.Batcher;
 import org.bandeng.notification.MessageQuota;
 import org.bandeng.notification.MessagingWindow;
@@ -87,7 +87,7 @@ class TurnRepository {
             select %s, nextval(pg_get_serial_sequence('message', 'id')) as message, %s
             from resident sender
             where open_id = any(:openIds) and erased_at is null and with_staff_since is null
-              and not exists (select 1 from delivery where resident_id = sender.id and %s)""".formatted(Residents.COLUMNS, InboundMessageWriter.SUBJECTS, Outbox.HELD);
+              and not exists (select 1 from delivery where resident_id = sender.id and %s)""".formatted(ResidentRepository.COLUMNS, InboundMessageWriter.SUBJECTS, Outbox.HELD);
 
     private final DatabaseClient database;
     private final JsonMapper json;
@@ -150,9 +150,9 @@ class TurnRepository {
      * @return the answer's id; 0: there is none
      */
     Mono<Long> store(
-            MessageContext messageContext, MessageContext.TurnResult result, PendingQuestions.Change question) {
+            MessageContext context, TurnResult result, PendingQuestions.Change question) {
         return database.sql(STORE)
-                .bind("turns", json.writeValueAsString(List.of(row(messageContext, result, question, null))))
+                .bind("turns", json.writeValueAsString(List.of(row(context, result, question, null))))
                 .mapValue(Long.class)
                 .one();
     }
@@ -164,8 +164,8 @@ class TurnRepository {
      * @return the answer's id; 0: there is none. Empty: nothing is stored, a transaction must find out why
      */
     Mono<Long> storeOrdinary(
-            MessageContext messageContext,
-            MessageContext.TurnResult result,
+            MessageContext context,
+            TurnResult result,
             PendingQuestions.Change question,
             InboundMessage inboundMessage,
             long fence) {
@@ -178,7 +178,7 @@ class TurnRepository {
                 window.stored(),
                 inboundMessage.windowEnds(Instant.now(clock)),
                 window.messages());
-        return ordinary.add(row(messageContext, result, question, received));
+        return ordinary.add(row(context, result, question, received));
     }
 
     private Mono<Map<Long, Long>> storeOrdinary(List<Row> rows) {
@@ -190,13 +190,13 @@ class TurnRepository {
     }
 
     private Row row(
-            MessageContext messageContext,
-            MessageContext.TurnResult result,
+            MessageContext context,
+            TurnResult result,
             PendingQuestions.Change question,
             @Nullable Received received) {
         return new Row(
-                messageContext.messageId(),
-                messageContext.resident().id().value(),
+                context.messageId(),
+                context.resident().id().value(),
                 Instant.now(clock),
                 result.reply().isEmpty() ? null : result.reply(),
                 result.choices().isEmpty() ? "text" : "menu",

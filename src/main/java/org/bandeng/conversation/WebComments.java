@@ -1,14 +1,14 @@
 package org.bandeng.conversation;
 
 import org.bandeng.community.ResidentId;
-import org.bandeng.community.Residents;
+import org.bandeng.community.ResidentRepository;
 import org.bandeng.live.ChangeFeed;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketCommand;
 import org.bandeng.ticket.TicketId;
 import org.bandeng.ticket.TicketService;
-import org.bandeng.ticket.Tickets;
+import org.bandeng.ticket.TicketRepository;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.reactive.TransactionalOperator;
@@ -21,24 +21,24 @@ public class WebComments {
     /** Characters. */
     public static final int MAX_LENGTH = 500;
 
-    private final Residents residents;
+    private final ResidentRepository residents;
     private final Transcript transcript;
-    private final Tickets tickets;
-    private final TicketService desk;
+    private final TicketRepository tickets;
+    private final TicketService ticketService;
     private final ChangeFeed live;
     private final TransactionalOperator transaction;
 
     WebComments(
-            Residents residents,
+            ResidentRepository residents,
             Transcript transcript,
-            Tickets tickets,
-            TicketService desk,
+            TicketRepository tickets,
+            TicketService ticketService,
             ChangeFeed live,
             TransactionalOperator transaction) {
         this.residents = residents;
         this.transcript = transcript;
         this.tickets = tickets;
-        this.desk = desk;
+        this.ticketService = ticketService;
         this.live = live;
         this.transaction = transaction;
     }
@@ -57,9 +57,9 @@ public class WebComments {
      */
     public Mono<Void> add(ResidentId resident, TicketId ticket, String text, @Nullable Long picture) {
         Mono<Void> words =
-                text.isBlank() ? Mono.empty() : transcript.addFromPage(resident, ticket, "text", text.strip(), null);
+                text.isBlank() ? Mono.empty() : transcript.addFromPage(resident, ticket.value(), "text", text.strip(), null);
         Mono<Void> image =
-                picture == null ? Mono.empty() : transcript.addFromPage(resident, ticket, "image", "", picture);
+                picture == null ? Mono.empty() : transcript.addFromPage(resident, ticket.value(), "image", "", picture);
         return transaction
                 .transactional(residents
                         .lock(resident)
@@ -67,7 +67,7 @@ public class WebComments {
                         .then(image)
                         .then(tickets.find(ticket))
                         .filter(found -> found.allows(TicketAction.ADD))
-                        .flatMap(found -> desk.change(
+                        .flatMap(found -> ticketService.change(
                                 found.number(), TicketCommand.of(TicketAction.ADD, Actor.RESIDENT, text.strip()))))
                 .then(Mono.<Void>empty())
                 .then(Mono.defer(() -> live.changed(resident)));

@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.Optional;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
-import org.bandeng.community.Places;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Resident;
-import org.bandeng.community.Residents;
+import org.bandeng.community.ResidentRepository;
 import org.bandeng.dialog.Script;
 import org.bandeng.live.ChangeFeed;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.NewTicket;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketService;
-import org.bandeng.ticket.Tickets;
+import org.bandeng.ticket.TicketRepository;
 import org.bandeng.understanding.Analysis;
 import org.bandeng.understanding.PlaceReading;
 import org.jspecify.annotations.Nullable;
@@ -32,22 +32,22 @@ public class WebReports {
     private static final Duration TWICE = Duration.ofMinutes(10);
 
     private final PublishedDialogs dialogs;
-    private final Places places;
-    private final Residents residents;
+    private final PlaceRepository places;
+    private final ResidentRepository residents;
     private final Transcript transcript;
-    private final TicketService desk;
-    private final Tickets tickets;
+    private final TicketService ticketService;
+    private final TicketRepository tickets;
     private final ChangeFeed live;
     private final TransactionalOperator transaction;
     private final Clock clock;
 
     WebReports(
             PublishedDialogs dialogs,
-            Places places,
-            Residents residents,
+            PlaceRepository places,
+            ResidentRepository residents,
             Transcript transcript,
-            TicketService desk,
-            Tickets tickets,
+            TicketService ticketService,
+            TicketRepository tickets,
             ChangeFeed live,
             TransactionalOperator transaction,
             Clock clock) {
@@ -55,7 +55,7 @@ public class WebReports {
         this.places = places;
         this.residents = residents;
         this.transcript = transcript;
-        this.desk = desk;
+        this.ticketService = ticketService;
         this.tickets = tickets;
         this.live = live;
         this.transaction = transaction;
@@ -65,9 +65,9 @@ public class WebReports {
     /** Whether anybody could tell where it is: by what was typed as the place, by the words, or because they live there. */
     public Mono<Boolean> isSomewhere(Resident resident, String words, String where) {
         return places.directory()
-                .map(placeDirectory -> !where.isEmpty()
+                .map(directory -> !where.isEmpty()
                         || resident.home() != null
-                        || dialogs.release().placeIn(words, placeDirectory).named());
+                        || dialogs.release().placeIn(words, directory).named());
     }
 
     /**
@@ -79,7 +79,7 @@ public class WebReports {
      */
     public Mono<Ticket> open(Resident resident, String words, String where, @Nullable Long picture) {
         return places.directory()
-                .map(placeDirectory -> matter(resident, words, where, placeDirectory))
+                .map(directory -> matter(resident, words, where, directory))
                 .flatMap(matter -> transaction.transactional(residents
                         .lock(resident.id())
                         .thenMany(tickets.of(resident.id(), 1))
@@ -87,7 +87,7 @@ public class WebReports {
                         .filter(last -> isTwice(last, matter))
                         // Whoever sends it again with another picture means that one.
                         .flatMap(last -> show(resident, last, picture).thenReturn(last))
-                        .switchIfEmpty(Mono.defer(() -> desk.open(matter, Actor.RESIDENT)
+                        .switchIfEmpty(Mono.defer(() -> ticketService.open(matter, Actor.RESIDENT)
                                 .flatMap(ticket ->
                                         keep(resident, ticket, words, picture).thenReturn(ticket))))))
                 .flatMap(opened -> live.changed(resident.id()).thenReturn(opened));
@@ -102,24 +102,24 @@ public class WebReports {
 
     private Mono<Void> keep(Resident resident, Ticket ticket, String words, @Nullable Long picture) {
         return transcript
-                .addFromPage(resident.id(), ticket.id(), "text", words, null)
+                .addFromPage(resident.id(), ticket.id().value(), "text", words, null)
                 .then(show(resident, ticket, picture));
     }
 
     private Mono<Void> show(Resident resident, Ticket ticket, @Nullable Long picture) {
         return picture == null
                 ? Mono.empty()
-                : transcript.addFromPage(resident.id(), ticket.id(), "image", "", picture);
+                : transcript.addFromPage(resident.id(), ticket.id().value(), "image", "", picture);
     }
 
-    private NewTicket matter(Resident resident, String words, String where, PlaceDirectory placeDirectory) {
+    private NewTicket matter(Resident resident, String words, String where, PlaceDirectory directory) {
         DialogRelease release = dialogs.release();
-        Optional<HomeAddress> home = HomeAddress.at(resident.home(), resident.homeRoom(), placeDirectory);
+        Optional<HomeAddress> home = HomeAddress.at(resident.home(), resident.homeRoom(), directory);
         Analysis analysis = release.understanding()
-                .understand(words, placeDirectory, home.map(HomeAddress::place).orElse(null), LocalDateTime.now(clock));
+                .understand(words, directory, home.map(HomeAddress::place).orElse(null), LocalDateTime.now(clock));
         boolean urgent = !analysis.alarm().isEmpty();
         Script script = urgent ? release.scripts().on("emergency").orElseThrow() : likely(release, analysis);
-        PlaceReading said = release.placeIn(where.isEmpty() ? words : where, placeDirectory);
+        PlaceReading said = release.placeIn(where.isEmpty() ? words : where, directory);
         Optional<Place> place = said.places().size() == 1
                 ? Optional.of(said.places().get(0))
                 : where.isEmpty() && !said.named() ? home.map(HomeAddress::place) : Optional.empty();

@@ -39,7 +39,7 @@ final class DialogStackRunner {
     private final List<Result.Note> notes = new ArrayList<>();
     private final List<String> steps = new ArrayList<>();
     private Map<String, String> choices = Map.of();
-    private @Nullable DialogAction dialogAction;
+    private @Nullable DialogAction action;
 
     DialogStackRunner(Scripts scripts, ConversationState state, Variables variables, boolean newTurn) {
         this.scripts = scripts;
@@ -52,7 +52,7 @@ final class DialogStackRunner {
 
     Result result() {
         return new Result(
-                new ConversationState(stack, asides, drafts, turns), replies, choices, dialogAction, notes, steps);
+                new ConversationState(stack, asides, drafts, turns), replies, choices, action, notes, steps);
     }
 
     // The inputs.
@@ -209,10 +209,10 @@ final class DialogStackRunner {
             return;
         }
         Optional<String> right = Corrections.in(words.text());
-        SlotMatch slotMatch = matchAt(top, words);
-        boolean strong = slotMatch instanceof SlotMatch.Filled filled && !isWeak(filled);
+        SlotMatch match = matchAt(top, words);
+        boolean strong = match instanceof SlotMatch.Filled filled && !isWeak(filled);
         boolean clear = right.isPresent() && namesAnswered(script, top, right.get());
-        if (right.isPresent() && (clear || !strong) && slotMatch != null) {
+        if (right.isPresent() && (clear || !strong) && match != null) {
             if (takeBack(words, right.get(), script, top)) {
                 return;
             }
@@ -222,7 +222,7 @@ final class DialogStackRunner {
             }
         }
         if (isWanted(words)
-                && (slotMatch == null || slotMatch == SlotMatch.NONE || isWeakAnswer(slotMatch))
+                && (match == null || match == SlotMatch.NONE || isWeakAnswer(match))
                 && isReport(script)) {
             wanted(words, script, top);
             return;
@@ -230,7 +230,7 @@ final class DialogStackRunner {
         Optional<Script> other = matter(words).filter(Script::isMatter).filter(matter -> isElse(matter, script));
         boolean understood =
                 other.filter(matter -> !matter.head().about().isEmpty()).isPresent();
-        boolean unmatched = isWeakAnswer(slotMatch) || slotMatch == SlotMatch.NONE && script.isFallback();
+        boolean unmatched = isWeakAnswer(match) || match == SlotMatch.NONE && script.isFallback();
         if (understood && unmatched && isOpenTo(script, top)) {
             stack.remove(stack.size() - 1);
             start(other.get(), words.with((top.opening().text() + " " + words.text()).strip()));
@@ -241,14 +241,14 @@ final class DialogStackRunner {
             putAside(words, other.get());
             return;
         }
-        if (other.isPresent() && !strong && slotMatch != null && isOptional(script, top)) {
+        if (other.isPresent() && !strong && match != null && isOptional(script, top)) {
             asides.add(0, words);
             put(skipped(script, top));
             run(null);
             return;
         }
-        if (other.isPresent() && !strong && slotMatch != null) {
-            if (slotMatch == SlotMatch.NONE || byTheWay) {
+        if (other.isPresent() && !strong && match != null) {
+            if (match == SlotMatch.NONE || byTheWay) {
                 putAside(words, other.get());
                 return;
             }
@@ -261,8 +261,8 @@ final class DialogStackRunner {
         return script.isMatter() || script.isFallback();
     }
 
-    private static boolean isWeakAnswer(@Nullable SlotMatch slotMatch) {
-        return slotMatch instanceof SlotMatch.Filled filled && isWeak(filled);
+    private static boolean isWeakAnswer(@Nullable SlotMatch match) {
+        return match instanceof SlotMatch.Filled filled && isWeak(filled);
     }
 
     /** Whether it is not known yet what somebody began to speak of, so that the next words may be about anything. */
@@ -507,7 +507,7 @@ final class DialogStackRunner {
             put(skipped(script, top));
             run(null);
             // Nobody waits for a good-bye.
-            if (stack.isEmpty() && dialogAction == null) {
+            if (stack.isEmpty() && action == null) {
                 replies.clear();
             }
         } else if (last && step instanceof Step.Confirm) {
@@ -549,45 +549,45 @@ final class DialogStackRunner {
                 continue;
             }
             DialogFrame present = top.revision().equals(script.get().revision()) ? top : top.movedTo(script.get());
-            ScriptRunner scriptRunner = new ScriptRunner(this, script.get(), present, next, hushed);
+            ScriptRunner runner = new ScriptRunner(this, script.get(), present, next, hushed);
             next = null;
             hushed = false;
-            if (waits(scriptRunner, scriptRunner.run())) {
+            if (waits(runner, runner.run())) {
                 return;
             }
         }
     }
 
     /** Deals with the end of a run; true if the conversation now waits. */
-    private boolean waits(ScriptRunner scriptRunner, Step.Flow flow) {
-        put(scriptRunner.state());
+    private boolean waits(ScriptRunner runner, Step.Flow flow) {
+        put(runner.state());
         switch (flow) {
-            case WAIT -> choices = scriptRunner.choices();
-            case EFFECT -> dialogAction = scriptRunner.effect();
+            case WAIT -> choices = runner.choices();
+            case EFFECT -> action = runner.effect();
             case GIVE_UP -> giveUp();
-            case CALL -> call(scriptRunner);
-            case GO_TO -> leave(scriptRunner);
-            default -> end(scriptRunner);
+            case CALL -> call(runner);
+            case GO_TO -> leave(runner);
+            default -> end(runner);
         }
         return flow == Step.Flow.WAIT || flow == Step.Flow.EFFECT || flow == Step.Flow.GIVE_UP;
     }
 
-    private void call(ScriptRunner scriptRunner) {
-        Script script = scripts.target(scriptRunner.target()).orElseThrow();
-        Map<String, Answer> known = new HashMap<>(scriptRunner.state().answers());
+    private void call(ScriptRunner runner) {
+        Script script = scripts.target(runner.target()).orElseThrow();
+        Map<String, Answer> known = new HashMap<>(runner.state().answers());
         known.keySet().removeIf(name -> name.startsWith("#"));
-        stack.add(begin(script, true, scriptRunner.state().opening(), Map.of()).with(known));
+        stack.add(begin(script, true, runner.state().opening(), Map.of()).with(known));
     }
 
-    private void leave(ScriptRunner scriptRunner) {
-        Script script = scripts.target(scriptRunner.target()).orElseThrow();
-        DialogFrame from = scriptRunner.state();
+    private void leave(ScriptRunner runner) {
+        Script script = scripts.target(runner.target()).orElseThrow();
+        DialogFrame from = runner.state();
         Map<String, Answer> given = new HashMap<>(from.answers());
         given.keySet().removeIf(name -> Variable.of(name).isEmpty());
         put(begin(script, from.called(), from.opening(), Map.of()).with(given).lap(from.laps() + 1));
     }
 
-    private void end(ScriptRunner scriptRunner) {
+    private void end(ScriptRunner runner) {
         DialogFrame ended = stack.remove(stack.size() - 1);
         DialogFrame under = top();
         if (ended.called() && under != null) {
@@ -601,7 +601,7 @@ final class DialogStackRunner {
                 && scripts.of(under).filter(Script::isFallback).isPresent()) {
             stack.remove(stack.size() - 1);
         }
-        if (scriptRunner.knows(ScriptRunner.RESUMES) && stack.isEmpty() && !drafts.isEmpty()) {
+        if (runner.knows(ScriptRunner.RESUMES) && stack.isEmpty() && !drafts.isEmpty()) {
             ConversationState.Draft draft = drafts.remove(drafts.size() - 1);
             stack.addAll(draft.stack());
         }
@@ -623,7 +623,7 @@ final class DialogStackRunner {
     /** Nobody understands each other: a person takes over, and what was said is kept. */
     private void giveUp() {
         say(phrase("give-up", Map.of()));
-        dialogAction = new DialogAction.HandOver();
+        action = new DialogAction.HandOver();
         pause();
     }
 

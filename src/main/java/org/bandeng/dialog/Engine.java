@@ -14,17 +14,17 @@ public final class Engine {
 
     /** Takes one turn. */
     public static Result turn(Scripts scripts, ConversationState state, Input input, Variables variables) {
-        DialogStackRunner dialogStackRunner =
+        DialogStackRunner stackRunner =
                 new DialogStackRunner(scripts, state, variables, !(input instanceof Input.Outcome));
-        dialogStackRunner.handle(input);
-        return dialogStackRunner.result();
+        stackRunner.handle(input);
+        return stackRunner.result();
     }
 
     /** Asks again what waits for an answer, after something else was said. */
     public static Result repeat(Scripts scripts, ConversationState state, Variables variables) {
-        DialogStackRunner dialogStackRunner = new DialogStackRunner(scripts, state, variables, true);
-        dialogStackRunner.repeat();
-        return dialogStackRunner.result();
+        DialogStackRunner stackRunner = new DialogStackRunner(scripts, state, variables, true);
+        stackRunner.repeat();
+        return stackRunner.result();
     }
 
     /**

@@ -34,23 +34,23 @@ final class ScriptRunner {
     /** More cannot be chosen by one digit. */
     private static final int MOST_PLACES = 9;
 
-    private final DialogStackRunner dialogStackRunner;
+    private final DialogStackRunner stackRunner;
     private final Script script;
     private DialogFrame state;
     private @Nullable Input input;
     private boolean quiet;
-    private @Nullable DialogAction dialogAction;
+    private @Nullable DialogAction action;
     private String target = "";
     private Map<String, String> choices = Map.of();
 
     /** @param quiet whether what was said once on the way to the waiting question is not said again */
     ScriptRunner(
-            DialogStackRunner dialogStackRunner,
+            DialogStackRunner stackRunner,
             Script script,
             DialogFrame state,
             @Nullable Input input,
             boolean quiet) {
-        this.dialogStackRunner = dialogStackRunner;
+        this.stackRunner = stackRunner;
         this.script = script;
         this.state = state;
         this.input = input;
@@ -64,7 +64,7 @@ final class ScriptRunner {
                 throw new IllegalStateException(
                         "Script \"%s\" takes more than %d steps in one turn".formatted(script.name(), MAX_STEPS));
             }
-            dialogStackRunner.reached(script, state.at());
+            stackRunner.reached(script, state.at());
             flow = state.at() < script.steps().size()
                     ? script.steps().get(state.at()).runIn(this)
                     : Step.Flow.END;
@@ -77,7 +77,7 @@ final class ScriptRunner {
     }
 
     @Nullable DialogAction effect() {
-        return dialogAction;
+        return action;
     }
 
     String target() {
@@ -108,7 +108,7 @@ final class ScriptRunner {
         if (name.equals("located")) {
             return Answer.of(state.opening().reading().place().isClear());
         }
-        String fact = dialogStackRunner.fact(name);
+        String fact = stackRunner.fact(name);
         return name.equals("now") ? new Answer(fact, spokenTime(fact)) : Answer.of(fact);
     }
 
@@ -135,11 +135,11 @@ final class ScriptRunner {
     }
 
     DialogStackRunner.Cancelled cancelOther() {
-        return dialogStackRunner.cancelOther();
+        return stackRunner.cancelOther();
     }
 
     void handOver() {
-        dialogStackRunner.putByOthers();
+        stackRunner.putByOthers();
     }
 
     // What the steps may do.
@@ -159,12 +159,12 @@ final class ScriptRunner {
 
     void say(Prompt prompt) {
         if (!quiet) {
-            dialogStackRunner.say(fill(prompt));
+            stackRunner.say(fill(prompt));
         }
     }
 
     Step.Flow effect(DialogAction wanted) {
-        dialogAction = wanted;
+        action = wanted;
         state = state.at(state.at() + 1).done();
         return Step.Flow.EFFECT;
     }
@@ -199,12 +199,12 @@ final class ScriptRunner {
         }
         Input given = takeInput();
         if (given == null) {
-            dialogStackRunner.say(fill(all.text()));
+            stackRunner.say(fill(all.text()));
             return Step.Flow.WAIT;
         }
         keep(done, Answer.NOTHING);
         if (given instanceof Input.Words words) {
-            state = dialogStackRunner.volunteer(script, state, words, "");
+            state = stackRunner.volunteer(script, state, words, "");
             Optional<Question> text = missing.stream()
                     .flatMap(slot -> script.question(slot).stream())
                     .filter(question -> question.kind() instanceof TextSlot)
@@ -225,7 +225,7 @@ final class ScriptRunner {
         }
         if (given instanceof Input.Picture picture) {
             addPicture(picture);
-            return waitAfter(dialogStackRunner.phrase("picture-added", Map.of()) + "\n" + fill(confirm.text()));
+            return waitAfter(stackRunner.phrase("picture-added", Map.of()) + "\n" + fill(confirm.text()));
         }
         if (!(given instanceof Input.Words words)) {
             return confirmMissed();
@@ -253,7 +253,7 @@ final class ScriptRunner {
         if (state.tries() >= TRIES_AT_ALL) {
             return Step.Flow.GIVE_UP;
         }
-        return waitAfter(withPerson(dialogStackRunner.phrase("confirm-again", Map.of())));
+        return waitAfter(withPerson(stackRunner.phrase("confirm-again", Map.of())));
     }
 
     private Step.Flow askWhatToChange() {
@@ -265,7 +265,7 @@ final class ScriptRunner {
             return startOver();
         }
         state = state.with(CHANGING, Answer.NOTHING).offering(known);
-        return waitAfter(dialogStackRunner.phrase("change-which", Map.of())
+        return waitAfter(stackRunner.phrase("change-which", Map.of())
                 + AnswerPatterns.numbered(known.stream().map(Candidate::name).toList()));
     }
 
@@ -286,14 +286,14 @@ final class ScriptRunner {
     }
 
     Step.Flow startOver() {
-        dialogStackRunner.say(dialogStackRunner.phrase("start-over", Map.of()));
+        stackRunner.say(stackRunner.phrase("start-over", Map.of()));
         state = state.forgotten();
         return Step.Flow.CONTINUE;
     }
 
     /** Takes over what is right out of words that take something back; empty if there is nothing to change in them. */
     private Optional<Step.Flow> corrected(Input.Words words) {
-        Optional<DialogFrame> better = dialogStackRunner.corrected(script, state, words);
+        Optional<DialogFrame> better = stackRunner.corrected(script, state, words);
         better.ifPresent(right -> {
             boolean asksAgain = right.at() < state.at();
             state = right.without(CHANGING).offering(List.of());
@@ -333,10 +333,10 @@ final class ScriptRunner {
         if (!match.places().isEmpty() && !knows(coarse(question.slot()))) {
             return Optional.of(answered(question, state.opening(), matched(question, state.opening())));
         }
-        Candidate home = dialogStackRunner.home();
+        Candidate home = stackRunner.home();
         if (kind.home() && home != null && !match.named()) {
             if (!quiet) {
-                dialogStackRunner.say(dialogStackRunner.phrase("home-used", Map.of("place", home.name())));
+                stackRunner.say(stackRunner.phrase("home-used", Map.of("place", home.name())));
             }
             keep(question.slot(), home.answer());
             return Optional.of(next());
@@ -377,14 +377,14 @@ final class ScriptRunner {
             List<Candidate> shown =
                     several.candidates().stream().limit(MOST_PLACES).toList();
             state = state.offering(shown).with(PLACES_OFFERED, Answer.NOTHING);
-            return waitAfter(question, dialogStackRunner.phrase("which-place", Map.of()) + offered());
+            return waitAfter(question, stackRunner.phrase("which-place", Map.of()) + offered());
         }
         if (slotMatch instanceof SlotMatch.Partial partial) {
             state = state.with(coarse(question.slot()), partial.candidate().answer())
                     .missed();
             return waitAfter(
                     question,
-                    dialogStackRunner.phrase(
+                    stackRunner.phrase(
                             partial.wide() ? "which-building" : "which-unit",
                             Map.of("place", partial.candidate().name())));
         }
@@ -392,14 +392,14 @@ final class ScriptRunner {
     }
 
     private Step.Flow learn(Question question, SlotMatch.Filled filled, Input given) {
-        dialogStackRunner.note(question.slot() + " = " + filled.answer(), filled.why());
+        stackRunner.note(question.slot() + " = " + filled.answer(), filled.why());
         keep(question.slot(), filled.answer());
         if (!filled.note().isEmpty()) {
             String before = answer("note").text();
             keep("note", Answer.of(before.isEmpty() ? filled.note() : before + "；" + filled.note()));
         }
         if (given instanceof Input.Words words) {
-            state = dialogStackRunner.volunteer(script, state, words, question.slot());
+            state = stackRunner.volunteer(script, state, words, question.slot());
         }
         state = over();
         return next();
@@ -411,7 +411,7 @@ final class ScriptRunner {
     }
 
     Step.Flow skip(Question question) {
-        dialogStackRunner.note(question.slot() + " = ∅", "不答");
+        stackRunner.note(question.slot() + " = ∅", "不答");
         keep(question.slot(), Answer.NOTHING);
         state = over();
         return next();
@@ -424,14 +424,14 @@ final class ScriptRunner {
             return Step.Flow.GIVE_UP;
         }
         if (given instanceof Input.Words words) {
-            DialogFrame told = dialogStackRunner.volunteer(script, state, words, question.slot());
+            DialogFrame told = stackRunner.volunteer(script, state, words, question.slot());
             if (told.answers().size() > state.answers().size()) {
                 // No answer to this, but one to a question still to come: nobody is told that it was wrong.
                 state = told;
                 return waitAfter(question, fill(question.text()));
             }
         }
-        dialogStackRunner.note(question.slot() + " = ?", Result.Note.MISSED);
+        stackRunner.note(question.slot() + " = ?", Result.Note.MISSED);
         state = state.missed();
         if (question.optional() && state.tries() > TRIES_OF_OPTIONAL) {
             return skip(question);
@@ -441,7 +441,7 @@ final class ScriptRunner {
         }
         int time = state.tries() - 1;
         String again = question.again().isEmpty()
-                ? dialogStackRunner.phrase(question.kind().again(), time, Map.of("label", question.label()))
+                ? stackRunner.phrase(question.kind().again(), time, Map.of("label", question.label()))
                 : fill(new Prompt(List.of(
                         question.again().get(Math.min(time, question.again().size() - 1)))));
         choices = tappable(question.slot(), question.kind().options(moment(question)));
@@ -450,7 +450,7 @@ final class ScriptRunner {
 
     private String withPerson(String said) {
         return state.tries() >= TRIES_BEFORE_A_PERSON
-                ? said + "\n" + dialogStackRunner.phrase("offer-person", Map.of())
+                ? said + "\n" + stackRunner.phrase("offer-person", Map.of())
                 : said;
     }
 
@@ -459,14 +459,14 @@ final class ScriptRunner {
         choices = tappable(question.slot(), options);
         boolean places = question.kind() instanceof PlaceSlot;
         if (places && !state.offered().isEmpty() && !said.contains("\n1. ")) {
-            return waitAfter(dialogStackRunner.phrase("which-place", Map.of()) + offered());
+            return waitAfter(stackRunner.phrase("which-place", Map.of()) + offered());
         }
         return waitAfter(
                 question.kind().listed() ? said + AnswerPatterns.numbered(List.copyOf(options.values())) : said);
     }
 
     private Step.Flow waitAfter(String said) {
-        dialogStackRunner.say(said);
+        stackRunner.say(said);
         return Step.Flow.WAIT;
     }
 
@@ -477,7 +477,7 @@ final class ScriptRunner {
 
     private Step.Flow keepPicture(Input.Picture picture, Question question) {
         addPicture(picture);
-        dialogStackRunner.say(dialogStackRunner.phrase("picture-added", Map.of()));
+        stackRunner.say(stackRunner.phrase("picture-added", Map.of()));
         return waitAfter(question, fill(question.text()));
     }
 
@@ -523,7 +523,7 @@ final class ScriptRunner {
     }
 
     private String fill(Prompt prompt) {
-        return prompt.at(dialogStackRunner.turns()).fill(this::shown);
+        return prompt.at(stackRunner.turns()).fill(this::shown);
     }
 
     /** What was chosen first in this script, as it is called there; empty: nothing was. */

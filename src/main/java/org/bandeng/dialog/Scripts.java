@@ -98,8 +98,8 @@ public final class Scripts {
     }
 
     /** Whether words speak of a matter that is to be registered. */
-    public boolean areAskedFor(MessageAnalysis messageAnalysis) {
-        return named(messageAnalysis.matter()).filter(Script::isMatter).isPresent();
+    public boolean areAskedFor(MessageAnalysis analysis) {
+        return named(analysis.matter()).filter(Script::isMatter).isPresent();
     }
 
     /** The script for an event such as {@code subscribe}. */

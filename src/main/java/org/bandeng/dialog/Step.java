@@ -6,7 +6,7 @@ import java.util.List;
 public sealed interface Step {
 
     /** Does this step's part of the turn and says how the script goes on. */
-    Flow runIn(ScriptRunner scriptRunner);
+    Flow runIn(ScriptRunner runner);
 
     /** How the script goes on after a step. */
     enum Flow {
@@ -29,20 +29,20 @@ public sealed interface Step {
     /** Tells the resident something. */
     record Say(Prompt text) implements Step {
         @Override
-        public Flow runIn(ScriptRunner scriptRunner) {
-            scriptRunner.say(text);
-            return scriptRunner.next();
+        public Flow runIn(ScriptRunner runner) {
+            runner.say(text);
+            return runner.next();
         }
     }
 
     /** Asks a question; passes when its answer is known already, or when nobody is to be asked. */
     record Ask(Question question) implements Step {
         @Override
-        public Flow runIn(ScriptRunner scriptRunner) {
-            if (scriptRunner.knows(question.slot())) {
-                return scriptRunner.next();
+        public Flow runIn(ScriptRunner runner) {
+            if (runner.knows(question.slot())) {
+                return runner.next();
             }
-            return question.isAsked() ? scriptRunner.ask(question) : scriptRunner.leaveOpen(question);
+            return question.isAsked() ? runner.ask(question) : runner.leaveOpen(question);
         }
     }
 
@@ -53,41 +53,41 @@ public sealed interface Step {
         }
 
         @Override
-        public Flow runIn(ScriptRunner scriptRunner) {
-            return scriptRunner.askAll(this);
+        public Flow runIn(ScriptRunner runner) {
+            return runner.askAll(this);
         }
     }
 
     /** Reads back what was understood; one thing can then be changed. */
     record Confirm(Prompt text) implements Step {
         @Override
-        public Flow runIn(ScriptRunner scriptRunner) {
-            return scriptRunner.confirm(this);
+        public Flow runIn(ScriptRunner runner) {
+            return runner.confirm(this);
         }
     }
 
     /** Goes on with the next step if the condition holds, else at {@code otherwise}. */
     record Branch(Expression condition, int otherwise) implements Step {
         @Override
-        public Flow runIn(ScriptRunner scriptRunner) {
-            return condition.holds(scriptRunner::value) ? scriptRunner.next() : scriptRunner.jump(otherwise);
+        public Flow runIn(ScriptRunner runner) {
+            return condition.holds(runner::value) ? runner.next() : runner.jump(otherwise);
         }
     }
 
     /** Goes on elsewhere. */
     record Jump(int target) implements Step {
         @Override
-        public Flow runIn(ScriptRunner scriptRunner) {
-            return scriptRunner.jump(target);
+        public Flow runIn(ScriptRunner runner) {
+            return runner.jump(target);
         }
     }
 
     /** Keeps the value of an expression under a name. */
     record Set(String slot, Expression to) implements Step {
         @Override
-        public Flow runIn(ScriptRunner scriptRunner) {
-            scriptRunner.keep(slot, Answer.of(String.valueOf(to.value(scriptRunner::value))));
-            return scriptRunner.next();
+        public Flow runIn(ScriptRunner runner) {
+            runner.keep(slot, Answer.of(String.valueOf(to.value(runner::value))));
+            return runner.next();
         }
     }
 
@@ -95,13 +95,13 @@ public sealed interface Step {
     record OpenTicket(String category, String title, Template summary, String placeSlot, boolean urgent)
             implements Step {
         @Override
-        public Flow runIn(ScriptRunner scriptRunner) {
-            Answer place = scriptRunner.answer(placeSlot);
-            return scriptRunner.effect(new DialogAction.OpenTicket(
+        public Flow runIn(ScriptRunner runner) {
+            Answer place = runner.answer(placeSlot);
+            return runner.effect(new DialogAction.OpenTicket(
                     category,
                     title,
-                    scriptRunner.fillWhole(summary),
-                    scriptRunner.answer("request").text(),
+                    runner.fillWhole(summary),
+                    runner.answer("request").text(),
                     place.value(),
                     place.text(),
                     urgent));
@@ -111,12 +111,12 @@ public sealed interface Step {
     /** Looks for a neighbour's open ticket about the same thing. */
     record FindSimilar(String category, String placeSlot) implements Step {
         @Override
-        public Flow runIn(ScriptRunner scriptRunner) {
-            return scriptRunner.effect(new DialogAction.FindSimilar(
+        public Flow runIn(ScriptRunner runner) {
+            return runner.effect(new DialogAction.FindSimilar(
                     category,
-                    scriptRunner.answer(placeSlot).value(),
-                    (scriptRunner.firstChoice() + " "
-                                    + scriptRunner.answer("request").text())
+                    runner.answer(placeSlot).value(),
+                    (runner.firstChoice() + " "
+                                    + runner.answer("request").text())
                             .strip()));
         }
     }
@@ -124,8 +124,8 @@ public sealed interface Step {
     /** Does something that needs no more than what is known. */
     record Perform(Action action, String slot, Template note) implements Step {
         @Override
-        public Flow runIn(ScriptRunner scriptRunner) {
-            return scriptRunner.effect(action.on(scriptRunner, this));
+        public Flow runIn(ScriptRunner runner) {
+            return runner.effect(action.on(runner, this));
         }
     }
 
@@ -138,39 +138,39 @@ public sealed interface Step {
      */
     record Work(String deed, String slot, Template note, Template to, String days) implements Step {
         @Override
-        public Flow runIn(ScriptRunner scriptRunner) {
+        public Flow runIn(ScriptRunner runner) {
             String ticket =
-                    scriptRunner.answer(slot.isEmpty() ? "ticket.number" : slot).value();
+                    runner.answer(slot.isEmpty() ? "ticket.number" : slot).value();
             int wait = days.isEmpty()
                     ? 0
-                    : Integer.parseInt(scriptRunner.answer(days).value());
-            return scriptRunner.effect(new DialogAction.Work(
+                    : Integer.parseInt(runner.answer(days).value());
+            return runner.effect(new DialogAction.Work(
                     deed,
                     ticket,
-                    scriptRunner.fillWhole(note),
-                    scriptRunner.fillWhole(to),
+                    runner.fillWhole(note),
+                    runner.fillWhole(to),
                     wait,
-                    scriptRunner.pictures()));
+                    runner.pictures()));
         }
     }
 
     /** Ends whatever other script was under way. */
     record Cancel() implements Step {
         @Override
-        public Flow runIn(ScriptRunner scriptRunner) {
-            DialogStackRunner.Cancelled cancelled = scriptRunner.cancelOther();
-            scriptRunner.keep("cancelled", Answer.of(cancelled.title()));
-            scriptRunner.keep("cancelled.matter", Answer.of(String.valueOf(cancelled.matter())));
-            return scriptRunner.next();
+        public Flow runIn(ScriptRunner runner) {
+            DialogStackRunner.Cancelled cancelled = runner.cancelOther();
+            runner.keep("cancelled", Answer.of(cancelled.title()));
+            runner.keep("cancelled.matter", Answer.of(String.valueOf(cancelled.matter())));
+            return runner.next();
         }
     }
 
     /** Runs another script and goes on with its answers. */
     record Call(String dialog) implements Step {
         @Override
-        public Flow runIn(ScriptRunner scriptRunner) {
-            scriptRunner.next();
-            return scriptRunner.leaveFor(dialog, Flow.CALL);
+        public Flow runIn(ScriptRunner runner) {
+            runner.next();
+            return runner.leaveFor(dialog, Flow.CALL);
         }
     }
 
@@ -181,17 +181,17 @@ public sealed interface Step {
      */
     record GoTo(String dialog, int atMost) implements Step {
         @Override
-        public Flow runIn(ScriptRunner scriptRunner) {
-            return atMost > 0 && scriptRunner.laps() >= atMost
-                    ? scriptRunner.next()
-                    : scriptRunner.leaveFor(dialog, Flow.GO_TO);
+        public Flow runIn(ScriptRunner runner) {
+            return atMost > 0 && runner.laps() >= atMost
+                    ? runner.next()
+                    : runner.leaveFor(dialog, Flow.GO_TO);
         }
     }
 
     /** Ends the script. */
     record End() implements Step {
         @Override
-        public Flow runIn(ScriptRunner scriptRunner) {
+        public Flow runIn(ScriptRunner runner) {
             return Flow.END;
         }
     }
@@ -200,102 +200,102 @@ public sealed interface Step {
     enum Action {
         FIND_TICKETS {
             @Override
-            DialogAction on(ScriptRunner scriptRunner, Perform step) {
+            DialogAction on(ScriptRunner runner, Perform step) {
                 return step.slot().isEmpty()
                         ? new DialogAction.FindTickets()
                         : new DialogAction.FindTicket(
-                                scriptRunner.answer(step.slot()).value());
+                                runner.answer(step.slot()).value());
             }
         },
         ADD_TO_TICKET {
             @Override
-            DialogAction on(ScriptRunner scriptRunner, Perform step) {
-                return new DialogAction.AddToTicket(ticket(scriptRunner, step), scriptRunner.fillWhole(step.note()));
+            DialogAction on(ScriptRunner runner, Perform step) {
+                return new DialogAction.AddToTicket(ticket(runner, step), runner.fillWhole(step.note()));
             }
         },
         LOCATE_TICKET {
             @Override
-            DialogAction on(ScriptRunner scriptRunner, Perform step) {
-                Answer place = scriptRunner.answer(step.slot());
+            DialogAction on(ScriptRunner runner, Perform step) {
+                Answer place = runner.answer(step.slot());
                 return new DialogAction.LocateTicket(
-                        scriptRunner.answer("ticket.number").value(), place.value(), place.text());
+                        runner.answer("ticket.number").value(), place.value(), place.text());
             }
         },
         URGE {
             @Override
-            DialogAction on(ScriptRunner scriptRunner, Perform step) {
-                return new DialogAction.Urge(ticket(scriptRunner, step), scriptRunner.fillWhole(step.note()));
+            DialogAction on(ScriptRunner runner, Perform step) {
+                return new DialogAction.Urge(ticket(runner, step), runner.fillWhole(step.note()));
             }
         },
         REOPEN {
             @Override
-            DialogAction on(ScriptRunner scriptRunner, Perform step) {
-                return new DialogAction.Reopen(ticket(scriptRunner, step), scriptRunner.fillWhole(step.note()));
+            DialogAction on(ScriptRunner runner, Perform step) {
+                return new DialogAction.Reopen(ticket(runner, step), runner.fillWhole(step.note()));
             }
         },
         WITHDRAW {
             @Override
-            DialogAction on(ScriptRunner scriptRunner, Perform step) {
-                return new DialogAction.Withdraw(ticket(scriptRunner, step), scriptRunner.fillWhole(step.note()));
+            DialogAction on(ScriptRunner runner, Perform step) {
+                return new DialogAction.Withdraw(ticket(runner, step), runner.fillWhole(step.note()));
             }
         },
         JOIN {
             @Override
-            DialogAction on(ScriptRunner scriptRunner, Perform step) {
+            DialogAction on(ScriptRunner runner, Perform step) {
                 return new DialogAction.Join(
-                        scriptRunner.answer("similar.number").value(), scriptRunner.fillWhole(step.note()));
+                        runner.answer("similar.number").value(), runner.fillWhole(step.note()));
             }
         },
         FIND_ANSWER {
             @Override
-            DialogAction on(ScriptRunner scriptRunner, Perform step) {
+            DialogAction on(ScriptRunner runner, Perform step) {
                 return new DialogAction.FindAnswer(
-                        scriptRunner.answer(step.slot()).text());
+                        runner.answer(step.slot()).text());
             }
         },
         HAND_OVER {
             @Override
-            DialogAction on(ScriptRunner scriptRunner, Perform step) {
-                scriptRunner.handOver();
+            DialogAction on(ScriptRunner runner, Perform step) {
+                runner.handOver();
                 return new DialogAction.HandOver();
             }
         },
         HAND_BACK {
             @Override
-            DialogAction on(ScriptRunner scriptRunner, Perform step) {
-                scriptRunner.keep(ScriptRunner.RESUMES, Answer.of(true));
+            DialogAction on(ScriptRunner runner, Perform step) {
+                runner.keep(ScriptRunner.RESUMES, Answer.of(true));
                 return new DialogAction.HandBack();
             }
         },
         RATE {
             @Override
-            DialogAction on(ScriptRunner scriptRunner, Perform step) {
-                String mark = scriptRunner.answer(step.slot()).value();
+            DialogAction on(ScriptRunner runner, Perform step) {
+                String mark = runner.answer(step.slot()).value();
                 return new DialogAction.Rate(
-                        scriptRunner.answer("ticket.number").value(), mark.isEmpty() ? 3 : Integer.parseInt(mark));
+                        runner.answer("ticket.number").value(), mark.isEmpty() ? 3 : Integer.parseInt(mark));
             }
         },
         REMARK {
             @Override
-            DialogAction on(ScriptRunner scriptRunner, Perform step) {
+            DialogAction on(ScriptRunner runner, Perform step) {
                 return new DialogAction.Remark(
-                        scriptRunner.answer("ticket.number").value(),
-                        scriptRunner.answer(step.slot()).text());
+                        runner.answer("ticket.number").value(),
+                        runner.answer(step.slot()).text());
             }
         },
         BIND_HOME {
             @Override
-            DialogAction on(ScriptRunner scriptRunner, Perform step) {
-                Answer place = scriptRunner.answer(step.slot());
+            DialogAction on(ScriptRunner runner, Perform step) {
+                Answer place = runner.answer(step.slot());
                 return new DialogAction.BindHome(place.value(), place.text());
             }
         };
 
-        abstract DialogAction on(ScriptRunner scriptRunner, Perform step);
+        abstract DialogAction on(ScriptRunner runner, Perform step);
 
         /** The ticket of the slot that the step names, else the one that the script speaks of. */
-        private static String ticket(ScriptRunner scriptRunner, Perform step) {
-            return scriptRunner
+        private static String ticket(ScriptRunner runner, Perform step) {
+            return runner
                     .answer(step.slot().isEmpty() ? "ticket.number" : step.slot())
                     .value();
         }

@@ -28,7 +28,7 @@ public class TicketStatistics {
     }
 
     /** The cases that were opened in that time, of those that somebody sees; at most 200,000. */
-    public Flux<TicketTimes> opened(Instant from, Instant until, TicketVisibility ticketVisibility) {
+    public Flux<TicketTimes> opened(Instant from, Instant until, TicketVisibility visibility) {
         return database.sql("""
                         select t.title, t.place_id, t.assignee_id, t.opened_at, t.open,
                             (select min(e.at) from ticket_event e where e.ticket_id = t.id and e.type = 'accept') as accepted_at,
@@ -42,8 +42,8 @@ public class TicketStatistics {
                 .bind("from", from)
                 .bind("now", clock.instant())
                 .bind("until", until)
-                .bind("everywhere", ticketVisibility.scope().isEverywhere())
-                .bind("seen", ticketVisibility.scope().ids())
+                .bind("everywhere", visibility.scope().isEverywhere())
+                .bind("seen", visibility.scope().ids())
                 .bind("most", MOST)
                 .map(row -> {
                     Long place = row.get("place_id", Long.class);
@@ -63,7 +63,7 @@ public class TicketStatistics {
     }
 
     /** How many tickets are open now, by how long they have been: up to a day, three days, a week, two weeks, longer. */
-    public Mono<Map<String, Long>> openByAge(TicketVisibility ticketVisibility) {
+    public Mono<Map<String, Long>> openByAge(TicketVisibility visibility) {
         return database.sql("""
                         select count(*) filter (where age < interval '1 day') as day,
                             count(*) filter (where age >= interval '1 day' and age < interval '3 days') as three_days,
@@ -73,8 +73,8 @@ public class TicketStatistics {
                         from (select :now::timestamptz - opened_at as age from ticket
                             where open and (:everywhere or place_id = any(:seen))) as opened""")
                 .bind("now", Instant.now(clock))
-                .bind("everywhere", ticketVisibility.scope().isEverywhere())
-                .bind("seen", ticketVisibility.scope().ids())
+                .bind("everywhere", visibility.scope().isEverywhere())
+                .bind("seen", visibility.scope().ids())
                 .map(row -> {
                     Map<String, Long> ages = new LinkedHashMap<>();
                     for (String age : new String[] {"day", "three_days", "week", "two_weeks", "longer"}) {

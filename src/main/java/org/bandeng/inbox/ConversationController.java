@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.bandeng.community.PhoneContacts;
-import org.bandeng.community.Places;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentId;
-import org.bandeng.community.Residents;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.ResidentRepository;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffMember;
 import org.bandeng.conversation.OpenDialogs;
 import org.bandeng.conversation.StaffReplies;
@@ -24,7 +24,7 @@ import org.bandeng.notification.HomeVisitTasks;
 import org.bandeng.notification.MessageQuota;
 import org.bandeng.ticket.Mentions;
 import org.bandeng.ticket.Ticket;
-import org.bandeng.ticket.Tickets;
+import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ui.Times;
 import org.bandeng.web.StaffUser;
 import org.bandeng.web.Uploads;
@@ -51,9 +51,9 @@ public class ConversationController {
     private static final int LINES = 200;
     private static final int TICKETS = 20;
 
-    private final Residents residents;
-    private final Tickets tickets;
-    private final Access access;
+    private final ResidentRepository residents;
+    private final TicketRepository tickets;
+    private final AccessService access;
     private final Transcript transcript;
     private final StaffReplies replies;
     private final MessageQuota messageQuota;
@@ -67,14 +67,14 @@ public class ConversationController {
     private final Times times;
     private final NoteRepository notes;
     private final PhoneContacts contacts;
-    private final Places places;
-    private final StaffAccounts staff;
+    private final PlaceRepository places;
+    private final StaffRepository staff;
     private final HomeVisitTasks homeVisits;
 
     ConversationController(
-            Residents residents,
-            Tickets tickets,
-            Access access,
+            ResidentRepository residents,
+            TicketRepository tickets,
+            AccessService access,
             Transcript transcript,
             StaffReplies replies,
             MessageQuota messageQuota,
@@ -88,8 +88,8 @@ public class ConversationController {
             Times times,
             NoteRepository notes,
             PhoneContacts contacts,
-            Places places,
-            StaffAccounts staff,
+            PlaceRepository places,
+            StaffRepository staff,
             HomeVisitTasks homeVisits) {
         this.messageQuota = messageQuota;
         this.attempts = attempts;
@@ -134,7 +134,7 @@ public class ConversationController {
                 staff.withAccounts()
                         .filter(member -> !member.id().equals(user.id()) && member.role() != StaffMember.Role.VIEWER)
                         .map(StaffMember::name));
-        return Mono.zip(resident(id), access.sight(user))
+        return Mono.zip(resident(id), access.visibilityOf(user))
                 .flatMap(both -> Mono.zip(
                         fill(user, both.getT1(), null, model),
                         tickets.of(both.getT1().id(), TICKETS)
@@ -188,7 +188,7 @@ public class ConversationController {
                 .addAttribute(
                         "reach", messageQuota.of(resident.id()).map(quota -> QuotaView.of(resident, quota, times)))
                 .addAttribute("underWay", resident.openId().isCaller() ? List.of() : openDialogs.of(resident.openId()));
-        return access.sight(user)
+        return access.visibilityOf(user)
                 .flatMap(visibility -> transcript
                         .last(resident.id(), visibility.scope().isEverywhere(), LINES)
                         .collectList()
@@ -314,7 +314,7 @@ public class ConversationController {
     /** Our id of the ticket, if it is the resident's own; else 0. */
     private Mono<Long> ticketId(@Nullable String number, Resident resident) {
         return Mono.justOrEmpty(org.bandeng.ticket.TicketNumber.parse(number == null ? "" : number))
-                .flatMap(tickets::numbered)
+                .flatMap(tickets::byNumber)
                 .filter(ticket -> ticket.resident().equals(resident.id()))
                 .map(Ticket::id)
                 .map(each -> each.value())

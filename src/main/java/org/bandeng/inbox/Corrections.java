@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceId;
-import org.bandeng.community.Places;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.conversation.PublishedDialogs;
 import org.bandeng.dialog.Script;
 import org.bandeng.ticket.Ticket;
@@ -29,9 +29,9 @@ public class Corrections {
     private static final Pattern NAME = Pattern.compile("\\p{IsHan}[\\p{L}\\p{N}·]{2,19}");
 
     private final PublishedDialogs dialogs;
-    private final Places places;
+    private final PlaceRepository places;
 
-    Corrections(PublishedDialogs dialogs, Places places) {
+    Corrections(PublishedDialogs dialogs, PlaceRepository places) {
         this.dialogs = dialogs;
         this.places = places;
     }
@@ -62,7 +62,7 @@ public class Corrections {
     /** The names of places with all of the words in them. */
     public Mono<List<String>> placesLike(String text) {
         String[] words = text.strip().split("\\s+");
-        return places.directory().map(placeDirectory -> placeDirectory.places().stream()
+        return places.directory().map(directory -> directory.places().stream()
                 .map(Place::fullName)
                 .filter(name -> List.of(words).stream().allMatch(name::contains))
                 .limit(PLACES)
@@ -72,22 +72,22 @@ public class Corrections {
     /** The place of that full name. */
     public Mono<Place> place(String fullName) {
         return places.directory()
-                .flatMap(placeDirectory -> Mono.justOrEmpty(placeDirectory.places().stream()
+                .flatMap(directory -> Mono.justOrEmpty(directory.places().stream()
                         .filter(place -> place.fullName().equals(fullName.strip()))
                         .findFirst()));
     }
 
     /** The place of that full name, or the only one that such words name when residents say them. */
     public Mono<Place> placeSaid(String words) {
-        return place(words).switchIfEmpty(Mono.defer(() -> places.directory().flatMap(placeDirectory -> {
-            List<Place> read = dialogs.release().placeIn(words, placeDirectory).places();
+        return place(words).switchIfEmpty(Mono.defer(() -> places.directory().flatMap(directory -> {
+            List<Place> read = dialogs.release().placeIn(words, directory).places();
             return read.size() == 1 ? Mono.just(read.get(0)) : Mono.empty();
         })));
     }
 
     /** The full name of every place. */
     public Mono<Map<PlaceId, String>> placeNames() {
-        return places.directory().map(placeDirectory -> placeDirectory.places().stream()
+        return places.directory().map(directory -> directory.places().stream()
                 .collect(Collectors.toMap(Place::id, Place::fullName)));
     }
 
@@ -96,8 +96,8 @@ public class Corrections {
         if (!NAME.matcher(name).matches() || dialogs.release().isOrdinary(name)) {
             return Mono.just(false);
         }
-        return places.directory().map(placeDirectory -> {
-            PlaceReading read = dialogs.release().placeIn(name, placeDirectory);
+        return places.directory().map(directory -> {
+            PlaceReading read = dialogs.release().placeIn(name, directory);
             return !read.named() || read.places().equals(List.of(place));
         });
     }

@@ -1,7 +1,7 @@
 package org.bandeng.inbox;
 
 import java.time.Duration;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffMember;
 import org.bandeng.data.Rows;
 import org.bandeng.ui.Times;
@@ -19,10 +19,10 @@ class CredentialNotices {
     private static final int MOST = 3;
 
     private final AuditLog audit;
-    private final StaffAccounts accounts;
+    private final StaffRepository accounts;
     private final Times times;
 
-    CredentialNotices(AuditLog audit, StaffAccounts accounts, Times times) {
+    CredentialNotices(AuditLog audit, StaffRepository accounts, Times times) {
         this.audit = audit;
         this.accounts = accounts;
         this.times = times;

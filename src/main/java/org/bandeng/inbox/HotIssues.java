@@ -5,9 +5,9 @@ import java.util.Objects;
 import java.util.Optional;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
-import org.bandeng.community.Places;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.issue.Issue;
-import org.bandeng.issue.Issues;
+import org.bandeng.issue.IssueRepository;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ui.Times;
@@ -23,11 +23,11 @@ class HotIssues {
     private static final int WORDS = 60;
     private static final double FULL = 100.0;
 
-    private final Issues issues;
-    private final Places places;
+    private final IssueRepository issues;
+    private final PlaceRepository places;
     private final Times times;
 
-    HotIssues(Issues issues, Places places, Times times) {
+    HotIssues(IssueRepository issues, PlaceRepository places, Times times) {
         this.issues = issues;
         this.places = places;
         this.times = times;
@@ -50,13 +50,13 @@ class HotIssues {
                 .zipWith(places.directory(), this::hot);
     }
 
-    private List<Hot> hot(List<Issue> found, PlaceDirectory placeDirectory) {
+    private List<Hot> hot(List<Issue> found, PlaceDirectory directory) {
         double hottest = found.stream().mapToDouble(Issue::heat).max().orElse(1);
         return found.stream()
                 .map(issue -> new Hot(
                         issue,
                         issue.latest().title(),
-                        where(issue, placeDirectory),
+                        where(issue, directory),
                         words(issue.latest()),
                         times.show(issue.from()),
                         times.show(issue.to()),
@@ -70,19 +70,19 @@ class HotIssues {
     }
 
     /** 3号楼 for its second and third door, 幸福里 for its third and fifth house. */
-    private static String where(Issue issue, PlaceDirectory placeDirectory) {
+    private static String where(Issue issue, PlaceDirectory directory) {
         List<Place> at = issue.tickets().stream()
                 .map(Ticket::place)
                 .filter(Objects::nonNull)
-                .flatMap(place -> placeDirectory.place(place).stream())
+                .flatMap(place -> directory.place(place).stream())
                 .toList();
         Optional<Place> around = at.stream().findFirst();
         while (around.isPresent()) {
             Place place = around.get();
-            if (at.stream().allMatch(each -> placeDirectory.isWithin(each, place))) {
+            if (at.stream().allMatch(each -> directory.isWithin(each, place))) {
                 return place.fullName();
             }
-            around = Optional.ofNullable(place.parent()).flatMap(placeDirectory::place);
+            around = Optional.ofNullable(place.parent()).flatMap(directory::place);
         }
         return "";
     }

@@ -59,7 +59,7 @@ public record ListFilter(
 
     /** The list for somebody, as far as {@code sight} reaches. */
     public TicketFilter.Builder asTicketFilter(
-            StaffUser user, TicketVisibility ticketVisibility, PlaceDirectory placeDirectory, ZoneId zone) {
+            StaffUser user, TicketVisibility visibility, PlaceDirectory directory, ZoneId zone) {
         boolean mine = MINE.equals(view);
         TicketFilter.View part = mine
                 ? TicketFilter.View.OPEN
@@ -69,18 +69,18 @@ public record ListFilter(
                         .orElse(TicketFilter.View.ALL);
         StaffId chosen = person == null ? null : new StaffId(person);
         Instant last = day(until, zone, 1);
-        return TicketFilter.in(part, ticketVisibility)
+        return TicketFilter.in(part, visibility)
                 .status(Stream.of(TicketStatus.values())
                         .filter(each -> each.code().equals(status))
                         .findFirst()
                         .orElse(null))
                 .category(text(category))
-                .assignee(mine ? ticketVisibility.staff() : chosen)
+                .assignee(mine ? visibility.staff() : chosen)
                 .level(Stream.of(Level.values())
                         .filter(each -> each.code().equals(level))
                         .findFirst()
                         .orElse(null))
-                .places(places(placeDirectory))
+                .places(places(directory))
                 .mark(mark)
                 .opened(day(from, zone, 0), last)
                 .tag(text(tag))
@@ -115,23 +115,23 @@ public record ListFilter(
     }
 
     /** The places that are meant, with all that is in them; null: any. */
-    private @Nullable Scope places(PlaceDirectory placeDirectory) {
+    private @Nullable Scope places(PlaceDirectory directory) {
         String wanted = text(place);
         if (wanted.isEmpty()) {
             return null;
         }
-        Set<Place> outer = placeDirectory.places().stream()
+        Set<Place> outer = directory.places().stream()
                 .filter(each -> each.fullName().equals(wanted)
-                        || placeDirectory.gridsOf(each).stream()
+                        || directory.gridsOf(each).stream()
                                 .anyMatch(grid -> grid.fullName().endsWith(wanted)))
                 .collect(Collectors.toSet());
         Set<Place> meant = outer.isEmpty()
-                ? placeDirectory.places().stream()
+                ? directory.places().stream()
                         .filter(each -> Stream.of(wanted.split("\\s+")).allMatch(each.fullName()::contains))
                         .collect(Collectors.toSet())
                 : outer;
-        return Scope.of(placeDirectory.places().stream()
-                .filter(each -> placeDirectory.around(each).stream().anyMatch(meant::contains))
+        return Scope.of(directory.places().stream()
+                .filter(each -> directory.around(each).stream().anyMatch(meant::contains))
                 .map(Place::id)
                 .collect(Collectors.toSet()));
     }

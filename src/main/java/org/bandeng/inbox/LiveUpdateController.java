@@ -20,9 +20,9 @@ import reactor.core.publisher.Mono;
 class LiveUpdateController {
 
     private final ChangeFeed live;
-    private final Access access;
+    private final AccessService access;
 
-    LiveUpdateController(ChangeFeed live, Access access) {
+    LiveUpdateController(ChangeFeed live, AccessService access) {
         this.live = live;
         this.access = access;
     }

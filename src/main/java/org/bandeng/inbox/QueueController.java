@@ -6,8 +6,8 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.Place;
-import org.bandeng.community.Places;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.PlaceRepository;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.ticket.Level;
 import org.bandeng.ticket.TicketQueries;
 import org.bandeng.ticket.TicketStatus;
@@ -35,11 +35,11 @@ class QueueController {
     private final TicketQueries lists;
     private final HotIssues hotIssues;
     private final CredentialNotices credentials;
-    private final Access access;
-    private final Places places;
+    private final AccessService access;
+    private final PlaceRepository places;
     private final Corrections corrections;
     private final PhoneContacts contacts;
-    private final StaffAccounts staff;
+    private final StaffRepository staff;
     private final SavedViewController views;
     private final Times times;
 
@@ -48,11 +48,11 @@ class QueueController {
             TicketQueries lists,
             HotIssues hotIssues,
             CredentialNotices credentials,
-            Access access,
-            Places places,
+            AccessService access,
+            PlaceRepository places,
             Corrections corrections,
             PhoneContacts contacts,
-            StaffAccounts staff,
+            StaffRepository staff,
             SavedViewController views,
             Times times) {
         this.queue = queue;

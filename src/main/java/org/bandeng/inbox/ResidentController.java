@@ -4,10 +4,10 @@ import java.util.List;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceId;
-import org.bandeng.community.Places;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.ResidentId;
-import org.bandeng.community.Residents;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.ResidentRepository;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffMember;
 import org.bandeng.data.ValidationException;
 import org.bandeng.live.ChangeFeed;
@@ -36,11 +36,11 @@ class ResidentController {
     private final QueueRepository queue;
     private final NoteRepository notes;
     private final PhoneContacts contacts;
-    private final Residents residents;
-    private final Places places;
-    private final StaffAccounts staff;
+    private final ResidentRepository residents;
+    private final PlaceRepository places;
+    private final StaffRepository staff;
     private final HomeVisitTasks homeVisits;
-    private final Access access;
+    private final AccessService access;
     private final ChangeFeed live;
     private final Times times;
 
@@ -48,11 +48,11 @@ class ResidentController {
             QueueRepository queue,
             NoteRepository notes,
             PhoneContacts contacts,
-            Residents residents,
-            Places places,
-            StaffAccounts staff,
+            ResidentRepository residents,
+            PlaceRepository places,
+            StaffRepository staff,
             HomeVisitTasks homeVisits,
-            Access access,
+            AccessService access,
             ChangeFeed live,
             Times times) {
         this.queue = queue;

@@ -20,32 +20,32 @@ import reactor.core.publisher.Mono;
 @Component
 public class TicketActions {
 
-    private final TicketService desk;
+    private final TicketService ticketService;
     private final StaffCorrections staffCorrections;
     private final DialogPublisher dialogs;
     private final TransactionalOperator transaction;
     private final ChangeFeed live;
 
     TicketActions(
-            TicketService desk,
+            TicketService ticketService,
             StaffCorrections staffCorrections,
             DialogPublisher dialogs,
             TransactionalOperator transaction,
             ChangeFeed live) {
-        this.desk = desk;
+        this.ticketService = ticketService;
         this.staffCorrections = staffCorrections;
         this.dialogs = dialogs;
         this.transaction = transaction;
         this.live = live;
     }
 
-    public Mono<Ticket> change(TicketNumber number, int version, TicketCommand ticketCommand) {
-        return told(desk.change(number, version, ticketCommand));
+    public Mono<Ticket> change(TicketNumber number, int version, TicketCommand command) {
+        return told(ticketService.change(number, version, command));
     }
 
     /** Puts a ticket under another category, and learns that words like its own are about that. */
     public Mono<Ticket> recategorize(TicketNumber number, int version, String category, String title, StaffId staff) {
-        return told(transaction.transactional(desk.recategorize(number, version, category, title, staff)
+        return told(transaction.transactional(ticketService.recategorize(number, version, category, title, staff)
                         .flatMap(ticket ->
                                 staffCorrections.learnCategory(ticket, staff).thenReturn(ticket))))
                 .doOnNext(changed -> learnInBackground());
@@ -57,7 +57,7 @@ public class TicketActions {
      * @param name what residents call the place, to be learned; empty: nothing is
      */
     public Mono<Ticket> relocate(TicketNumber number, int version, Place place, String name, StaffId staff) {
-        return told(transaction.transactional(desk.relocate(number, version, place.id(), place.fullName(), staff)
+        return told(transaction.transactional(ticketService.relocate(number, version, place.id(), place.fullName(), staff)
                         .flatMap(ticket -> (name.isEmpty()
                                         ? Mono.<Void>empty()
                                         : staffCorrections.learnName(name, place, ticket, staff))
@@ -67,7 +67,7 @@ public class TicketActions {
 
     /** Asks the next in line to take what somebody had who works here no longer. */
     public Mono<Void> passOn(StaffId left) {
-        return desk.passOn(left).concatMap(changed -> told(Mono.just(changed))).then();
+        return ticketService.passOn(left).concatMap(changed -> told(Mono.just(changed))).then();
     }
 
     /** Takes a lesson back. */

@@ -7,7 +7,7 @@ import java.util.List;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
-import org.bandeng.community.Places;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.data.DueJob;
 import org.bandeng.data.Rows;
 import org.bandeng.ticket.Ticket;
@@ -52,11 +52,11 @@ class DuplicateFinder implements TicketListener {
             order by t.opened_at desc limit :limit""";
 
     private final DatabaseClient database;
-    private final Places places;
+    private final PlaceRepository places;
     private final Comparison comparison;
     private final TransactionalOperator transaction;
 
-    DuplicateFinder(DatabaseClient database, Places places, Comparison comparison, TransactionalOperator transaction) {
+    DuplicateFinder(DatabaseClient database, PlaceRepository places, Comparison comparison, TransactionalOperator transaction) {
         this.database = database;
         this.places = places;
         this.comparison = comparison;
@@ -89,7 +89,7 @@ class DuplicateFinder implements TicketListener {
     /** How many tickets were settled, the latest first: yesterday's problem matters less than today's. */
     Mono<Long> findSome() {
         return places.directory()
-                .flatMap(placeDirectory -> fresh().concatMap(ticket -> settleAlone(ticket, placeDirectory))
+                .flatMap(directory -> fresh().concatMap(ticket -> settleAlone(ticket, directory))
                         .count());
     }
 
@@ -113,9 +113,9 @@ class DuplicateFinder implements TicketListener {
     }
 
     /** Each by itself: one that cannot be settled must not keep the others waiting. */
-    private Mono<Long> settleAlone(Fresh ticket, PlaceDirectory placeDirectory) {
+    private Mono<Long> settleAlone(Fresh ticket, PlaceDirectory directory) {
         return transaction
-                .transactional(mine().filter(mine -> mine).flatMap(mine -> settle(ticket, placeDirectory)))
+                .transactional(mine().filter(mine -> mine).flatMap(mine -> settle(ticket, directory)))
                 .onErrorResume(problem -> {
                     LOG.warn("Ticket {} is taken for a problem of its own", ticket.id(), problem);
                     return number().flatMap(issue -> put(ticket, issue)).thenReturn(ticket.id());
@@ -129,9 +129,9 @@ class DuplicateFinder implements TicketListener {
                 .one();
     }
 
-    private Mono<Long> settle(Fresh ticket, PlaceDirectory placeDirectory) {
+    private Mono<Long> settle(Fresh ticket, PlaceDirectory directory) {
         TextVectorizer vectorizer = comparison.vectorizer();
-        return candidates(ticket, placeDirectory)
+        return candidates(ticket, directory)
                 .collectList()
                 // Comparing takes milliseconds, during which nobody else could be answered here.
                 .publishOn(Schedulers.boundedElastic())
@@ -149,10 +149,10 @@ class DuplicateFinder implements TicketListener {
     }
 
     /** Tickets of the same kind around the same place at that time; those of which nobody knows where are among themselves. */
-    private Flux<Candidate> candidates(Fresh ticket, PlaceDirectory placeDirectory) {
+    private Flux<Candidate> candidates(Fresh ticket, PlaceDirectory directory) {
         Place place = ticket.place() == null
                 ? null
-                : placeDirectory.place(ticket.place()).orElse(null);
+                : directory.place(ticket.place()).orElse(null);
         DatabaseClient.GenericExecuteSpec query = place == null
                 ? database.sql(CANDIDATES.formatted("t.place_id is null"))
                 : database.sql(CANDIDATES.formatted("t.place_id = any(:places)"))
@@ -160,7 +160,7 @@ class DuplicateFinder implements TicketListener {
                                 "places",
                                 Nearby.of(
                                                 place,
-                                                placeDirectory,
+                                                directory,
                                                 comparison.spreads(
                                                         ticket.category(),
                                                         ticket.words().text()))

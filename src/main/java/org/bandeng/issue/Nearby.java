@@ -15,13 +15,13 @@ final class Nearby {
      *
      * @param spreads whether it could be anywhere in the compound
      */
-    static List<Long> of(Place place, PlaceDirectory placeDirectory, boolean spreads) {
-        Place compound = placeDirectory.compoundOf(place);
-        return placeDirectory.places().stream()
+    static List<Long> of(Place place, PlaceDirectory directory, boolean spreads) {
+        Place compound = directory.compoundOf(place);
+        return directory.places().stream()
                 .filter(each -> spreads
-                        ? placeDirectory.isWithin(each, compound)
-                        : placeDirectory.isWithin(each, place)
-                                || (placeDirectory.isWithin(place, each) && each.kind() != Place.Kind.COMPOUND))
+                        ? directory.isWithin(each, compound)
+                        : directory.isWithin(each, place)
+                                || (directory.isWithin(place, each) && each.kind() != Place.Kind.COMPOUND))
                 .map(each -> each.id().value())
                 .toList();
     }

@@ -12,7 +12,7 @@ import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.ResidentId;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketNumber;
-import org.bandeng.ticket.Tickets;
+import org.bandeng.ticket.TicketRepository;
 import org.bandeng.understanding.PersonalData;
 import org.bandeng.understanding.TextVector;
 import org.bandeng.understanding.TextVectorizer;
@@ -44,11 +44,11 @@ public class SimilarTickets {
             Pattern.compile("我家(?![门楼这那])|家里|屋里|马桶|厨房|卫生间|卧室|客厅|单元[0-9]{3,4}+(?!室?(?:门|的?楼道))");
 
     private final DatabaseClient database;
-    private final Tickets tickets;
+    private final TicketRepository tickets;
     private final Comparison comparison;
     private final Clock clock;
 
-    SimilarTickets(DatabaseClient database, Tickets tickets, Comparison comparison, Clock clock) {
+    SimilarTickets(DatabaseClient database, TicketRepository tickets, Comparison comparison, Clock clock) {
         this.database = database;
         this.tickets = tickets;
         this.comparison = comparison;
@@ -66,9 +66,9 @@ public class SimilarTickets {
      * @param words what is reported, after what was chosen first
      */
     public Mono<Ticket> find(
-            ResidentId resident, String category, Place place, PlaceDirectory placeDirectory, String words) {
+            ResidentId resident, String category, Place place, PlaceDirectory directory, String words) {
         boolean spreads = comparison.spreads(category, words);
-        Long[] places = Nearby.of(place, placeDirectory, spreads).toArray(Long[]::new);
+        Long[] places = Nearby.of(place, directory, spreads).toArray(Long[]::new);
         return database.sql("""
                         select t.number, t.words, t.summary, t.place_id = :place as here from ticket t
                         where t.category = :category and t.place_id = any(:places) and t.resident_id <> :resident
@@ -94,7 +94,7 @@ public class SimilarTickets {
                                 open.stream().filter(Open::here).toList(), words, WORTH_ASKING)
                         .or(() -> nearest(
                                 open.stream().filter(each -> !each.here()).toList(), words, ONE_CAUSE))))
-                .flatMap(tickets::numbered);
+                .flatMap(tickets::byNumber);
     }
 
     /** The plumber who comes to 301 does not look at the toilet of 102. */

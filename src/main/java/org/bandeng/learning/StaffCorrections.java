@@ -1,5 +1,7 @@
 package org.bandeng.learning;
 
+import org.bandeng.conversation.LearnedExamplesSource;
+
 import io.r2dbc.spi.Readable;
 import java.time.Clock;
 import java.time.Instant;
@@ -20,7 +22,7 @@ import reactor.core.publisher.Mono;
 
 /** All lessons. */
 @Repository
-public class StaffCorrections {
+public class StaffCorrections implements LearnedExamplesSource {
 
     /** Who writes more tells a story, of which a correction says little. */
     private static final int LONGEST = 300;
@@ -91,7 +93,7 @@ public class StaffCorrections {
     }
 
     /** What counts now, for the understanding. */
-    public Mono<LearnedExamples> taught() {
+    @Override public Mono<LearnedExamples> taught() {
         return database.sql(SELECT + "where l.withdrawn_at is null order by l.id")
                 .map(StaffCorrections::lesson)
                 .all()
@@ -101,13 +103,13 @@ public class StaffCorrections {
 
     private static LearnedExamples asTaught(List<StaffCorrection> lessons) {
         List<LearnedExamples.Example> examples = lessons.stream()
-                .filter(staffCorrection -> !staffCorrection.category().isEmpty())
-                .map(staffCorrection ->
-                        new LearnedExamples.Example(staffCorrection.words(), staffCorrection.category()))
+                .filter(correction -> !correction.category().isEmpty())
+                .map(correction ->
+                        new LearnedExamples.Example(correction.words(), correction.category()))
                 .toList();
         List<LearnedExamples.Alias> names = lessons.stream()
-                .flatMap(staffCorrection -> Optional.ofNullable(staffCorrection.place())
-                        .map(place -> new LearnedExamples.Alias(staffCorrection.words(), place))
+                .flatMap(correction -> Optional.ofNullable(correction.place())
+                        .map(place -> new LearnedExamples.Alias(correction.words(), place))
                         .stream())
                 .toList();
         return new LearnedExamples(examples, names);

@@ -66,21 +66,21 @@ public class Attempts {
      *
      * @return the try's id; empty if nothing is left of the allowance
      */
-    Mono<Long> begin(PendingMessage pendingMessage, DeliveryRoute deliveryRoute) {
+    Mono<Long> begin(PendingMessage message, DeliveryRoute route) {
         return transaction.transactional(messageQuota
-                .take(pendingMessage.resident(), deliveryRoute)
+                .take(message.resident(), route)
                 .filter(taken -> taken)
-                .flatMap(taken -> outbox.goes(pendingMessage.messageId(), deliveryRoute)
-                        .then(insert(pendingMessage, deliveryRoute))));
+                .flatMap(taken -> outbox.goes(message.messageId(), route)
+                        .then(insert(message, route))));
     }
 
-    private Mono<Long> insert(PendingMessage pendingMessage, DeliveryRoute deliveryRoute) {
+    private Mono<Long> insert(PendingMessage message, DeliveryRoute route) {
         return database.sql("""
                         insert into delivery_attempt (message_id, channel, template_id, started_at)
                         values (:message, :channel, :template, :now) returning id""")
-                .bind("message", pendingMessage.messageId())
-                .bind("channel", deliveryRoute.channel().code())
-                .bind("template", deliveryRoute.templateId())
+                .bind("message", message.messageId())
+                .bind("channel", route.channel().code())
+                .bind("template", route.templateId())
                 .bind("now", Instant.now(clock))
                 .mapValue(Long.class)
                 .one();

@@ -8,7 +8,7 @@ import reactor.core.publisher.Mono;
 public interface Delivery {
 
     /** Tries once, one way. Does not fail: whatever goes wrong is an {@link Resolution}. */
-    Mono<Outcome> deliver(PendingMessage pendingMessage, DeliveryRoute deliveryRoute);
+    Mono<Outcome> deliver(PendingMessage message, DeliveryRoute route);
 
     /** Shows the resident that somebody is writing; whether it worked does not matter. */
     Mono<Void> typing(OpenId openId);

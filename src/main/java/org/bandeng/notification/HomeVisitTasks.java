@@ -56,21 +56,21 @@ public class HomeVisitTasks {
                 .then();
     }
 
-    Mono<Void> needed(PendingMessage pendingMessage) {
+    Mono<Void> needed(PendingMessage message) {
         return database.sql("""
                         insert into doorstep_task (message_id, resident_id, created_at) values (:id, :resident, :now)
                         on conflict (message_id) do update set done_at = null where doorstep_task.staff_id is null""")
-                .bind("id", pendingMessage.messageId())
-                .bind("resident", pendingMessage.resident().value())
+                .bind("id", message.messageId())
+                .bind("resident", message.resident().value())
                 .bind("now", Instant.now(clock))
                 .then();
     }
 
     /** It reached the resident after all. */
-    Mono<Void> noLongerNeeded(PendingMessage pendingMessage) {
+    Mono<Void> noLongerNeeded(PendingMessage message) {
         return database.sql("update doorstep_task set done_at = :now where message_id = :id and done_at is null")
                 .bind("now", Instant.now(clock))
-                .bind("id", pendingMessage.messageId())
+                .bind("id", message.messageId())
                 .then();
     }
 }

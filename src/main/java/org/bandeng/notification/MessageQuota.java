@@ -91,8 +91,8 @@ public class MessageQuota {
      *
      * @return false if nothing is left
      */
-    Mono<Boolean> take(ResidentId resident, DeliveryRoute deliveryRoute) {
-        return switch (deliveryRoute.channel()) {
+    Mono<Boolean> take(ResidentId resident, DeliveryRoute route) {
+        return switch (route.channel()) {
             case SERVICE ->
                 change(
                         resident,
@@ -102,14 +102,14 @@ public class MessageQuota {
                 change(
                         resident,
                         "update template_consent set remaining = remaining - 1 where resident_id = :id and template_id = :template and remaining > 0",
-                        Map.of("template", deliveryRoute.templateId()));
+                        Map.of("template", route.templateId()));
             case TEMPLATE, PASSIVE -> Mono.just(true);
         };
     }
 
     /** The platform certainly did not take the message, so it did not count. */
-    Mono<Boolean> giveBack(ResidentId resident, DeliveryRoute deliveryRoute) {
-        return switch (deliveryRoute.channel()) {
+    Mono<Boolean> giveBack(ResidentId resident, DeliveryRoute route) {
+        return switch (route.channel()) {
             case SERVICE ->
                 change(
                         resident,
@@ -121,28 +121,28 @@ public class MessageQuota {
                 change(
                         resident,
                         "update template_consent set remaining = remaining + 1 where resident_id = :id and template_id = :template",
-                        Map.of("template", deliveryRoute.templateId()));
+                        Map.of("template", route.templateId()));
             case TEMPLATE, PASSIVE -> Mono.just(true);
         };
     }
 
     /** The platform says that nothing goes this way; it knows better than the ledger. */
-    Mono<Boolean> closed(ResidentId resident, DeliveryRoute deliveryRoute, Closed why) {
+    Mono<Boolean> closed(ResidentId resident, DeliveryRoute route, Closed why) {
         return switch (why) {
             case UNFOLLOWED -> change(resident, "update resident set followed = false where id = :id", Map.of());
             case USED_UP ->
-                deliveryRoute.channel() == Channel.SERVICE
+                route.channel() == Channel.SERVICE
                         ? change(resident, "update service_window set remaining = 0 where resident_id = :id", Map.of())
-                        : consented(resident, deliveryRoute.templateId(), false).thenReturn(true);
+                        : consented(resident, route.templateId(), false).thenReturn(true);
             case WINDOW ->
                 change(
                         resident,
                         "update service_window set until = :now, remaining = 0 where resident_id = :id",
                         Map.of("now", Instant.now(clock)));
             case REFUSED ->
-                deliveryRoute.templateId().isEmpty()
+                route.templateId().isEmpty()
                         ? change(resident, "update service_window set remaining = 0 where resident_id = :id", Map.of())
-                        : consented(resident, deliveryRoute.templateId(), false).thenReturn(true);
+                        : consented(resident, route.templateId(), false).thenReturn(true);
         };
     }
 

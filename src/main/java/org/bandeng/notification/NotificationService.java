@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.ResidentId;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.data.Sql;
@@ -25,7 +25,7 @@ public class NotificationService {
     private final Outbox outbox;
     private final MessageQuota quota;
     private final NoticeTemplates templates;
-    private final StaffAccounts staff;
+    private final StaffRepository staff;
     private final Sql sql;
     private final JsonMapper json;
 
@@ -34,7 +34,7 @@ public class NotificationService {
             Outbox outbox,
             MessageQuota quota,
             NoticeTemplates templates,
-            StaffAccounts staff,
+            StaffRepository staff,
             Sql sql,
             JsonMapper json) {
         this.texts = texts;

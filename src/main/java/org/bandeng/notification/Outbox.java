@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.bandeng.community.OpenId;
 import org.bandeng.community.ResidentId;
-import org.bandeng.community.Residents;
+import org.bandeng.community.ResidentRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.Batcher;
 import org.jspecify.annotations.Nullable;
@@ -121,7 +121,7 @@ public class Outbox {
                             :question::jsonb, case when :question::text is not null then :until end from known
                             returning id, resident_id)
                         insert into delivery (message_id, resident_id, status, due_at, reserve)
-                        select id, resident_id, 'pending', :now, :reserve from written""".formatted(Residents.IN_WECHAT))
+                        select id, resident_id, 'pending', :now, :reserve from written""".formatted(ResidentRepository.IN_WECHAT))
                 .bind("residents", residents.stream().map(ResidentId::value).toArray(Long[]::new))
                 .bind("kind", notice.confidential() ? "sealed" : kind)
                 .bind("question", text(question == null ? null : json.writeValueAsString(question)))
@@ -305,13 +305,13 @@ public class Outbox {
     }
 
     /** Notes which way a message is about to go. */
-    Mono<Void> goes(long messageId, DeliveryRoute deliveryRoute) {
-        String repeatable = deliveryRoute.channel() == Channel.TEMPLATE ? deliveryRoute.templateId() : null;
+    Mono<Void> goes(long messageId, DeliveryRoute route) {
+        String repeatable = route.channel() == Channel.TEMPLATE ? route.templateId() : null;
         return database.sql("""
                         update delivery set channel = :channel, template_id = :template,
                             template_since = case when :template::text is null then null else coalesce(template_since, :now) end
                         where message_id = :id""")
-                .bind("channel", deliveryRoute.channel().code())
+                .bind("channel", route.channel().code())
                 .bind("template", text(repeatable))
                 .bind("now", Instant.now(clock))
                 .bind("id", messageId)

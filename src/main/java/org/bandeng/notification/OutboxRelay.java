@@ -134,19 +134,19 @@ public class OutboxRelay implements SmartLifecycle {
     }
 
     /** What goes wrong with one does not break the others off in the middle. */
-    private Mono<Long> sendAlone(PendingMessage pendingMessage) {
-        return send(pendingMessage).onErrorResume(problem -> {
-            LOG.warn("Message {} could not be written down while it was sent", pendingMessage.messageId(), problem);
+    private Mono<Long> sendAlone(PendingMessage message) {
+        return send(message).onErrorResume(problem -> {
+            LOG.warn("Message {} could not be written down while it was sent", message.messageId(), problem);
             return Mono.empty();
         });
     }
 
-    private Mono<Long> send(PendingMessage pendingMessage) {
-        return ways(pendingMessage)
-                .flatMap(open -> tryWays(pendingMessage, open.ways, open.otherwise))
-                .flatMap(end -> conclude(pendingMessage, end))
-                .then(Mono.defer(() -> live.changed(pendingMessage.resident())))
-                .thenReturn(pendingMessage.messageId());
+    private Mono<Long> send(PendingMessage message) {
+        return ways(message)
+                .flatMap(open -> tryWays(message, open.ways, open.otherwise))
+                .flatMap(end -> conclude(message, end))
+                .then(Mono.defer(() -> live.changed(message.resident())))
+                .thenReturn(message.messageId());
     }
 
     /**
@@ -163,71 +163,71 @@ public class OutboxRelay implements SmartLifecycle {
     private record Open(List<DeliveryRoute> ways, Standing otherwise) {}
 
     /** The ways that are open for a message; after a try that may have been taken, only that one. */
-    private Mono<Open> ways(PendingMessage pendingMessage) {
-        if (!pendingMessage.templateId().isEmpty()) {
-            DeliveryRoute again = new DeliveryRoute(Channel.TEMPLATE, pendingMessage.templateId());
+    private Mono<Open> ways(PendingMessage message) {
+        if (!message.templateId().isEmpty()) {
+            DeliveryRoute again = new DeliveryRoute(Channel.TEMPLATE, message.templateId());
             return Mono.just(
                     new Open(List.of(again), Standing.of("unconfirmed", "it is not known whether it arrived")));
         }
         List<DeliveryRoute> declared =
-                pendingMessage.media() == null ? templates.waysFor(pendingMessage.notice()) : List.of();
+                message.media() == null ? templates.waysFor(message.notice()) : List.of();
         return messageQuota
-                .of(pendingMessage.resident())
+                .of(message.resident())
                 .map(reachable -> new Open(
-                        reachable.open(declared, pendingMessage.reserve()),
+                        reachable.open(declared, message.reserve()),
                         Standing.of("held", reachable.whyClosed())));
     }
 
-    private Mono<Standing> tryWays(PendingMessage pendingMessage, List<DeliveryRoute> ways, Standing otherwise) {
+    private Mono<Standing> tryWays(PendingMessage message, List<DeliveryRoute> ways, Standing otherwise) {
         if (ways.isEmpty()) {
             return Mono.just(otherwise);
         }
-        DeliveryRoute deliveryRoute = ways.get(0);
+        DeliveryRoute route = ways.get(0);
         List<DeliveryRoute> others = ways.subList(1, ways.size());
-        return attempts.begin(pendingMessage, deliveryRoute)
-                .flatMap(attempt -> delivery.deliver(pendingMessage, deliveryRoute)
+        return attempts.begin(message, route)
+                .flatMap(attempt -> delivery.deliver(message, route)
                         .flatMap(outcome -> attempts.end(attempt, outcome)
                                 .then(Mono.defer(
-                                        () -> after(pendingMessage, deliveryRoute, outcome, others, otherwise)))))
-                .switchIfEmpty(Mono.defer(() -> tryWays(pendingMessage, others, otherwise)));
+                                        () -> after(message, route, outcome, others, otherwise)))))
+                .switchIfEmpty(Mono.defer(() -> tryWays(message, others, otherwise)));
     }
 
     private Mono<Standing> after(
-            PendingMessage pendingMessage,
-            DeliveryRoute deliveryRoute,
+            PendingMessage message,
+            DeliveryRoute route,
             Delivery.Outcome outcome,
             List<DeliveryRoute> others,
             Standing otherwise) {
         String problem = outcome.problem();
         if (outcome instanceof Delivery.Outcome.Retry retry) {
-            Duration wait = longer(retry.after(), backoff(pendingMessage.attempt()));
+            Duration wait = longer(retry.after(), backoff(message.attempt()));
             return messageQuota
-                    .giveBack(pendingMessage.resident(), deliveryRoute)
-                    .thenReturn(new Standing("pending", problem, wait, pendingMessage.templateId()));
+                    .giveBack(message.resident(), route)
+                    .thenReturn(new Standing("pending", problem, wait, message.templateId()));
         }
         if (outcome instanceof Delivery.Outcome.Unavailable unavailable) {
-            Standing later = new Standing("pending", problem, unavailable.after(), pendingMessage.templateId());
+            Standing later = new Standing("pending", problem, unavailable.after(), message.templateId());
             return messageQuota
-                    .giveBack(pendingMessage.resident(), deliveryRoute)
-                    .then(tryWays(pendingMessage, others, later));
+                    .giveBack(message.resident(), route)
+                    .then(tryWays(message, others, later));
         }
         if (outcome instanceof Delivery.Outcome.Closed closed) {
             Standing next = otherwise.status.equals("held") ? Standing.of("held", problem) : otherwise;
             return messageQuota
-                    .closed(pendingMessage.resident(), deliveryRoute, closed.why())
+                    .closed(message.resident(), route, closed.why())
                     .then(tryWays(
-                            pendingMessage, closed.why() == MessageQuota.Closed.UNFOLLOWED ? List.of() : others, next));
+                            message, closed.why() == MessageQuota.Closed.UNFOLLOWED ? List.of() : others, next));
         }
         if (outcome instanceof Delivery.Outcome.Failed) {
             Standing next = otherwise.status.equals("held") ? Standing.of("failed", problem) : otherwise;
-            return tryWays(pendingMessage, others, next);
+            return tryWays(message, others, next);
         }
         if (outcome instanceof Delivery.Outcome.Unconfirmed unconfirmed) {
-            boolean again = unconfirmed.repeatable() && pendingMessage.attempt() <= REPEATS;
+            boolean again = unconfirmed.repeatable() && message.attempt() <= REPEATS;
             return Mono.just(
                     again
                             ? new Standing(
-                                    "pending", problem, backoff(pendingMessage.attempt()), deliveryRoute.templateId())
+                                    "pending", problem, backoff(message.attempt()), route.templateId())
                             : Standing.of("unconfirmed", problem));
         }
         return Mono.just(Standing.of("sent", ""));
@@ -242,20 +242,20 @@ public class OutboxRelay implements SmartLifecycle {
         return one.compareTo(other) > 0 ? one : other;
     }
 
-    private Mono<Void> conclude(PendingMessage pendingMessage, Standing end) {
+    private Mono<Void> conclude(PendingMessage message, Standing end) {
         if (!end.problem.isEmpty()) {
-            LOG.warn("Message {} is {}: {}", pendingMessage.messageId(), end.status, end.problem);
+            LOG.warn("Message {} is {}: {}", message.messageId(), end.status, end.problem);
         }
         meters.counter("bandeng.messages.sent", "status", end.status).increment();
-        Mono<Void> recorded = outbox.record(pendingMessage, end.status, end.problem, end.after, end.templateId);
-        boolean soon = end.status.equals("pending") && pendingMessage.attempt() < TRIES_BEFORE_THE_DOOR;
-        if (soon || !pendingMessage.important()) {
+        Mono<Void> recorded = outbox.record(message, end.status, end.problem, end.after, end.templateId);
+        boolean soon = end.status.equals("pending") && message.attempt() < TRIES_BEFORE_THE_DOOR;
+        if (soon || !message.important()) {
             return recorded;
         }
         return recorded.then(
                 end.status.equals("sent")
-                        ? homeVisitTasks.noLongerNeeded(pendingMessage)
-                        : homeVisitTasks.needed(pendingMessage));
+                        ? homeVisitTasks.noLongerNeeded(message)
+                        : homeVisitTasks.needed(message));
     }
 
     /** Lets the messages on their way arrive first. */

@@ -66,10 +66,10 @@ public record QuotaStatus(
         return open;
     }
 
-    private boolean isOpen(DeliveryRoute deliveryRoute) {
-        return !refused.contains(deliveryRoute.templateId())
-                && (deliveryRoute.channel() == Channel.TEMPLATE
-                        || subscriptions.getOrDefault(deliveryRoute.templateId(), 0) > 0);
+    private boolean isOpen(DeliveryRoute route) {
+        return !refused.contains(route.templateId())
+                && (route.channel() == Channel.TEMPLATE
+                        || subscriptions.getOrDefault(route.templateId(), 0) > 0);
     }
 
     /** Why nothing is open, in a few words for the staff. */

@@ -61,14 +61,14 @@ class OpenData {
         return row;
     }
 
-    Map<String, @Nullable Object> row(Ticket ticket, PlaceDirectory placeDirectory) {
+    Map<String, @Nullable Object> row(Ticket ticket, PlaceDirectory directory) {
         ChronoUnit exact = ticket.urgent() ? ChronoUnit.DAYS : ChronoUnit.SECONDS;
         Optional<Place> building = Optional.ofNullable(ticket.place())
                 .filter(place -> !ticket.urgent())
-                .flatMap(placeDirectory::place)
-                .map(place -> outside(place, placeDirectory));
+                .flatMap(directory::place)
+                .map(place -> outside(place, directory));
         Position position =
-                building.map(place -> position(place, placeDirectory)).orElse(null);
+                building.map(place -> position(place, directory)).orElse(null);
         Map<String, @Nullable Object> row = new LinkedHashMap<>();
         row.put("service_request_id", ticket.number().toString());
         row.put("status", isOpen(ticket) ? "open" : "closed");
@@ -102,8 +102,8 @@ class OpenData {
     }
 
     /** Not whose stairwell it is, nor what is in it: the building, or a spot in the open. */
-    private static Place outside(Place place, PlaceDirectory placeDirectory) {
-        List<Place> around = placeDirectory.around(place);
+    private static Place outside(Place place, PlaceDirectory directory) {
+        List<Place> around = directory.around(place);
         return around.stream().noneMatch(each -> each.kind() == Place.Kind.UNIT)
                 ? place
                 : around.stream()
@@ -112,8 +112,8 @@ class OpenData {
                         .orElse(place);
     }
 
-    private static @Nullable Position position(Place place, PlaceDirectory placeDirectory) {
-        return placeDirectory.around(place).stream()
+    private static @Nullable Position position(Place place, PlaceDirectory directory) {
+        return directory.around(place).stream()
                 .map(Place::position)
                 .filter(Objects::nonNull)
                 .findFirst()

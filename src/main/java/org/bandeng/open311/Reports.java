@@ -10,12 +10,12 @@ import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
-import org.bandeng.community.Places;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Position;
 import org.bandeng.conversation.PublishedDialogs;
 import org.bandeng.conversation.TicketFormatter;
 import org.bandeng.dialog.Script;
-import org.bandeng.open311.Open311Api.Refused;
+import org.bandeng.open311.Open311Controller.Refused;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.NewTicket;
 import org.bandeng.ticket.Ticket;
@@ -40,20 +40,20 @@ class Reports {
 
     private final Open311Properties properties;
     private final OpenData data;
-    private final Places places;
+    private final PlaceRepository places;
     private final PublishedDialogs dialogs;
     private final PhoneContacts phoneContacts;
-    private final TicketService desk;
+    private final TicketService ticketService;
     private final TicketFormatter words;
     private final TransactionalOperator transaction;
 
     Reports(
             Open311Properties properties,
             OpenData data,
-            Places places,
+            PlaceRepository places,
             PublishedDialogs dialogs,
             PhoneContacts phoneContacts,
-            TicketService desk,
+            TicketService ticketService,
             TicketFormatter words,
             TransactionalOperator transaction) {
         this.properties = properties;
@@ -61,7 +61,7 @@ class Reports {
         this.places = places;
         this.dialogs = dialogs;
         this.phoneContacts = phoneContacts;
-        this.desk = desk;
+        this.ticketService = ticketService;
         this.words = words;
         this.transaction = transaction;
     }
@@ -84,10 +84,10 @@ class Reports {
         }
         String said = description.isEmpty() ? service.title() : description;
         return places.directory()
-                .map(placeDirectory -> where(given, placeDirectory))
+                .map(directory -> where(given, directory))
                 .flatMap(where -> transaction.transactional(phoneContacts
                         .add(name(given), digits(given))
-                        .flatMap(reporter -> desk.open(
+                        .flatMap(reporter -> ticketService.open(
                                 new NewTicket(
                                         reporter,
                                         service.name(),
@@ -106,7 +106,7 @@ class Reports {
     private Answer created(Ticket ticket) {
         Map<String, @Nullable Object> row = new LinkedHashMap<>();
         row.put("service_request_id", ticket.number().toString());
-        row.put("service_notice", "已转给%s，最晚%s接单".formatted(ticket.office(), words.due(ticket)));
+        row.put("service_notice", dialogs.notices().say("open311-created", words.facts(ticket)));
         row.put("account_id", null);
         return new Answer(HttpStatus.CREATED, "service_requests", "request", List.of(row));
     }
@@ -128,24 +128,24 @@ class Reports {
                 .orElseThrow(() -> new Refused(HttpStatus.NOT_FOUND, "service_code was not found: " + code));
     }
 
-    private Where where(MultiValueMap<String, String> given, PlaceDirectory placeDirectory) {
+    private Where where(MultiValueMap<String, String> given, PlaceDirectory directory) {
         String id = text(given, "address_id");
         String address = text(given, "address_string");
         Optional<Position> point = Position.parse(text(given, "long") + " " + text(given, "lat"));
         if (!id.isEmpty()) {
             Place place = Optional.of(id)
                     .filter(each -> each.matches("[0-9]{1,18}"))
-                    .flatMap(each -> placeDirectory.place(new PlaceId(Long.parseLong(each))))
+                    .flatMap(each -> directory.place(new PlaceId(Long.parseLong(each))))
                     .orElseThrow(() -> new Refused(HttpStatus.BAD_REQUEST, "address_id was not found: " + id));
             return new Where(place, with(place.fullName(), point));
         }
         if (!address.isEmpty()) {
-            PlaceReading read = dialogs.release().placeIn(address, placeDirectory);
-            return new Where(around(read.places(), placeDirectory), with(address, point));
+            PlaceReading read = dialogs.release().placeIn(address, directory);
+            return new Where(around(read.places(), directory), with(address, point));
         }
         Position there = point.orElseThrow(() -> new Refused(
                 HttpStatus.BAD_REQUEST, "a location was not provided: lat and long, address_string or address_id"));
-        return placeDirectory.nearest(there).stream()
+        return directory.nearest(there).stream()
                 .filter(place -> place.position() != null && place.position().metresTo(there) < FARTHEST_METRES)
                 .findFirst()
                 .map(place -> new Where(place, with(place.fullName(), point)))
@@ -153,13 +153,13 @@ class Reports {
     }
 
     /** The smallest place that has all of them: a building that is named without a stairwell may be any of its stairwells. */
-    private static @Nullable Place around(List<Place> places, PlaceDirectory placeDirectory) {
+    private static @Nullable Place around(List<Place> places, PlaceDirectory directory) {
         return places.stream()
                 .limit(1)
-                .flatMap(first -> placeDirectory.around(first).stream())
+                .flatMap(first -> directory.around(first).stream())
                 .filter(outer -> outer.kind() != Place.Kind.COMPOUND || places.size() == 1)
                 .filter(outer -> places.stream()
-                        .allMatch(place -> placeDirectory.around(place).contains(outer)))
+                        .allMatch(place -> directory.around(place).contains(outer)))
                 .findFirst()
                 .orElse(null);
     }

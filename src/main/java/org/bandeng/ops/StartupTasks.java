@@ -4,7 +4,7 @@ import java.time.Duration;
 import org.bandeng.community.CommunityProperties;
 import org.bandeng.community.DirectoryImport;
 import org.bandeng.community.PhoneContacts;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.embedded.Embedded;
 import org.bandeng.portal.SignedTokens;
 import org.bandeng.visit.VisitRepository;
@@ -22,7 +22,7 @@ class StartupTasks implements SmartInitializingSingleton {
     private final DirectoryImport directory;
     private final CommunityProperties community;
     private final WeChatProperties weChat;
-    private final StaffAccounts accounts;
+    private final StaffRepository accounts;
     private final FirstAccount firstAccount;
     private final SignedTokens signedTokens;
     private final PhoneContacts phoneContacts;
@@ -33,7 +33,7 @@ class StartupTasks implements SmartInitializingSingleton {
             DirectoryImport directory,
             CommunityProperties community,
             WeChatProperties weChat,
-            StaffAccounts accounts,
+            StaffRepository accounts,
             FirstAccount firstAccount,
             SignedTokens signedTokens,
             PhoneContacts phoneContacts,

@@ -26,19 +26,19 @@ public record Household(String key) {
     }
 
     /** Whether it is known in which room somebody lives, so that no home counts twice. */
-    public static boolean isKnown(Resident resident, PlaceDirectory placeDirectory) {
+    public static boolean isKnown(Resident resident, PlaceDirectory directory) {
         return resident.home() != null
                 && !resident.homeRoom().isBlank()
-                && placeDirectory
+                && directory
                         .place(resident.home())
-                        .filter(home -> isDoor(home, placeDirectory))
+                        .filter(home -> isDoor(home, directory))
                         .isPresent();
     }
 
     /** A unit, or a building that has none. */
-    public static boolean isDoor(Place place, PlaceDirectory placeDirectory) {
+    public static boolean isDoor(Place place, PlaceDirectory directory) {
         return place.kind() == Place.Kind.UNIT
                 || place.kind() == Place.Kind.BUILDING
-                        && placeDirectory.inside(place).stream().noneMatch(each -> each.kind() == Place.Kind.UNIT);
+                        && directory.inside(place).stream().noneMatch(each -> each.kind() == Place.Kind.UNIT);
     }
 }

@@ -11,7 +11,7 @@ import java.util.UUID;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
-import org.bandeng.community.Places;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Resident;
 import org.bandeng.data.ValidationException;
 import org.jspecify.annotations.Nullable;
@@ -29,11 +29,11 @@ public class PollService {
     private static final int MOST_HANDS = 1000;
 
     private final PollRepository polls;
-    private final Places places;
+    private final PlaceRepository places;
     private final PollProperties properties;
     private final Clock clock;
 
-    PollService(PollRepository polls, Places places, PollProperties properties, Clock clock) {
+    PollService(PollRepository polls, PlaceRepository places, PollProperties properties, Clock clock) {
         this.polls = polls;
         this.places = places;
         this.properties = properties;

@@ -9,7 +9,7 @@ import org.bandeng.conversation.ChatFeature;
 import org.bandeng.data.Rows;
 import org.bandeng.notification.Notice;
 import org.bandeng.notification.NotificationService;
-import org.bandeng.ticket.Tickets;
+import org.bandeng.ticket.TicketRepository;
 import org.bandeng.web.PublicAddress;
 import org.springframework.stereotype.Service;
 import reactor.core.publisher.Flux;
@@ -23,13 +23,13 @@ class ParticipationService implements ChatFeature {
     private static final int IN_CHAT = 7;
 
     private final List<ParticipationSource> sources;
-    private final Tickets tickets;
+    private final TicketRepository tickets;
     private final NotificationService notifications;
     private final PublicAddress address;
 
     ParticipationService(
             List<ParticipationSource> sources,
-            Tickets tickets,
+            TicketRepository tickets,
             NotificationService notifications,
             PublicAddress address) {
         this.sources = sources;

@@ -12,9 +12,9 @@ class ResidentUploads implements UploadPermission {
     private static final String TICKET = "/r/t/";
 
     private final Links links;
-    private final LoginByWeChat login;
+    private final WeChatLoginController login;
 
-    ResidentUploads(Links links, LoginByWeChat login) {
+    ResidentUploads(Links links, WeChatLoginController login) {
         this.links = links;
         this.login = login;
     }

@@ -10,18 +10,18 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.conversation.PublishedDialogs;
 import org.bandeng.conversation.TicketFormatter;
 import org.bandeng.conversation.Transcript;
 import org.bandeng.survey.Survey;
-import org.bandeng.survey.Surveys;
+import org.bandeng.survey.SurveyService;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketEvent;
-import org.bandeng.ticket.Tickets;
+import org.bandeng.ticket.TicketRepository;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
@@ -33,20 +33,20 @@ class TicketViews {
     private static final DateTimeFormatter THIS_YEAR = DateTimeFormatter.ofPattern("M月d日 HH:mm");
     private static final DateTimeFormatter EARLIER = DateTimeFormatter.ofPattern("yyyy年M月d日 HH:mm");
 
-    private final Tickets tickets;
-    private final Surveys surveys;
+    private final TicketRepository tickets;
+    private final SurveyService surveys;
     private final Transcript transcript;
-    private final StaffAccounts staff;
+    private final StaffRepository staff;
     private final PublishedDialogs dialogs;
     private final TicketFormatter ticketFormatter;
     private final MessageSource words;
     private final Clock clock;
 
     TicketViews(
-            Tickets tickets,
-            Surveys surveys,
+            TicketRepository tickets,
+            SurveyService surveys,
             Transcript transcript,
-            StaffAccounts staff,
+            StaffRepository staff,
             PublishedDialogs dialogs,
             TicketFormatter ticketFormatter,
             MessageSource words,
@@ -64,7 +64,7 @@ class TicketViews {
     Mono<TicketView> of(Ticket ticket) {
         return Mono.zip(
                         tickets.history(ticket).collectList(),
-                        transcript.mediaOf(ticket.id()).collectList(),
+                        transcript.mediaOf(ticket.id().value()).collectList(),
                         surveys.ofTicket(ticket.id()).collectList(),
                         staff.all().collectMap(StaffMember::id, StaffMember::name))
                 .map(all -> sheet(ticket, all.getT1(), all.getT2(), all.getT3(), all.getT4()));

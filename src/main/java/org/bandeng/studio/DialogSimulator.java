@@ -48,7 +48,7 @@ final class DialogSimulator {
             DialogAction.FindAnswer.class);
 
     private final DialogRelease release;
-    private final PlaceDirectory placeDirectory;
+    private final PlaceDirectory directory;
     private final Coverage coverage;
     private final String dialog;
     private final @Nullable HomeAddress homeAddress;
@@ -66,7 +66,7 @@ final class DialogSimulator {
      */
     DialogSimulator(
             DialogRelease release,
-            PlaceDirectory placeDirectory,
+            PlaceDirectory directory,
             Coverage coverage,
             String dialog,
             String home,
@@ -74,7 +74,7 @@ final class DialogSimulator {
             List<Candidate> offered,
             LocalDateTime now) {
         this.release = release;
-        this.placeDirectory = placeDirectory;
+        this.directory = directory;
         this.coverage = coverage;
         this.dialog = dialog;
         this.outcome = Map.copyOf(outcome);
@@ -98,10 +98,10 @@ final class DialogSimulator {
 
     private @Nullable HomeAddress home(String words) {
         Input.Words input =
-                new InputInterpreter(release, placeDirectory, null, now).interpret(words, "", ConversationState.EMPTY);
+                new InputInterpreter(release, directory, null, now).interpret(words, "", ConversationState.EMPTY);
         List<Candidate> places = input.reading().place().places();
         return places.size() == 1
-                ? HomeAddress.at(new PlaceId(Long.parseLong(places.get(0).value())), "", placeDirectory)
+                ? HomeAddress.at(new PlaceId(Long.parseLong(places.get(0).value())), "", directory)
                         .orElse(null)
                 : null;
     }
@@ -120,7 +120,7 @@ final class DialogSimulator {
     }
 
     InputInterpreter interpreter() {
-        return new InputInterpreter(release, placeDirectory, homeAddress, now);
+        return new InputInterpreter(release, directory, homeAddress, now);
     }
 
     /** The resident says something. */
@@ -165,13 +165,13 @@ final class DialogSimulator {
                 notes.addAll(result.notes());
                 state = DialogJson.state(DialogJson.write(result.state()));
                 replies.addAll(result.replies());
-                DialogAction dialogAction = result.effect();
-                if (dialogAction instanceof DialogAction.OpenTicket open) {
+                DialogAction action = result.effect();
+                if (action instanceof DialogAction.OpenTicket open) {
                     opened = open;
-                } else if (dialogAction != null && !QUERIES.contains(dialogAction.getClass())) {
-                    deeds.add(name(dialogAction));
+                } else if (action != null && !QUERIES.contains(action.getClass())) {
+                    deeds.add(name(action));
                 }
-                next = dialogAction == null ? null : outcome(dialogAction);
+                next = action == null ? null : outcome(action);
             }
         }
         return new Turned(replies, deeds, opened, steps, notes);
@@ -185,36 +185,36 @@ final class DialogSimulator {
         return new Candidate(String.valueOf(at.place().id().value()), at.name());
     }
 
-    private Input.Outcome outcome(DialogAction dialogAction) {
-        if (dialogAction instanceof DialogAction.OpenTicket open) {
+    private Input.Outcome outcome(DialogAction action) {
+        if (action instanceof DialogAction.OpenTicket open) {
             Map<String, String> opened = new HashMap<>(ticket(office(open)));
             opened.putAll(outcome);
             return Input.Outcome.of(opened);
         }
         Map<String, String> values = new HashMap<>();
-        if (dialogAction instanceof DialogAction.FindSimilar || dialogAction instanceof DialogAction.FindAnswer) {
+        if (action instanceof DialogAction.FindSimilar || action instanceof DialogAction.FindAnswer) {
             values.putAll(Map.of("similar.number", "", "similar.line", "", "answer", "", "answer.source", ""));
         }
-        if (dialogAction instanceof DialogAction.FindAnswer find) {
+        if (action instanceof DialogAction.FindAnswer find) {
             release.answer(find.question(), facts())
                     .ifPresent(
                             entry -> values.putAll(Map.of("answer", entry.answer(), "answer.source", entry.source())));
         }
-        if (dialogAction instanceof DialogAction.Work) {
+        if (action instanceof DialogAction.Work) {
             values.putAll(Map.of("done", "true", "lacks", ""));
         }
-        if (dialogAction instanceof DialogAction.Join
-                || dialogAction instanceof DialogAction.FindTicket
-                || dialogAction instanceof DialogAction.Work) {
+        if (action instanceof DialogAction.Join
+                || action instanceof DialogAction.FindTicket
+                || action instanceof DialogAction.Work) {
             values.putAll(ticket("幸福里物业服务中心"));
         }
         values.putAll(outcome);
-        return new Input.Outcome(values, isList(dialogAction) ? offered : List.of());
+        return new Input.Outcome(values, isList(action) ? offered : List.of());
     }
 
-    private static boolean isList(DialogAction dialogAction) {
-        return dialogAction instanceof DialogAction.FindTickets
-                || dialogAction instanceof DialogAction.Work work && work.deed().equals("list");
+    private static boolean isList(DialogAction action) {
+        return action instanceof DialogAction.FindTickets
+                || action instanceof DialogAction.Work work && work.deed().equals("list");
     }
 
     private Map<String, String> ticket(String office) {
@@ -238,21 +238,21 @@ final class DialogSimulator {
     private String office(DialogAction.OpenTicket open) {
         return open.place().isEmpty()
                 ? "社区服务中心"
-                : placeDirectory
+                : directory
                         .place(new PlaceId(Long.parseLong(open.place())))
                         .map(place -> place.office())
                         .orElse("");
     }
 
-    private static String name(DialogAction dialogAction) {
-        String name = dialogAction.getClass().getSimpleName();
-        if (dialogAction instanceof DialogAction.Rate rate) {
+    private static String name(DialogAction action) {
+        String name = action.getClass().getSimpleName();
+        if (action instanceof DialogAction.Rate rate) {
             return name + " " + rate.score();
         }
-        if (dialogAction instanceof DialogAction.Work work) {
+        if (action instanceof DialogAction.Work work) {
             return "%s %s %s".formatted(name, work.deed(), work.note()).strip();
         }
-        if (dialogAction instanceof DialogAction.Remark remark) {
+        if (action instanceof DialogAction.Remark remark) {
             return (name + " " + remark.words()).strip();
         }
         return name;

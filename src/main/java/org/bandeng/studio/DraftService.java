@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.bandeng.community.PlaceDirectory;
-import org.bandeng.community.Places;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.conversation.DialogPublisher;
 import org.bandeng.conversation.DialogRelease;
 import org.bandeng.conversation.PublishedDialogs;
@@ -40,10 +40,10 @@ class DraftService {
 
     private final PublishedDialogs dialogs;
     private final DialogPublisher publisher;
-    private final Places places;
+    private final PlaceRepository places;
     private final Clock clock;
 
-    DraftService(PublishedDialogs dialogs, DialogPublisher publisher, Places places, Clock clock) {
+    DraftService(PublishedDialogs dialogs, DialogPublisher publisher, PlaceRepository places, Clock clock) {
         this.dialogs = dialogs;
         this.publisher = publisher;
         this.places = places;

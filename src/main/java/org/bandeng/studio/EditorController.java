@@ -4,7 +4,7 @@ import java.io.UncheckedIOException;
 import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
-import org.bandeng.community.Places;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.conversation.DialogHistory;
 import org.bandeng.conversation.DialogPublisher;
 import org.bandeng.conversation.PublishedDialogs;
@@ -42,7 +42,7 @@ class EditorController {
     private final DialogPublisher publisher;
     private final PublishedDialogs dialogs;
     private final DialogHistory history;
-    private final Places places;
+    private final PlaceRepository places;
     private final Clock clock;
 
     EditorController(
@@ -50,7 +50,7 @@ class EditorController {
             DialogPublisher publisher,
             PublishedDialogs dialogs,
             DialogHistory history,
-            Places places,
+            PlaceRepository places,
             Clock clock) {
         this.drafts = drafts;
         this.publisher = publisher;

@@ -144,12 +144,12 @@ public final class EvalCommand {
                     .forEach(row -> alternatives.put(row.get("source_id"), row.get("alt_category")));
         }
         // Once for the just-in-time compiler, once with nothing remembered for the clock.
-        PlaceDirectory placeDirectory = options.containsKey("--directory")
+        PlaceDirectory directory = options.containsKey("--directory")
                 ? FileDirectory.read(Path.of(options.get("--directory")))
                 : FileDirectory.demo();
-        read(DialogRelease.read(folder), placeDirectory, rows);
+        read(DialogRelease.read(folder), directory, rows);
         DialogRelease release = DialogRelease.read(folder);
-        Reading reading = read(release, placeDirectory, rows);
+        Reading reading = read(release, directory, rows);
         report.put("messages", rows.size());
         if (rows.stream().anyMatch(row -> row.containsKey("category"))) {
             categories(rows, reading.analyses(), alternatives, report);
@@ -222,9 +222,9 @@ public final class EvalCommand {
         }
     }
 
-    private static Reading read(DialogRelease release, PlaceDirectory placeDirectory, List<Map<String, String>> rows) {
+    private static Reading read(DialogRelease release, PlaceDirectory directory, List<Map<String, String>> rows) {
         Map<String, Place> places = new HashMap<>();
-        placeDirectory.places().forEach(place -> places.put(place.fullName(), place));
+        directory.places().forEach(place -> places.put(place.fullName(), place));
         List<Analysis> analyses = new ArrayList<>();
         long[] nanos = new long[rows.size()];
         for (int i = 0; i < rows.size(); i++) {
@@ -232,7 +232,7 @@ public final class EvalCommand {
             Place within = places.get(row.getOrDefault("within", ""));
             LocalDateTime now = DetailScores.now(row);
             long begin = System.nanoTime();
-            analyses.add(release.understanding().understand(row.getOrDefault("text", ""), placeDirectory, within, now));
+            analyses.add(release.understanding().understand(row.getOrDefault("text", ""), directory, within, now));
             nanos[i] = System.nanoTime() - begin;
         }
         return new Reading(analyses, nanos);

@@ -30,13 +30,13 @@ public final class RecoveryScenarios {
     private static final String OTHER_PLACE = "3号楼1单元";
 
     private final DialogRelease release;
-    private final PlaceDirectory placeDirectory;
+    private final PlaceDirectory directory;
     private final List<Failure> failures = new ArrayList<>();
     private int played;
 
-    public RecoveryScenarios(DialogRelease release, PlaceDirectory placeDirectory) {
+    public RecoveryScenarios(DialogRelease release, PlaceDirectory directory) {
         this.release = release;
-        this.placeDirectory = placeDirectory;
+        this.directory = directory;
     }
 
     /** A repair that a script did not survive. */
@@ -73,7 +73,7 @@ public final class RecoveryScenarios {
 
     private void play(Script script) {
         DialogSimulator simulator = new DialogSimulator(
-                release, placeDirectory, new Coverage(), script.name(), "", Map.of(), List.of(), NOW);
+                release, directory, new Coverage(), script.name(), "", Map.of(), List.of(), NOW);
         Input.Words words =
                 simulator.interpreter().interpret(begins(script).orElseThrow(), "", ConversationState.EMPTY);
         simulator.take(new Input.Event("#" + script.name(), words, Map.of(), List.of()));

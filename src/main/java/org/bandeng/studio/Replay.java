@@ -34,12 +34,12 @@ final class Replay {
 
     private final DialogRelease present;
     private final DialogRelease draft;
-    private final PlaceDirectory placeDirectory;
+    private final PlaceDirectory directory;
 
-    Replay(DialogRelease present, DialogRelease draft, PlaceDirectory placeDirectory) {
+    Replay(DialogRelease present, DialogRelease draft, PlaceDirectory directory) {
         this.present = present;
         this.draft = draft;
-        this.placeDirectory = placeDirectory;
+        this.directory = directory;
     }
 
     /** One turn, as it goes now and as it would go. Personal details are taken out. */
@@ -141,14 +141,14 @@ final class Replay {
                 Result result = Engine.turn(release.scripts(), state, next, variables);
                 state = result.state();
                 told.addAll(result.replies());
-                DialogAction dialogAction = result.effect();
-                if (dialogAction instanceof DialogAction.OpenTicket open) {
+                DialogAction action = result.effect();
+                if (action instanceof DialogAction.OpenTicket open) {
                     told.add("［工单 %s：%s］"
                             .formatted(open.category(), open.summary().strip()));
-                } else if (dialogAction instanceof DialogAction.HandOver) {
+                } else if (action instanceof DialogAction.HandOver) {
                     told.add("［转人工］");
                 }
-                next = dialogAction == null ? null : outcome(dialogAction, outcomes);
+                next = action == null ? null : outcome(action, outcomes);
             }
             return String.join("\n", told);
         }
@@ -160,7 +160,7 @@ final class Replay {
             }
             return new InputInterpreter(
                             release,
-                            placeDirectory,
+                            directory,
                             home(variables),
                             LocalDateTime.parse(variables.values().get("now")))
                     .interpret(words.text(), words.tapped(), state);
@@ -170,7 +170,7 @@ final class Replay {
     private @Nullable HomeAddress home(Variables variables) {
         return variables.home() == null
                 ? null
-                : HomeAddress.at(new PlaceId(Long.parseLong(variables.home().value())), "", placeDirectory)
+                : HomeAddress.at(new PlaceId(Long.parseLong(variables.home().value())), "", directory)
                         .orElse(null);
     }
 
@@ -187,13 +187,13 @@ final class Replay {
     }
 
     /** What really came of it; where it was not done then, what usually comes of it. */
-    private static Input.Outcome outcome(DialogAction dialogAction, Map<String, List<Input.Outcome>> outcomes) {
-        List<Input.Outcome> real = outcomes.getOrDefault(dialogAction.getClass().getSimpleName(), List.of());
+    private static Input.Outcome outcome(DialogAction action, Map<String, List<Input.Outcome>> outcomes) {
+        List<Input.Outcome> real = outcomes.getOrDefault(action.getClass().getSimpleName(), List.of());
         if (!real.isEmpty()) {
             return real.remove(0);
         }
         return Input.Outcome.of(
-                dialogAction instanceof DialogAction.OpenTicket
+                action instanceof DialogAction.OpenTicket
                         ? Map.of(
                                 "ticket.number",
                                 DialogSimulator.NUMBER,

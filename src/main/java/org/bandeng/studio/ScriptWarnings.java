@@ -1,5 +1,7 @@
 package org.bandeng.studio;
 
+import org.bandeng.ticket.Routing;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -52,7 +54,7 @@ final class ScriptWarnings {
                             Problem.at(file, text, script.head().about().contains(word) ? "about:" : word, message)));
         }
         if (script.isMatter()
-                && release.routing().routes().stream()
+                && release.config(Routing.class).routes().stream()
                         .noneMatch(route -> route.categories().contains(script.name())
                                 || route.categories().isEmpty() && !Boolean.TRUE.equals(route.urgent()))) {
             warnings.add(Problem.at(

@@ -19,12 +19,12 @@ import org.jspecify.annotations.Nullable;
 public final class StoryPlayer {
 
     private final DialogRelease release;
-    private final PlaceDirectory placeDirectory;
+    private final PlaceDirectory directory;
     private final Coverage coverage;
 
-    public StoryPlayer(DialogRelease release, PlaceDirectory placeDirectory, Coverage coverage) {
+    public StoryPlayer(DialogRelease release, PlaceDirectory directory, Coverage coverage) {
         this.release = release;
-        this.placeDirectory = placeDirectory;
+        this.directory = directory;
         this.coverage = coverage;
     }
 
@@ -67,7 +67,7 @@ public final class StoryPlayer {
                     .toList();
             this.simulator = new DialogSimulator(
                     release,
-                    placeDirectory,
+                    directory,
                     coverage,
                     story.dialog(),
                     story.home(),

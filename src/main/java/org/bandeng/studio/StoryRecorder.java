@@ -34,7 +34,7 @@ final class StoryRecorder {
      */
     record Recorded(String dialog, String yaml) {}
 
-    static Recorded record(List<DialogHistory.Turn> turns, DialogRelease release, PlaceDirectory placeDirectory) {
+    static Recorded record(List<DialogHistory.Turn> turns, DialogRelease release, PlaceDirectory directory) {
         DialogHistory.Turn first = turns.get(0);
         Variables variables = first.played().facts();
         String dialog = dialogOf(first);
@@ -71,7 +71,7 @@ final class StoryRecorder {
                 Map.of(),
                 outcome,
                 told);
-        List<Story.Turn> played = new StoryPlayer(release, placeDirectory, new Coverage()).record(story);
+        List<Story.Turn> played = new StoryPlayer(release, directory, new Coverage()).record(story);
         return new Recorded(dialog, StoryWriter.file(List.of(story), List.of(played)));
     }
 

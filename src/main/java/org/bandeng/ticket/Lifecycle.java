@@ -18,18 +18,18 @@ final class Lifecycle {
      * @param command with the promise that a ticket given to somebody else has from then on
      * @throws IllegalTicketActionException if it cannot be done as the ticket stands, or not by who wants to
      */
-    Ticket after(Ticket ticket, TicketCommand ticketCommand, Instant now) {
-        TicketAction action = ticketCommand.action();
-        if (!ticket.allows(action, ticketCommand.actor())) {
-            throw new IllegalTicketActionException(ticket, action, ticketCommand.actor());
+    Ticket after(Ticket ticket, TicketCommand command, Instant now) {
+        TicketAction action = command.action();
+        if (!ticket.allows(action, command.actor())) {
+            throw new IllegalTicketActionException(ticket, action, command.actor());
         }
         TicketStatus next = action.leadsTo(ticket.status());
-        Assignment assignment = ticketCommand.assignment() == null ? ticket.assignment() : ticketCommand.assignment();
+        Assignment assignment = command.assignment() == null ? ticket.assignment() : command.assignment();
         return switch (action) {
             case ACCEPT ->
                 ticket.now(
                         next,
-                        deadlines.accepted(assignment.heldBy(taker(ticketCommand, assignment)), ticket.urgent(), now),
+                        deadlines.accepted(assignment.heldBy(taker(command, assignment)), ticket.urgent(), now),
                         null,
                         null,
                         now);
@@ -38,11 +38,11 @@ final class Lifecycle {
                         next,
                         deadlines.waits(
                                 assignment,
-                                Objects.requireNonNull(ticketCommand.waitingFor()),
-                                Objects.requireNonNull(ticketCommand.until()),
+                                Objects.requireNonNull(command.waitingFor()),
+                                Objects.requireNonNull(command.until()),
                                 now),
                         null,
-                        new OnHold(ticketCommand.waitingFor(), now),
+                        new OnHold(command.waitingFor(), now),
                         now);
             case RESUME ->
                 ticket.now(
@@ -55,24 +55,24 @@ final class Lifecycle {
                 ticket.now(
                         next,
                         deadlines.resolved(assignment, now),
-                        Objects.requireNonNullElse(ticketCommand.outcome(), Resolution.FIXED),
+                        Objects.requireNonNullElse(command.outcome(), Resolution.FIXED),
                         null,
                         now);
             case CLOSE -> {
-                Resolution end = ticketCommand.outcome() == null ? ticket.outcome() : ticketCommand.outcome();
+                Resolution end = command.outcome() == null ? ticket.outcome() : command.outcome();
                 yield ticket.now(next, deadlines.closed(assignment, end == Resolution.FIXED, now), end, null, now);
             }
             case MERGE -> merged(ticket).now(next, deadlines.closed(assignment, false, now), null, null, now);
             case WITHDRAW -> ticket.now(next, deadlines.closed(assignment, false, now), null, null, now);
             case RATE ->
-                ticketCommand.outcome() == null
+                command.outcome() == null
                         ? ticket.now(next, assignment, ticket.outcome(), null, now)
-                        : ticket.now(next, deadlines.closed(assignment, true, now), ticketCommand.outcome(), null, now);
+                        : ticket.now(next, deadlines.closed(assignment, true, now), command.outcome(), null, now);
             case REMIND -> ticket.now(next, assignment.reminded(), ticket.outcome(), ticket.waiting(), now);
             case DISPATCH, DECLINE, ESCALATE, REOPEN ->
-                ticket.now(next, handedOn(ticket, ticketCommand), null, null, now);
+                ticket.now(next, handedOn(ticket, command), null, null, now);
             case RELOCATE, RECATEGORIZE ->
-                ticketCommand.assignment() == null
+                command.assignment() == null
                         ? ticket.now(next, assignment, ticket.outcome(), ticket.waiting(), now)
                         : ticket.now(TicketStatus.DISPATCHED, assignment, null, null, now);
             default -> ticket.now(next, assignment, ticket.outcome(), ticket.waiting(), now);
@@ -80,10 +80,10 @@ final class Lifecycle {
     }
 
     /** Who hands an emergency on before it is due gives nobody more time. */
-    private static Assignment handedOn(Ticket ticket, TicketCommand ticketCommand) {
-        Assignment assignment = Objects.requireNonNull(ticketCommand.assignment());
-        boolean byHand = ticketCommand.action() == TicketAction.DISPATCH
-                && ticketCommand.actor().kind() != Actor.Kind.SYSTEM;
+    private static Assignment handedOn(Ticket ticket, TicketCommand command) {
+        Assignment assignment = Objects.requireNonNull(command.assignment());
+        boolean byHand = command.action() == TicketAction.DISPATCH
+                && command.actor().kind() != Actor.Kind.SYSTEM;
         boolean accepting = ticket.status() == TicketStatus.OPENED || ticket.status() == TicketStatus.DISPATCHED;
         return ticket.urgent() && byHand && accepting ? assignment.noLaterThan(ticket.assignment()) : assignment;
     }
@@ -93,12 +93,12 @@ final class Lifecycle {
         return ticket;
     }
 
-    private static org.bandeng.community.StaffId taker(TicketCommand ticketCommand, Assignment assignment) {
-        return ticketCommand.assignee() != null
-                ? ticketCommand.assignee()
+    private static org.bandeng.community.StaffId taker(TicketCommand command, Assignment assignment) {
+        return command.assignee() != null
+                ? command.assignee()
                 : Objects.requireNonNull(
-                        ticketCommand.actor().staff() != null
-                                ? ticketCommand.actor().staff()
+                        command.actor().staff() != null
+                                ? command.actor().staff()
                                 : assignment.assignee(),
                         "Somebody must accept it");
     }

@@ -9,7 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.PlaceId;
-import org.bandeng.community.Places;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Scope;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.ValidationException;
@@ -25,12 +25,12 @@ public class PlannedTicketService {
     private static final LocalTime END_OF_WORK = LocalTime.of(18, 0);
 
     private final TicketService service;
-    private final Tickets tickets;
+    private final TicketRepository tickets;
     private final PhoneContacts contacts;
-    private final Places places;
+    private final PlaceRepository places;
     private final Clock clock;
 
-    PlannedTicketService(TicketService service, Tickets tickets, PhoneContacts contacts, Places places, Clock clock) {
+    PlannedTicketService(TicketService service, TicketRepository tickets, PhoneContacts contacts, PlaceRepository places, Clock clock) {
         this.service = service;
         this.tickets = tickets;
         this.contacts = contacts;
@@ -77,7 +77,7 @@ public class PlannedTicketService {
     public Mono<Void> resolve(List<TicketNumber> numbers, StaffId staff, String result) {
         Actor actor = Actor.staff(staff);
         return Flux.fromIterable(numbers)
-                .concatMap(tickets::numbered)
+                .concatMap(tickets::byNumber)
                 .filter(ticket -> ticket.status().isOpen())
                 .concatMap(ticket -> (ticket.allows(TicketAction.ACCEPT)
                                 ? service.change(
@@ -97,7 +97,7 @@ public class PlannedTicketService {
     public Mono<List<Ticket>> findAll(List<Long> numbers, Scope scope) {
         return Flux.fromIterable(numbers)
                 .concatMap(number -> Mono.justOrEmpty(TicketNumber.parse(number.toString()))
-                        .flatMap(tickets::numbered)
+                        .flatMap(tickets::byNumber)
                         .filter(ticket -> scope.contains(ticket.place())
                                 && !(ticket.urgent() && ticket.status().isOpen()))
                         .switchIfEmpty(Mono.error(() -> new ValidationException("tickets", "tickets"))))

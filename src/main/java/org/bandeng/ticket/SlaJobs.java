@@ -4,7 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.time.Duration;
 import java.time.Instant;
-import org.bandeng.community.Residents;
+import org.bandeng.community.ResidentRepository;
 import org.bandeng.data.DueJob;
 import org.bandeng.data.Rows;
 import org.bandeng.live.ChangeFeed;
@@ -31,24 +31,24 @@ public class SlaJobs {
     private final Cache<TicketNumber, Boolean> failed =
             Caffeine.newBuilder().expireAfterWrite(Duration.ofMinutes(1)).build();
 
-    private final Tickets tickets;
-    private final TicketService desk;
-    private final Residents residents;
+    private final TicketRepository tickets;
+    private final TicketService ticketService;
+    private final ResidentRepository residents;
     private final RoutingRules rules;
     private final ResolutionFeedback resolutionFeedback;
     private final ChangeFeed live;
     private final TransactionalOperator transaction;
 
     SlaJobs(
-            Tickets tickets,
-            TicketService desk,
-            Residents residents,
+            TicketRepository tickets,
+            TicketService ticketService,
+            ResidentRepository residents,
             RoutingRules rules,
             ResolutionFeedback resolutionFeedback,
             ChangeFeed live,
             TransactionalOperator transaction) {
         this.tickets = tickets;
-        this.desk = desk;
+        this.ticketService = ticketService;
         this.residents = residents;
         this.rules = rules;
         this.resolutionFeedback = resolutionFeedback;
@@ -59,7 +59,7 @@ public class SlaJobs {
     /** Does whatever is due now. */
     @DueJob
     public Mono<Void> run() {
-        return Mono.defer(() -> tickets.withTimeUp(desk.now(), failed.asMap().keySet(), AT_ONCE)
+        return Mono.defer(() -> tickets.withTimeUp(ticketService.now(), failed.asMap().keySet(), AT_ONCE)
                         .transform(Rows::readAll)
                         .concatMap(number -> ring(number).onErrorResume(problem -> {
                             LOG.warn("What is due for ticket {} could not be done, trying again", number, problem);
@@ -75,19 +75,19 @@ public class SlaJobs {
 
     private Mono<Ticket> ring(TicketNumber number) {
         return transaction
-                .transactional(tickets.numbered(number)
+                .transactional(tickets.byNumber(number)
                         .flatMap(ticket -> residents.tryLock(ticket.resident()))
                         // Whoever had it before may have done it.
-                        .flatMap(locked -> tickets.numbered(number))
+                        .flatMap(locked -> tickets.byNumber(number))
                         .flatMap(this::due)
-                        .flatMap(due -> desk.settle(due.ticket(), due.command())))
+                        .flatMap(due -> ticketService.applyDecided(due.ticket(), due.command())))
                 .flatMap(ticket -> live.changed(ticket.resident()).thenReturn(ticket));
     }
 
     private record Due(Ticket ticket, TicketCommand command) {}
 
     private Mono<Due> due(Ticket ticket) {
-        Instant now = desk.now();
+        Instant now = ticketService.now();
         Instant due = ticket.dueAt();
         if (due != null && !due.isAfter(now)) {
             return overdue(ticket).map(ticketCommand -> new Due(ticket, ticketCommand));
@@ -103,8 +103,8 @@ public class SlaJobs {
 
     private Mono<TicketCommand> overdue(Ticket ticket) {
         return switch (ticket.status()) {
-            case OPENED, DISPATCHED -> desk.onward(ticket, ChangeReason.NOT_ACCEPTED);
-            case ACCEPTED, IN_PROGRESS -> desk.onward(ticket, ChangeReason.NOT_RESOLVED);
+            case OPENED, DISPATCHED -> ticketService.escalateOrReassign(ticket, ChangeReason.NOT_ACCEPTED);
+            case ACCEPTED, IN_PROGRESS -> ticketService.escalateOrReassign(ticket, ChangeReason.NOT_RESOLVED);
             case WAITING -> Mono.just(system(TicketAction.RESUME, ChangeReason.WAITED_LONG_ENOUGH));
             case RESOLVED -> resolutionFeedback.of(ticket).map(tally -> atLast(ticket, tally));
             case CLOSED, WITHDRAWN, MERGED -> Mono.empty();

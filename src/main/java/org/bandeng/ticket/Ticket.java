@@ -65,7 +65,7 @@ public record Ticket(
     }
 
     /** As it is told to somebody whose door it is not at. */
-    public Ticket toldAs(String otherPlaceText) {
+    public Ticket withPlaceText(String otherPlaceText) {
         return located(place, otherPlaceText);
     }
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Which tickets a list shows; null and empty mean any.
  *
  * @param view which part of them
- * @param sight what who looks sees at all
+ * @param visibility what who looks sees at all
  * @param assignee who has it
  * @param places where it is
  * @param mark the worst mark that it got
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record TicketFilter(
         View view,
-        TicketVisibility sight,
+        TicketVisibility visibility,
         @Nullable TicketStatus status,
         String category,
         @Nullable StaffId assignee,
@@ -67,15 +67,15 @@ public record TicketFilter(
     }
 
     /** Begins with a part of what somebody sees. */
-    public static Builder in(View view, TicketVisibility ticketVisibility) {
-        return new Builder(view, ticketVisibility);
+    public static Builder in(View view, TicketVisibility visibility) {
+        return new Builder(view, visibility);
     }
 
     /** Adds what is asked for. */
     public static final class Builder {
 
         private final View view;
-        private final TicketVisibility ticketVisibility;
+        private final TicketVisibility visibility;
         private @Nullable TicketStatus status;
         private String category = "";
         private @Nullable StaffId assignee;
@@ -90,9 +90,9 @@ public record TicketFilter(
         private boolean byReporter;
         private boolean byDeadline;
 
-        private Builder(View view, TicketVisibility ticketVisibility) {
+        private Builder(View view, TicketVisibility visibility) {
             this.view = view;
-            this.ticketVisibility = ticketVisibility;
+            this.visibility = visibility;
             this.byDeadline = view.isAboutTime();
         }
 
@@ -162,7 +162,7 @@ public record TicketFilter(
         public TicketFilter build() {
             return new TicketFilter(
                     view,
-                    ticketVisibility,
+                    visibility,
                     status,
                     category,
                     assignee,

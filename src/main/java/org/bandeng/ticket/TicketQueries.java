@@ -194,8 +194,8 @@ public class TicketQueries {
         if (!whatever || filter.byDeadline()) {
             conditions.add("open");
         }
-        part(filter.view(), filter.sight(), conditions, values);
-        seenBy(filter.sight(), conditions, values);
+        part(filter.view(), filter.visibility(), conditions, values);
+        seenBy(filter.visibility(), conditions, values);
         Scope places = filter.places();
         if (places != null && !places.isEverywhere()) {
             conditions.add("place_id = any(:places)");
@@ -239,7 +239,7 @@ public class TicketQueries {
 
     private void part(
             TicketFilter.View view,
-            TicketVisibility ticketVisibility,
+            TicketVisibility visibility,
             List<String> conditions,
             Map<String, Object> values) {
         switch (view) {
@@ -259,21 +259,21 @@ public class TicketQueries {
                 conditions.add("id in (select ticket_id from ticket_mention where staff_id = :called)");
                 values.put(
                         "called",
-                        ticketVisibility.staff() == null
+                        visibility.staff() == null
                                 ? 0L
-                                : ticketVisibility.staff().value());
+                                : visibility.staff().value());
             }
         }
     }
 
     /** Whatever somebody has themselves they see, wherever it is. */
-    private static void seenBy(TicketVisibility ticketVisibility, List<String> conditions, Map<String, Object> values) {
-        if (ticketVisibility.scope().isEverywhere()) {
+    private static void seenBy(TicketVisibility visibility, List<String> conditions, Map<String, Object> values) {
+        if (visibility.scope().isEverywhere()) {
             return;
         }
-        StaffId staff = ticketVisibility.staff();
+        StaffId staff = visibility.staff();
         conditions.add(staff == null ? "place_id = any(:seen)" : "(place_id = any(:seen) or assignee_id = :me)");
-        values.put("seen", ticketVisibility.scope().ids());
+        values.put("seen", visibility.scope().ids());
         if (staff != null) {
             values.put("me", staff.value());
         }

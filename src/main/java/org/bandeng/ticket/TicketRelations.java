@@ -10,13 +10,13 @@ import reactor.core.publisher.Mono;
 @Service
 public class TicketRelations {
 
-    private final TicketService desk;
+    private final TicketService ticketService;
     private final TicketStore store;
-    private final Tickets tickets;
+    private final TicketRepository tickets;
     private final TransactionalOperator transaction;
 
-    TicketRelations(TicketService desk, TicketStore store, Tickets tickets, TransactionalOperator transaction) {
-        this.desk = desk;
+    TicketRelations(TicketService ticketService, TicketStore store, TicketRepository tickets, TransactionalOperator transaction) {
+        this.ticketService = ticketService;
         this.store = store;
         this.tickets = tickets;
         this.transaction = transaction;
@@ -31,14 +31,14 @@ public class TicketRelations {
      */
     public Mono<Ticket> merge(TicketNumber number, int version, TicketNumber into, StaffId staff) {
         Actor who = Actor.staff(staff);
-        return transaction.transactional(desk.locked(into).flatMap(other -> {
+        return transaction.transactional(ticketService.locked(into).flatMap(other -> {
             TicketCommand merge = TicketCommand.of(TicketAction.MERGE, who, "→ " + into);
             if (number.equals(into) || !other.allows(TicketAction.JOIN)) {
                 return Mono.error(new IllegalTicketActionException(other, TicketAction.MERGE, who));
             }
-            return desk.changed(number, version, ticket -> desk.apply(ticket.mergedInto(other.id()), merge))
-                    .flatMap(merged -> store.followToo(merged, other, desk.now())
-                            .then(desk.change(into, TicketCommand.of(TicketAction.LINK, who, "← " + number))));
+            return ticketService.changed(number, version, ticket -> ticketService.apply(ticket.mergedInto(other.id()), merge))
+                    .flatMap(merged -> store.followToo(merged, other, ticketService.now())
+                            .then(ticketService.change(into, TicketCommand.of(TicketAction.LINK, who, "← " + number))));
         }));
     }
 
@@ -49,7 +49,7 @@ public class TicketRelations {
      * @return the second ticket
      */
     public Mono<Ticket> split(TicketNumber number, NewTicket matter, StaffId staff) {
-        return transaction.transactional(desk.open(matter, Actor.staff(staff))
+        return transaction.transactional(ticketService.open(matter, Actor.staff(staff))
                 .flatMap(second -> tie(number, second.number(), staff).thenReturn(second)));
     }
 
@@ -64,10 +64,10 @@ public class TicketRelations {
 
     private Mono<Ticket> tie(TicketNumber one, TicketNumber other, StaffId staff) {
         Actor who = Actor.staff(staff);
-        return Mono.zip(tickets.numbered(one), tickets.numbered(other))
-                .flatMap(both -> store.link(both.getT1().id(), both.getT2().id(), desk.now())
-                        .then(desk.change(other, TicketCommand.of(TicketAction.LINK, who, "— " + one)))
-                        .then(desk.change(one, TicketCommand.of(TicketAction.LINK, who, "— " + other))));
+        return Mono.zip(tickets.byNumber(one), tickets.byNumber(other))
+                .flatMap(both -> store.link(both.getT1().id(), both.getT2().id(), ticketService.now())
+                        .then(ticketService.change(other, TicketCommand.of(TicketAction.LINK, who, "— " + one)))
+                        .then(ticketService.change(one, TicketCommand.of(TicketAction.LINK, who, "— " + other))));
     }
 
     /**
@@ -84,10 +84,10 @@ public class TicketRelations {
                 .distinct()
                 .limit(Labels.MOST_TAGS)
                 .toList();
-        return desk.changed(
+        return ticketService.changed(
                 number,
                 version,
-                ticket -> desk.apply(
+                ticket -> ticketService.apply(
                         ticket.labelled(new Labels(ticket.labels().priority(), clean)),
                         TicketCommand.of(TicketAction.TAG, Actor.staff(staff), String.join("，", clean))
                                 .inPrivate()));
@@ -95,10 +95,10 @@ public class TicketRelations {
 
     /** Says how early a ticket comes among others, as {@link #tag}. */
     public Mono<Ticket> prioritize(TicketNumber number, int version, Labels.Priority priority, StaffId staff) {
-        return desk.changed(
+        return ticketService.changed(
                 number,
                 version,
-                ticket -> desk.apply(
+                ticket -> ticketService.apply(
                         ticket.labelled(new Labels(priority, ticket.labels().tags())),
                         TicketCommand.of(TicketAction.PRIORITIZE, Actor.staff(staff), priority.code())
                                 .inPrivate()));

@@ -9,9 +9,9 @@ import java.util.function.Function;
 import org.bandeng.community.AreaRoles;
 import org.bandeng.community.CommunityProperties;
 import org.bandeng.community.PlaceId;
-import org.bandeng.community.Places;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.ResidentId;
-import org.bandeng.community.Residents;
+import org.bandeng.community.ResidentRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.ticket.AssignmentPolicy.Matter;
@@ -29,10 +29,10 @@ import reactor.core.publisher.Mono;
 @Service
 public class TicketService {
 
-    private final Tickets tickets;
+    private final TicketRepository tickets;
     private final TicketStore store;
-    private final Residents residents;
-    private final Places places;
+    private final ResidentRepository residents;
+    private final PlaceRepository places;
     private final AreaRoles areaRoles;
     private final RoutingRules rules;
     private final ObjectProvider<ResolutionPhotos> proof;
@@ -42,10 +42,10 @@ public class TicketService {
     private final Clock clock;
 
     TicketService(
-            Tickets tickets,
+            TicketRepository tickets,
             TicketStore store,
-            Residents residents,
-            Places places,
+            ResidentRepository residents,
+            PlaceRepository places,
             AreaRoles areaRoles,
             RoutingRules rules,
             ObjectProvider<ResolutionPhotos> proof,
@@ -220,9 +220,9 @@ public class TicketService {
 
     /** The ticket as it is once nobody else changes anything of its resident's. */
     Mono<Ticket> locked(TicketNumber number) {
-        return tickets.numbered(number)
+        return tickets.byNumber(number)
                 .flatMap(ticket -> residents.lock(ticket.resident()))
-                .then(Mono.defer(() -> tickets.numbered(number)));
+                .then(Mono.defer(() -> tickets.byNumber(number)));
     }
 
     /** Checks first, so that what is not possible is refused whoever could have it then. */
@@ -301,22 +301,22 @@ public class TicketService {
     }
 
     /** What becomes of a ticket that stalled: the next in line, else the next level, else they are told that it is overdue. */
-    Mono<TicketCommand> onward(Ticket ticket, ChangeReason changeReason) {
+    Mono<TicketCommand> escalateOrReassign(Ticket ticket, ChangeReason changeReason) {
         return Mono.zip(dispatching(), store.askedAt(ticket)).map(both -> {
             AssignmentPolicy assignmentPolicy = both.getT1();
             // Nobody is asked in the place of one who has accepted: then it climbs.
             Optional<Assignment> next = ticket.status() == TicketStatus.DISPATCHED
                     ? assignmentPolicy.next(ticket, both.getT2())
                     : Optional.empty();
-            return next.map(assignment -> onward(TicketAction.DISPATCH, assignment))
+            return next.map(assignment -> escalateOrReassign(TicketAction.DISPATCH, assignment))
                     .or(() ->
-                            assignmentPolicy.above(ticket).map(assignment -> onward(TicketAction.ESCALATE, assignment)))
-                    .orElseGet(() -> onward(TicketAction.OVERDUE, assignmentPolicy.again(ticket)))
+                            assignmentPolicy.above(ticket).map(assignment -> escalateOrReassign(TicketAction.ESCALATE, assignment)))
+                    .orElseGet(() -> escalateOrReassign(TicketAction.OVERDUE, assignmentPolicy.again(ticket)))
                     .because(changeReason);
         });
     }
 
-    private static TicketCommand onward(TicketAction action, Assignment assignment) {
+    private static TicketCommand escalateOrReassign(TicketAction action, Assignment assignment) {
         return TicketCommand.of(action, Actor.SYSTEM, assignment.office()).promising(assignment);
     }
 
@@ -325,7 +325,7 @@ public class TicketService {
      *
      * @return the ticket after it; empty if it leads to nothing yet
      */
-    public Mono<Ticket> weigh(TicketNumber number, ResolutionFeedback.Tally tally) {
+    public Mono<Ticket> applyFeedback(TicketNumber number, ResolutionFeedback.Tally tally) {
         int share = rules.routing().after().share();
         return transaction.transactional(locked(number).flatMap(ticket -> {
             if (tally.refutes(share) && ticket.allows(TicketAction.REOPEN)) {
@@ -343,7 +343,7 @@ public class TicketService {
     }
 
     /** Carries out what is decided already, in the transaction of who decided it. */
-    Mono<Ticket> settle(Ticket ticket, TicketCommand ticketCommand) {
+    Mono<Ticket> applyDecided(Ticket ticket, TicketCommand ticketCommand) {
         return ticketCommand.assignment() == null ? carryOut(ticket, ticketCommand) : apply(ticket, ticketCommand);
     }
 

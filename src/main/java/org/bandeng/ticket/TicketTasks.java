@@ -21,13 +21,13 @@ public class TicketTasks implements TicketListener {
             "select id, ticket_id, kind, title, office, assignee_id, not_by, due_at, done_at, done_by, result from ticket_task ";
 
     private final DatabaseClient database;
-    private final ObjectProvider<TicketService> desk;
+    private final ObjectProvider<TicketService> ticketService;
     private final TransactionalOperator transaction;
 
-    /** @param desk looked up late, because the desk in turn tells this listener */
-    TicketTasks(DatabaseClient database, ObjectProvider<TicketService> desk, TransactionalOperator transaction) {
+    /** @param ticketService looked up late, because the desk in turn tells this listener */
+    TicketTasks(DatabaseClient database, ObjectProvider<TicketService> ticketService, TransactionalOperator transaction) {
         this.database = database;
-        this.desk = desk;
+        this.ticketService = ticketService;
         this.transaction = transaction;
     }
 
@@ -47,7 +47,7 @@ public class TicketTasks implements TicketListener {
      */
     public Mono<Ticket> add(
             TicketNumber number, String title, String office, @Nullable StaffId assignee, StaffId staff) {
-        return transaction.transactional(desk.getObject()
+        return transaction.transactional(ticketService.getObject()
                 .change(number, TicketCommand.of(TicketAction.ADD_TASK, Actor.staff(staff), office + "：" + title))
                 .flatMap(ticket -> insert(
                                 ticket,
@@ -73,7 +73,7 @@ public class TicketTasks implements TicketListener {
                         where k.id = t.ticket_id and k.number = :number and t.id = :task and t.done_at is null
                           and t.not_by is distinct from :staff
                         returning t.kind, t.title""")
-                .bind("now", desk.getObject().now())
+                .bind("now", ticketService.getObject().now())
                 .bind("staff", staff.value())
                 .bind("result", result)
                 .bind("number", number.value())
@@ -86,7 +86,7 @@ public class TicketTasks implements TicketListener {
                                 Actor.staff(staff),
                                 row.get("title", String.class) + "：" + result))
                 .one()
-                .flatMap(ticketCommand -> desk.getObject().change(number, ticketCommand)));
+                .flatMap(command -> ticketService.getObject().change(number, command)));
     }
 
     /** Whoever was not content is rung up, by another than the one who had it. */

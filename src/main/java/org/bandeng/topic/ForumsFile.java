@@ -1,5 +1,7 @@
 package org.bandeng.topic;
 
+import java.util.Set;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -44,7 +46,7 @@ public final class ForumsFile implements FeatureFile<Forums> {
     }
 
     @Override
-    public Forums read(String name, String text, List<Problem> problems) {
+    public Forums read(String name, String text, Set<String> categories, List<Problem> problems) {
         YamlFile file = new YamlFile(name);
         Forums forums = file.read(text).map(new ForumsFile()::forums).orElse(Forums.DEFAULT);
         problems.addAll(file.problems());

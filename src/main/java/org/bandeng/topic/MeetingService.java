@@ -15,8 +15,8 @@ import org.bandeng.community.AreaRoles;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceId;
-import org.bandeng.community.Places;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.PlaceRepository;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.conversation.PublishedDialogs;
@@ -52,9 +52,9 @@ public class MeetingService implements JobHandler {
     private final ParticipantRepository participants;
     private final TopicNotifications notices;
     private final NotificationService notifications;
-    private final StaffAccounts staff;
+    private final StaffRepository staff;
     private final AreaRoles roles;
-    private final Places places;
+    private final PlaceRepository places;
     private final PhoneContacts contacts;
     private final TicketService tickets;
     private final PublishedDialogs dialogs;
@@ -66,9 +66,9 @@ public class MeetingService implements JobHandler {
             ParticipantRepository participants,
             TopicNotifications notices,
             NotificationService notifications,
-            StaffAccounts staff,
+            StaffRepository staff,
             AreaRoles roles,
-            Places places,
+            PlaceRepository places,
             PhoneContacts contacts,
             TicketService tickets,
             PublishedDialogs dialogs,

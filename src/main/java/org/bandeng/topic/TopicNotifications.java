@@ -16,7 +16,7 @@ import org.bandeng.notification.Notice;
 import org.bandeng.notification.NotificationService;
 import org.bandeng.poll.Poll;
 import org.bandeng.poll.PollRepository;
-import org.bandeng.ticket.Tickets;
+import org.bandeng.ticket.TicketRepository;
 import org.bandeng.understanding.PersonalData;
 import org.bandeng.web.PublicAddress;
 import org.springframework.stereotype.Component;
@@ -34,7 +34,7 @@ public class TopicNotifications {
     private final TopicRepository topics;
     private final ParticipantRepository participants;
     private final PollRepository polls;
-    private final Tickets tickets;
+    private final TicketRepository tickets;
     private final PublishedDialogs dialogs;
     private final PublicAddress address;
     private final Clock clock;
@@ -44,7 +44,7 @@ public class TopicNotifications {
             TopicRepository topics,
             ParticipantRepository participants,
             PollRepository polls,
-            Tickets tickets,
+            TicketRepository tickets,
             PublishedDialogs dialogs,
             PublicAddress address,
             Clock clock) {
@@ -138,7 +138,7 @@ public class TopicNotifications {
     /** The reporters and the participants of a topic. */
     private Flux<ResidentId> involved(Topic topic) {
         return topics.reports(topic.id())
-                .concatMap(tickets::numbered)
+                .concatMap(tickets::byNumber)
                 .concatMap(tickets::reportersOf)
                 .concatWith(participants.of(topic.id()).mapNotNull(Participant::residentId))
                 .distinct();

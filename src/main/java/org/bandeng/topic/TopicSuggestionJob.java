@@ -5,11 +5,11 @@ import java.time.Instant;
 import java.util.Optional;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
-import org.bandeng.community.Places;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.data.Rows;
 import org.bandeng.data.Sql;
 import org.bandeng.issue.Issue;
-import org.bandeng.issue.Issues;
+import org.bandeng.issue.IssueRepository;
 import org.bandeng.ticket.Ticket;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
@@ -22,19 +22,19 @@ class TopicSuggestionJob {
 
     private static final int HOTTEST = 50;
 
-    private final Issues issues;
+    private final IssueRepository issues;
     private final TopicRepository topics;
     private final TopicNotifications notices;
-    private final Places places;
+    private final PlaceRepository places;
     private final Sql sql;
     private final TransactionalOperator transaction;
     private final Clock clock;
 
     TopicSuggestionJob(
-            Issues issues,
+            IssueRepository issues,
             TopicRepository topics,
             TopicNotifications notices,
-            Places places,
+            PlaceRepository places,
             Sql sql,
             TransactionalOperator transaction,
             Clock clock) {

@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
-import org.bandeng.community.Places;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Scopes;
 import org.bandeng.conversation.PublishedDialogs;
 import org.bandeng.data.ValidationException;
@@ -30,10 +30,10 @@ class FormAdvice implements WebFluxConfigurer, HandlerMethodArgumentResolver {
     private static final Pattern PAGE = Pattern.compile("/inbox/[a-z]+(?:/[0-9]+)?");
 
     private final Scopes scopes;
-    private final Places places;
+    private final PlaceRepository places;
     private final PublishedDialogs dialogs;
 
-    FormAdvice(Scopes scopes, Places places, PublishedDialogs dialogs) {
+    FormAdvice(Scopes scopes, PlaceRepository places, PublishedDialogs dialogs) {
         this.scopes = scopes;
         this.places = places;
         this.dialogs = dialogs;

@@ -169,17 +169,17 @@ public final class ExampleUnderstanding implements Understanding {
     }
 
     @Override
-    public PlaceReading place(String words, PlaceDirectory placeDirectory) {
-        return new PlaceReader(named(placeDirectory)).read(head(words), null);
+    public PlaceReading place(String words, PlaceDirectory directory) {
+        return new PlaceReader(named(directory)).read(head(words), null);
     }
 
     @Override
-    public PlaceReading at(Position position, PlaceDirectory placeDirectory) {
-        return new PlaceReader(named(placeDirectory)).at(position);
+    public PlaceReading at(Position position, PlaceDirectory directory) {
+        return new PlaceReader(named(directory)).at(position);
     }
 
-    private PlaceDirectory named(PlaceDirectory placeDirectory) {
-        return taught.aliases().isEmpty() ? placeDirectory : directories.get(placeDirectory);
+    private PlaceDirectory named(PlaceDirectory directory) {
+        return taught.aliases().isEmpty() ? directory : directories.get(directory);
     }
 
     @Override
@@ -198,14 +198,14 @@ public final class ExampleUnderstanding implements Understanding {
     }
 
     @Override
-    public Analysis understand(String words, PlaceDirectory placeDirectory, @Nullable Place within, LocalDateTime now) {
+    public Analysis understand(String words, PlaceDirectory directory, @Nullable Place within, LocalDateTime now) {
         String head = head(words);
         Categorizer.Guesses guesses = guesses(words);
         EmergencyDetector.Danger danger = EmergencyDetector.shipped().in(words);
         return new Analysis(
                 guesses.guesses(),
                 guesses.stage(),
-                new PlaceReader(named(placeDirectory)).read(head, within),
+                new PlaceReader(named(directory)).read(head, within),
                 new TimeReader(now, head).read().orElse(null),
                 danger.kind(),
                 danger.probability(),

@@ -68,13 +68,13 @@ public record LearnedExamples(List<Example> examples, List<Alias> aliases) {
     }
 
     /** The directory with the names that were taught. */
-    PlaceDirectory with(PlaceDirectory placeDirectory) {
+    PlaceDirectory with(PlaceDirectory directory) {
         if (aliases.isEmpty()) {
-            return placeDirectory;
+            return directory;
         }
         Map<String, PlaceId> names = new LinkedHashMap<>();
         aliases.forEach(alias -> names.put(alias.name(), alias.place()));
-        Collection<Place> places = placeDirectory.places();
+        Collection<Place> places = directory.places();
         return new PlaceDirectory(
                 places.stream()
                         .map(place -> place.with(Stream.concat(
@@ -85,6 +85,6 @@ public record LearnedExamples(List<Example> examples, List<Alias> aliases) {
                                 .distinct()
                                 .toList()))
                         .toList(),
-                placeDirectory.grids());
+                directory.grids());
     }
 }

@@ -39,9 +39,9 @@ final class PlaceNames {
     private final Map<String, List<Place>> buildings = new HashMap<>();
     private final Map<Place, List<Place>> inside = new HashMap<>();
 
-    PlaceNames(PlaceDirectory placeDirectory) {
-        for (Place place : placeDirectory.places()) {
-            placeDirectory
+    PlaceNames(PlaceDirectory directory) {
+        for (Place place : directory.places()) {
+            directory
                     .place(place.parent() == null ? place.id() : place.parent())
                     .ifPresent(parent -> inside.computeIfAbsent(parent, key -> new ArrayList<>())
                             .add(place));

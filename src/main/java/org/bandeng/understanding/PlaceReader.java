@@ -42,12 +42,12 @@ final class PlaceReader {
     private static final LoadingCache<PlaceDirectory, PlaceNames> NAMES =
             Caffeine.newBuilder().weakKeys().build(PlaceNames::new);
 
-    private final PlaceDirectory placeDirectory;
+    private final PlaceDirectory directory;
     private final PlaceNames names;
 
-    PlaceReader(PlaceDirectory placeDirectory) {
-        this.placeDirectory = placeDirectory;
-        this.names = NAMES.get(placeDirectory);
+    PlaceReader(PlaceDirectory directory) {
+        this.directory = directory;
+        this.names = NAMES.get(directory);
     }
 
     /** @param within the place that the conversation spoke of; null: none */
@@ -123,7 +123,7 @@ final class PlaceReader {
         Set<Place> beside = parts.building().isEmpty()
                 ? Set.of()
                 : names.buildings(parts.building()).stream()
-                        .map(placeDirectory::compoundOf)
+                        .map(directory::compoundOf)
                         .collect(Collectors.toSet());
         List<Place> near = in(spots, List.copyOf(beside));
         return preferring(near.isEmpty() ? spots : near, within);
@@ -131,7 +131,7 @@ final class PlaceReader {
 
     private List<Place> in(List<Place> places, List<Place> compounds) {
         return places.stream()
-                .filter(place -> compounds.stream().anyMatch(compound -> placeDirectory.isWithin(place, compound)))
+                .filter(place -> compounds.stream().anyMatch(compound -> directory.isWithin(place, compound)))
                 .toList();
     }
 
@@ -140,7 +140,7 @@ final class PlaceReader {
         if (within == null) {
             return places;
         }
-        List<Place> near = in(places, List.of(placeDirectory.compoundOf(within)));
+        List<Place> near = in(places, List.of(directory.compoundOf(within)));
         return near.isEmpty() ? places : near;
     }
 
@@ -181,7 +181,7 @@ final class PlaceReader {
         return switch (within.kind()) {
             case BUILDING -> List.of(within);
             case UNIT ->
-                Optional.ofNullable(within.parent()).flatMap(placeDirectory::place).stream()
+                Optional.ofNullable(within.parent()).flatMap(directory::place).stream()
                         .toList();
             case COMPOUND, SPOT -> List.of();
         };
@@ -204,7 +204,7 @@ final class PlaceReader {
 
     /** The place at a shared position; several if it could be any of them, none if nothing is near. */
     PlaceReading at(Position position) {
-        List<Place> near = placeDirectory.nearest(position).stream()
+        List<Place> near = directory.nearest(position).stream()
                 .filter(place -> place.kind() != Place.Kind.COMPOUND)
                 .filter(place -> metres(place, position) <= NEAR_METRES)
                 .limit(MOST_NEAR)

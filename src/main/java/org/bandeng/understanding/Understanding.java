@@ -21,7 +21,7 @@ public interface Understanding {
      * @param within a place already named, in whose light 2单元 alone makes sense; null: none
      * @param now when they were said, in the community's zone
      */
-    Analysis understand(String words, PlaceDirectory placeDirectory, @Nullable Place within, LocalDateTime now);
+    Analysis understand(String words, PlaceDirectory directory, @Nullable Place within, LocalDateTime now);
 
     /** What words are about, whoever says them and wherever: all categories, the most probable first. */
     List<Analysis.Guess> categories(String words);
@@ -51,10 +51,10 @@ public interface Understanding {
     String alarm(String words, double certainty);
 
     /** The place that words name, whatever was spoken of before. */
-    PlaceReading place(String words, PlaceDirectory placeDirectory);
+    PlaceReading place(String words, PlaceDirectory directory);
 
     /** The place at a position that somebody shared; several if it could be any of them, none if nothing is near. */
-    PlaceReading at(Position position, PlaceDirectory placeDirectory);
+    PlaceReading at(Position position, PlaceDirectory directory);
 
     /**
      * Reads or trains its models, so that nobody's message has to wait for it. Training takes some seconds of one core.

@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.data.JobHandler;
@@ -44,14 +44,14 @@ public class VisitService implements JobHandler {
 
     private final VisitRepository visits;
     private final NotificationService notifications;
-    private final StaffAccounts staff;
+    private final StaffRepository staff;
     private final JobScheduler scheduler;
     private final Clock clock;
 
     VisitService(
             VisitRepository visits,
             NotificationService notifications,
-            StaffAccounts staff,
+            StaffRepository staff,
             JobScheduler scheduler,
             Clock clock) {
         this.visits = visits;

@@ -8,7 +8,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffMember;
 import org.bandeng.embedded.CannotStartException;
 import org.springframework.beans.factory.annotation.Value;
@@ -33,13 +33,13 @@ public class FirstAccount {
 
     private static final int LENGTH = 12;
 
-    private final StaffAccounts accounts;
+    private final StaffRepository accounts;
     private final PasswordEncoder encoder;
     private final AdminProperties properties;
     private final Path file;
 
     FirstAccount(
-            StaffAccounts accounts,
+            StaffRepository accounts,
             PasswordEncoder encoder,
             AdminProperties properties,
             @Value("${bandeng.data-dir}") Path dataDir) {

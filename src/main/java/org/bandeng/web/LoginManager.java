@@ -4,7 +4,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.net.InetSocketAddress;
 import java.util.Objects;
 import java.util.Optional;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.springframework.security.authentication.AuthenticationServiceException;
 import org.springframework.security.authentication.BadCredentialsException;
 import org.springframework.security.authentication.LockedException;
@@ -28,7 +28,7 @@ class LoginManager implements ReactiveAuthenticationManager {
     private final UserDetailsRepositoryReactiveAuthenticationManager passwords;
     private final PasswordEncoder encoder;
     private final String nobody;
-    private final StaffAccounts accounts;
+    private final StaffRepository accounts;
     private final SecondFactor secondFactor;
     private final LoginThrottle throttle;
     private final KnownBrowsers browsers;
@@ -38,7 +38,7 @@ class LoginManager implements ReactiveAuthenticationManager {
     LoginManager(
             ReactiveUserDetailsService users,
             PasswordEncoder encoder,
-            StaffAccounts accounts,
+            StaffRepository accounts,
             SecondFactor secondFactor,
             LoginThrottle throttle,
             KnownBrowsers browsers,

@@ -1,7 +1,7 @@
 package org.bandeng.web;
 
 import java.util.Locale;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.stereotype.Component;
 import org.springframework.web.server.ServerWebExchange;
@@ -15,13 +15,13 @@ import reactor.core.scheduler.Schedulers;
 @Component
 public class Reauthentication {
 
-    private final StaffAccounts accounts;
+    private final StaffRepository accounts;
     private final PasswordEncoder encoder;
     private final SecondFactor secondFactor;
     private final LoginThrottle throttle;
 
     Reauthentication(
-            StaffAccounts accounts, PasswordEncoder encoder, SecondFactor secondFactor, LoginThrottle throttle) {
+            StaffRepository accounts, PasswordEncoder encoder, SecondFactor secondFactor, LoginThrottle throttle) {
         this.accounts = accounts;
         this.encoder = encoder;
         this.secondFactor = secondFactor;

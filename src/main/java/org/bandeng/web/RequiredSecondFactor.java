@@ -51,6 +51,6 @@ public class RequiredSecondFactor implements WebFilter {
                 .filter(this::isMissing)
                 .hasElement()
                 .flatMap(missing ->
-                        missing ? Mono.fromRunnable(() -> LoginPage.send(exchange, PAGE)) : chain.filter(exchange));
+                        missing ? Mono.fromRunnable(() -> LoginController.send(exchange, PAGE)) : chain.filter(exchange));
     }
 }

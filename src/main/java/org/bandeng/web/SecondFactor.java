@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 import javax.crypto.spec.SecretKeySpec;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffId;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
@@ -32,10 +32,10 @@ public class SecondFactor {
     private static final int BITS = 5;
 
     private final TimeBasedOneTimePasswordGenerator generator = new TimeBasedOneTimePasswordGenerator();
-    private final StaffAccounts accounts;
+    private final StaffRepository accounts;
     private final Clock clock;
 
-    SecondFactor(StaffAccounts accounts, Clock clock) {
+    SecondFactor(StaffRepository accounts, Clock clock) {
         this.accounts = accounts;
         this.clock = clock;
     }

@@ -1,7 +1,7 @@
 package org.bandeng.web;
 
 import java.time.Duration;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -186,8 +186,8 @@ class SecurityConfiguration {
     private static ServerAuthenticationEntryPoint toLogin(WantedPage wanted) {
         RedirectServerAuthenticationEntryPoint login = new RedirectServerAuthenticationEntryPoint("/login");
         login.setRequestCache(wanted);
-        return (exchange, nobody) -> LoginPage.isPart(exchange)
-                ? Mono.fromRunnable(() -> LoginPage.sendThere(exchange))
+        return (exchange, nobody) -> LoginController.isPart(exchange)
+                ? Mono.fromRunnable(() -> LoginController.sendThere(exchange))
                 : login.commence(exchange, nobody);
     }
 
@@ -196,7 +196,7 @@ class SecurityConfiguration {
         @Override
         public Mono<Void> saveRequest(ServerWebExchange exchange) {
             return super.saveRequest(exchange)
-                    .then(exchange.getSession().doOnNext(LoginPage::endSoon))
+                    .then(exchange.getSession().doOnNext(LoginController::endSoon))
                     .then();
         }
 
@@ -258,12 +258,12 @@ class SecurityConfiguration {
     private static ServerAccessDeniedHandler withoutToken() {
         ServerAccessDeniedHandler refused = new HttpStatusServerAccessDeniedHandler(HttpStatus.FORBIDDEN);
         return (exchange, denied) -> exchange.getRequest().getPath().value().equals("/login")
-                ? Mono.fromRunnable(() -> LoginPage.send(exchange, "/login?expired"))
+                ? Mono.fromRunnable(() -> LoginController.send(exchange, "/login?expired"))
                 : refused.handle(exchange, denied);
     }
 
     @Bean
-    ReactiveUserDetailsService userDetailsService(StaffAccounts accounts) {
+    ReactiveUserDetailsService userDetailsService(StaffRepository accounts) {
         return username -> accounts.named(username).map(StaffUser::of);
     }
 

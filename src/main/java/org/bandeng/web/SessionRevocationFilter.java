@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.ReadThroughCache;
 import org.springframework.beans.factory.annotation.Value;
@@ -38,10 +38,10 @@ class SessionRevocationFilter implements WebFilter {
 
     private final Duration longest;
     private final Clock clock;
-    private final ReadThroughCache<StaffId, Optional<StaffAccounts.Standing>> standings;
+    private final ReadThroughCache<StaffId, Optional<StaffRepository.Standing>> standings;
 
     SessionRevocationFilter(
-            StaffAccounts accounts, @Value("${bandeng.session.longest}") Duration longest, Clock clock) {
+            StaffRepository accounts, @Value("${bandeng.session.longest}") Duration longest, Clock clock) {
         this.standings = new ReadThroughCache<>(
                 MAX_AGE, id -> accounts.standing(id).map(Optional::of).defaultIfEmpty(Optional.empty()));
         this.longest = longest;
@@ -63,7 +63,7 @@ class SessionRevocationFilter implements WebFilter {
 
     /** What was looked up before is only good for yes: whoever has just logged in with another password is not sent away. */
     private Mono<Boolean> stands(StaffUser user) {
-        Optional<StaffAccounts.Standing> wanted = Optional.of(user.standing());
+        Optional<StaffRepository.Standing> wanted = Optional.of(user.standing());
         return standings.get(user.id()).flatMap(known -> {
             if (known.equals(wanted)) {
                 return Mono.just(true);
@@ -81,7 +81,7 @@ class SessionRevocationFilter implements WebFilter {
 
     private static Mono<Void> toLogin(ServerWebExchange exchange) {
         return exchange.getSession().flatMap(WebSession::invalidate).then(Mono.fromRunnable(() -> {
-            LoginPage.sendThere(exchange);
+            LoginController.sendThere(exchange);
         }));
     }
 }

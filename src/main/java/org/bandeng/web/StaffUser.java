@@ -2,7 +2,7 @@ package org.bandeng.web;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.springframework.security.core.Authentication;
@@ -24,7 +24,7 @@ public final class StaffUser extends User {
     private final long credentials;
     private final boolean secondFactor;
 
-    private StaffUser(StaffAccounts.Account account, List<GrantedAuthority> authorities) {
+    private StaffUser(StaffRepository.Account account, List<GrantedAuthority> authorities) {
         super(account.member().username(), account.passwordHash(), authorities);
         StaffMember member = account.member();
         this.credentials = account.standing().credentials();
@@ -34,7 +34,7 @@ public final class StaffUser extends User {
         this.role = member.role();
     }
 
-    static StaffUser of(StaffAccounts.Account account) {
+    static StaffUser of(StaffRepository.Account account) {
         List<String> roles = Stream.of(StaffMember.Role.values())
                 .filter(role -> role != StaffMember.Role.STEWARD
                         && account.member().role().isAtLeast(role))
@@ -61,8 +61,8 @@ public final class StaffUser extends User {
     }
 
     /** What the session rests on. */
-    StaffAccounts.Standing standing() {
-        return new StaffAccounts.Standing(role, credentials, secondFactor);
+    StaffRepository.Standing standing() {
+        return new StaffRepository.Standing(role, credentials, secondFactor);
     }
 
     /** Whether they logged in with a second factor. Whoever begins or ends one has to log in again. */

@@ -55,10 +55,10 @@ class UploadFilter implements WebFilter {
 
     private static Mono<Void> staff(ServerWebExchange exchange, WebFilterChain chain) {
         return exchange.getSession()
-                .map(LoginPage::isLoggedIn)
+                .map(LoginController::isLoggedIn)
                 .flatMap(loggedIn -> loggedIn
                         ? chain.filter(limited(exchange))
-                        : Mono.fromRunnable(() -> LoginPage.sendThere(exchange)));
+                        : Mono.fromRunnable(() -> LoginController.sendThere(exchange)));
     }
 
     /** Somebody may not say how much is to come, or say less. */

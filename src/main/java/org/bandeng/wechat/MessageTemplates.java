@@ -98,17 +98,17 @@ public class MessageTemplates implements NoticeTemplates {
      *
      * @throws TemplateField.UnfitException if it cannot
      */
-    TemplateMessage fill(PendingMessage pendingMessage, DeliveryRoute deliveryRoute) {
+    TemplateMessage fill(PendingMessage message, DeliveryRoute route) {
         Declared declared = usable().stream()
-                .filter(each -> each.way().equals(deliveryRoute) && each.notices.contains(pendingMessage.notice()))
+                .filter(each -> each.way().equals(route) && each.notices.contains(message.notice()))
                 .findFirst()
                 .orElseThrow(() -> new TemplateField.UnfitException("is gone: the template is no longer declared"));
         Map<String, String> data = new LinkedHashMap<>();
         declared.fields.forEach(field -> data.put(
                 field.key(),
-                field.fit(field.value().fill(name -> pendingMessage.facts().getOrDefault(name, "")))));
+                field.fit(field.value().fill(name -> message.facts().getOrDefault(name, "")))));
         return new TemplateMessage(
-                pendingMessage.openId(), declared.id, pendingMessage.facts().getOrDefault("page", ""), data);
+                message.openId(), declared.id, message.facts().getOrDefault("page", ""), data);
     }
 
     private static List<Declared> read(Path path, String name) {

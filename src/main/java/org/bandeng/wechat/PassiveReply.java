@@ -53,8 +53,8 @@ record PassiveReply(String toUserName, String fromUserName, Instant createTime) 
     /** Hands the chat to WeChat's own human desk; empty: to anybody there. */
     record TransferCustomerService(String kfAccount) implements Content {}
 
-    static PassiveReply to(InboundMessage inboundMessage, Instant now) {
-        return new PassiveReply(inboundMessage.openId().value(), inboundMessage.account(), now);
+    static PassiveReply to(InboundMessage message, Instant now) {
+        return new PassiveReply(message.openId().value(), message.account(), now);
     }
 
     String write(Content content) {

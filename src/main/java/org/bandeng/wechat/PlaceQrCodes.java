@@ -8,7 +8,7 @@ import java.util.Map;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
-import org.bandeng.community.Places;
+import org.bandeng.community.PlaceRepository;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Service;
 import reactor.core.publisher.Flux;
@@ -19,11 +19,11 @@ import reactor.core.publisher.Mono;
 public class PlaceQrCodes {
 
     private final DatabaseClient database;
-    private final Places places;
+    private final PlaceRepository places;
     private final WeChatApi api;
     private final Clock clock;
 
-    PlaceQrCodes(DatabaseClient database, Places places, WeChatApi api, Clock clock) {
+    PlaceQrCodes(DatabaseClient database, PlaceRepository places, WeChatApi api, Clock clock) {
         this.database = database;
         this.places = places;
         this.api = api;
@@ -31,8 +31,8 @@ public class PlaceQrCodes {
     }
 
     /** The places that should have a code. */
-    public static List<Place> placesIn(PlaceDirectory placeDirectory) {
-        return placeDirectory.places().stream()
+    public static List<Place> placesIn(PlaceDirectory directory) {
+        return directory.places().stream()
                 .filter(place -> place.kind() == Place.Kind.BUILDING || place.kind() == Place.Kind.UNIT)
                 .toList();
     }

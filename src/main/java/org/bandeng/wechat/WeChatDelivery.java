@@ -40,18 +40,18 @@ class WeChatDelivery implements Delivery {
     }
 
     @Override
-    public Mono<Outcome> deliver(PendingMessage pendingMessage, DeliveryRoute deliveryRoute) {
-        return Mono.defer(() -> sent(pendingMessage, deliveryRoute))
+    public Mono<Outcome> deliver(PendingMessage pendingMessage, DeliveryRoute route) {
+        return Mono.defer(() -> sent(pendingMessage, route))
                 .<Outcome>map(Outcome.Sent::new)
-                .onErrorResume(problem -> Mono.just(outcome(problem, deliveryRoute)));
+                .onErrorResume(problem -> Mono.just(outcome(problem, route)));
     }
 
     /** The platform's id of the message; empty text if it gives none. */
-    private Mono<String> sent(PendingMessage pendingMessage, DeliveryRoute deliveryRoute) {
-        return switch (deliveryRoute.channel()) {
+    private Mono<String> sent(PendingMessage pendingMessage, DeliveryRoute route) {
+        return switch (route.channel()) {
             case TEMPLATE ->
-                api.sendTemplate(templates.fill(pendingMessage, deliveryRoute), "m" + pendingMessage.messageId());
-            case SUBSCRIBE -> api.sendSubscribe(templates.fill(pendingMessage, deliveryRoute));
+                api.sendTemplate(templates.fill(pendingMessage, route), "m" + pendingMessage.messageId());
+            case SUBSCRIBE -> api.sendSubscribe(templates.fill(pendingMessage, route));
             case SERVICE ->
                 message(pendingMessage)
                         .flatMap(message -> api.send(pendingMessage.openId(), message, pendingMessage.aiMade()))
@@ -89,7 +89,7 @@ class WeChatDelivery implements Delivery {
         return api.typing(openId).onErrorComplete();
     }
 
-    private static Outcome outcome(Throwable problem, DeliveryRoute deliveryRoute) {
+    private static Outcome outcome(Throwable problem, DeliveryRoute route) {
         String words = String.valueOf(problem.getMessage());
         if (problem instanceof ApiCircuitBreaker.ClosedException) {
             return new Outcome.Unavailable(words, LATER);
@@ -103,7 +103,7 @@ class WeChatDelivery implements Delivery {
         if (problem instanceof TemplateField.UnfitException || problem instanceof UnsendableException) {
             return new Outcome.Failed(words);
         }
-        boolean repeatable = deliveryRoute.channel() == Channel.TEMPLATE;
+        boolean repeatable = route.channel() == Channel.TEMPLATE;
         if (problem instanceof WeChatException answer) {
             return answer.errcode() == WeChatException.NO_ERRCODE ? strange(answer, repeatable) : answered(answer);
         }

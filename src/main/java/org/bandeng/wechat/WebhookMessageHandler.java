@@ -71,8 +71,8 @@ class WebhookMessageHandler {
         Mono<Void> told = Mono.justOrEmpty(InboundMessageMapper.accountEvent(weChatMessage))
                 .flatMap(event -> accountEvents.keep(weChatMessage.key(), event));
         return told.then(Mono.justOrEmpty(InboundMessageMapper.incoming(weChatMessage)))
-                .flatMap(inboundMessage -> receive(
-                        inboundMessage, late.mailFor(new DeferredMessages.Late(weChatMessage.key(), body, call))));
+                .flatMap(message -> receive(
+                        message, late.mailFor(new DeferredMessages.Late(weChatMessage.key(), body, call))));
     }
 
     /** Events about somebody's consent come from the platform itself. */
@@ -87,20 +87,20 @@ class WebhookMessageHandler {
         if (sender.isEmpty()) {
             return conversationService.keepUnreadable(body).then(Mono.empty());
         }
-        InboundMessage inboundMessage = new InboundMessage(
+        InboundMessage message = new InboundMessage(
                 sender.get(),
                 "",
                 WeChatMessageParser.keyOfUnreadable(sender.get(), body),
                 Instant.now(clock),
                 MessagingWindow.MESSAGE,
                 new InboundMessage.Content.Unreadable(body));
-        return receive(inboundMessage, DeferredProcessing.KEPT);
+        return receive(message, DeferredProcessing.KEPT);
     }
 
-    private Mono<Answered> receive(InboundMessage inboundMessage, DeferredProcessing mail) {
+    private Mono<Answered> receive(InboundMessage message, DeferredProcessing mail) {
         return conversationService
-                .receive(inboundMessage, properties.replyWithin(), mail)
-                .map(reply -> new Answered(inboundMessage, reply));
+                .receive(message, properties.replyWithin(), mail)
+                .map(reply -> new Answered(message, reply));
     }
 
     /** Takes up what a program that died had answered with "success" but not done; the answers go by push. */
@@ -120,7 +120,7 @@ class WebhookMessageHandler {
         LOG.warn("A message that was answered but not done is taken up again");
         return Mono.justOrEmpty(InboundMessageMapper.incoming(parser.parse(left.body(), left.call())))
                 .flatMap(
-                        inboundMessage -> conversationService.receive(inboundMessage, NOBODY_WAITS, late.mailFor(left)))
+                        message -> conversationService.receive(message, NOBODY_WAITS, late.mailFor(left)))
                 .then();
     }
 }

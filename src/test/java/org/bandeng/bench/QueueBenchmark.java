@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.House;
 import org.bandeng.support.Staff;
@@ -25,7 +25,7 @@ public final class QueueBenchmark {
                 TestProgram.start(House.temporary(), "--bandeng.job-interval=1h", "--spring.r2dbc.pool.max-size=10")) {
             TicketListBenchmark.fill(
                     program,
-                    program.bean(StaffAccounts.class).all().blockFirst().id(),
+                    program.bean(StaffRepository.class).all().blockFirst().id(),
                     Integer.parseInt(arguments[0]),
                     Integer.parseInt(arguments[1]));
             Clerk clerk = new Clerk(program);

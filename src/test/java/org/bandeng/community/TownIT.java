@@ -27,24 +27,24 @@ class TownIT {
                             + " (select id, row_number() over (order by id) as n from staff where role = 'steward') t"
                             + " where t.n = r.n and s.id = t.id");
             program.bean(AreaRoles.class).changed();
-            PlaceDirectory placeDirectory = program.bean(Places.class).fresh().block();
+            PlaceDirectory directory = program.bean(PlaceRepository.class).fresh().block();
             RoleAssignments roleAssignments =
                     program.bean(AreaRoles.class).crew().block();
 
-            List<Place> units = town(placeDirectory, Place.Kind.UNIT);
-            assertThat(town(placeDirectory, Place.Kind.COMPOUND)).hasSize(DemoTown.COMPOUNDS);
+            List<Place> units = town(directory, Place.Kind.UNIT);
+            assertThat(town(directory, Place.Kind.COMPOUND)).hasSize(DemoTown.COMPOUNDS);
             assertThat(units).hasSize(DemoTown.UNITS);
-            assertThat(placeDirectory.grids().stream()
+            assertThat(directory.grids().stream()
                             .collect(Collectors.groupingBy(Grid::kind, Collectors.counting())))
                     .containsEntry(Grid.Kind.BRANCH, (long) DemoTown.COMPOUNDS)
                     .containsEntry(Grid.Kind.MICRO_GRID, (long) DemoTown.MICRO_GRIDS);
             LocalDateTime now = LocalDateTime.of(2026, 11, 24, 10, 0);
             assertThat(units)
                     .as("every address leads to exactly one steward, and no two to the same")
-                    .allSatisfy(unit -> assertThat(roleAssignments.asked("红管家", unit, placeDirectory, now))
+                    .allSatisfy(unit -> assertThat(roleAssignments.asked("红管家", unit, directory, now))
                             .hasSize(1))
                     .extracting(unit -> roleAssignments
-                            .asked("红管家", unit, placeDirectory, now)
+                            .asked("红管家", unit, directory, now)
                             .get(0)
                             .id())
                     .doesNotHaveDuplicates();
@@ -56,8 +56,8 @@ class TownIT {
     }
 
     /** Without the made-up community of the sandbox. */
-    private static List<Place> town(PlaceDirectory placeDirectory, Place.Kind kind) {
-        return placeDirectory.ofKind(kind).stream()
+    private static List<Place> town(PlaceDirectory directory, Place.Kind kind) {
+        return directory.ofKind(kind).stream()
                 .filter(place -> !place.fullName().startsWith("幸福里"))
                 .toList();
     }

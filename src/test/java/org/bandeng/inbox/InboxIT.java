@@ -6,7 +6,7 @@ import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffMember;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
@@ -211,7 +211,7 @@ class InboxIT {
     }
 
     private void hire(String username) {
-        StaffAccounts accounts = program.bean(StaffAccounts.class);
+        StaffRepository accounts = program.bean(StaffRepository.class);
         String hash = program.bean(PasswordEncoder.class).encode(Staff.PASSWORD);
         accounts.add(username, "张华", StaffMember.Role.DISPATCHER, hash).block();
     }

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bandeng.community.Scopes;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffMember;
 import org.bandeng.support.Browser;
 import org.bandeng.support.Cable;
@@ -178,7 +178,7 @@ class PagesIT {
 
     @Test
     void twoClerksAtOneTicketSeeEachOther() throws Exception {
-        StaffAccounts accounts = program.bean(StaffAccounts.class);
+        StaffRepository accounts = program.bean(StaffRepository.class);
         String username = "zhou" + System.nanoTime();
         StaffMember zhou = accounts.add(
                         username,

@@ -11,7 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.Scopes;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffMember;
 import org.bandeng.live.ChangeFeed;
 import org.bandeng.support.Clerk;
@@ -73,7 +73,7 @@ class ScopesIT {
 
     private void logsIn(StaffMember.Role role, String... scope) throws Exception {
         String username = "who" + System.nanoTime();
-        StaffAccounts accounts = program.bean(StaffAccounts.class);
+        StaffRepository accounts = program.bean(StaffRepository.class);
         StaffMember member = accounts.add(
                         username,
                         "周明",
@@ -280,7 +280,7 @@ class ScopesIT {
         long me = (long) program.value("select max(id) from staff");
         assertThat(clerk.get("/inbox").statusCode()).isEqualTo(200);
 
-        program.bean(StaffAccounts.class)
+        program.bean(StaffRepository.class)
                 .changeRole(new org.bandeng.community.StaffId(me), StaffMember.Role.VIEWER)
                 .block();
 

@@ -9,7 +9,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffMember;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.House;
@@ -58,7 +58,7 @@ class ViewerPrivacyIT {
 
     private Clerk somebody(StaffMember.Role role) throws Exception {
         String username = "eyes" + System.nanoTime();
-        program.bean(StaffAccounts.class)
+        program.bean(StaffRepository.class)
                 .add(username, "周明", role, program.bean(PasswordEncoder.class).encode(Staff.PASSWORD))
                 .block();
         Clerk clerk = new Clerk(program);

@@ -45,14 +45,14 @@ public class IssueBenchmark {
 
     private TestProgram program;
     private DuplicateFinder finder;
-    private Issues issues;
+    private IssueRepository issues;
     private DatabaseClient database;
 
     @Setup(Level.Trial)
     public void fill() throws IOException {
         program = TestProgram.start(Files.createTempDirectory("issues"));
         finder = program.bean(DuplicateFinder.class);
-        issues = program.bean(Issues.class);
+        issues = program.bean(IssueRepository.class);
         database = program.bean(DatabaseClient.class);
         PublishedDialogs dialogs = program.bean(PublishedDialogs.class);
         TextVectorizer vectorizer = dialogs.release().understanding().vectorizer();

@@ -16,7 +16,7 @@ import java.util.List;
 import javax.imageio.ImageIO;
 import org.assertj.core.api.Condition;
 import org.bandeng.community.ResidentId;
-import org.bandeng.community.Residents;
+import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.StaffReplies;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.House;
@@ -383,7 +383,7 @@ class DeliveryIT {
     private void sendAgain() {
         long id = (Long) program.value("select id from resident where open_id = '%s'".formatted(auntLi.openId()));
         long message = (Long) program.value("select max(message_id) from delivery where resident_id = " + id);
-        program.bean(Residents.class)
+        program.bean(ResidentRepository.class)
                 .find(new ResidentId(id))
                 .flatMap(resident -> program.bean(StaffReplies.class).sendAgain(resident, message))
                 .block();

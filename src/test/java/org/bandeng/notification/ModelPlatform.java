@@ -77,77 +77,77 @@ final class ModelPlatform implements Delivery {
     }
 
     @Override
-    public Mono<Outcome> deliver(PendingMessage pendingMessage, DeliveryRoute deliveryRoute) {
-        return Mono.defer(() -> tried(pendingMessage, deliveryRoute));
+    public Mono<Outcome> deliver(PendingMessage message, DeliveryRoute route) {
+        return Mono.defer(() -> tried(message, route));
     }
 
     /** Several messages are under way at once; the books are kept by one hand. */
-    private synchronized Mono<Outcome> tried(PendingMessage pendingMessage, DeliveryRoute deliveryRoute) {
-        Phone phone = phone(pendingMessage.resident());
+    private synchronized Mono<Outcome> tried(PendingMessage message, DeliveryRoute route) {
+        Phone phone = phone(message.resident());
         int mood = healthy ? 100 : chance.nextInt(20);
         return switch (mood) {
             case 0, 1 -> Mono.just(new Outcome.Retry("busy", Duration.ofSeconds(1)));
             case 2 -> Mono.just(new Outcome.Unavailable("quota", Duration.ofMinutes(1)));
-            case 3 -> Mono.just(new Outcome.Unconfirmed("no answer, nothing shown", isTemplate(deliveryRoute)));
+            case 3 -> Mono.just(new Outcome.Unconfirmed("no answer, nothing shown", isTemplate(route)));
             case 4 -> {
-                take(phone, pendingMessage, deliveryRoute);
-                yield Mono.just(new Outcome.Unconfirmed("no answer, but shown", isTemplate(deliveryRoute)));
+                take(phone, message, route);
+                yield Mono.just(new Outcome.Unconfirmed("no answer, but shown", isTemplate(route)));
             }
             // The program dies before, or after the message was shown.
             case 5 -> Mono.never();
             case 6 -> {
-                take(phone, pendingMessage, deliveryRoute);
+                take(phone, message, route);
                 yield Mono.never();
             }
-            default -> Mono.just(take(phone, pendingMessage, deliveryRoute));
+            default -> Mono.just(take(phone, message, route));
         };
     }
 
-    private static boolean isTemplate(DeliveryRoute deliveryRoute) {
-        return deliveryRoute.channel() == Channel.TEMPLATE;
+    private static boolean isTemplate(DeliveryRoute route) {
+        return route.channel() == Channel.TEMPLATE;
     }
 
-    private Outcome take(Phone phone, PendingMessage pendingMessage, DeliveryRoute deliveryRoute) {
+    private Outcome take(Phone phone, PendingMessage message, DeliveryRoute route) {
         if (!phone.follows) {
             return new Outcome.Closed("43004", MessageQuota.Closed.UNFOLLOWED);
         }
-        return switch (deliveryRoute.channel()) {
-            case SERVICE -> takeService(phone, pendingMessage);
+        return switch (route.channel()) {
+            case SERVICE -> takeService(phone, message);
             case SUBSCRIBE -> {
                 if (phone.subscriptions == 0) {
-                    needlessTries.add("subscribe " + pendingMessage.messageId());
+                    needlessTries.add("subscribe " + message.messageId());
                     yield new Outcome.Closed("43101", MessageQuota.Closed.USED_UP);
                 }
                 phone.subscriptions--;
-                shown.add(pendingMessage.messageId());
-                yield new Outcome.Sent("s" + pendingMessage.messageId());
+                shown.add(message.messageId());
+                yield new Outcome.Sent("s" + message.messageId());
             }
-            case TEMPLATE -> takeTemplate(phone, pendingMessage);
+            case TEMPLATE -> takeTemplate(phone, message);
             case PASSIVE -> throw new IllegalStateException();
         };
     }
 
-    private Outcome takeService(Phone phone, PendingMessage pendingMessage) {
+    private Outcome takeService(Phone phone, PendingMessage message) {
         List<Window> open = phone.windows.values().stream()
                 .filter(window -> window.until.isAfter(clock.instant()) && window.left > 0)
                 .toList();
         if (open.isEmpty()) {
-            needlessTries.add("service " + pendingMessage.messageId());
+            needlessTries.add("service " + message.messageId());
             return new Outcome.Closed("45015", MessageQuota.Closed.WINDOW);
         }
         open.forEach(window -> window.left--);
-        shown.add(pendingMessage.messageId());
+        shown.add(message.messageId());
         return new Outcome.Sent("");
     }
 
-    private Outcome takeTemplate(Phone phone, PendingMessage pendingMessage) {
-        String id = "m" + pendingMessage.messageId();
+    private Outcome takeTemplate(Phone phone, PendingMessage message) {
+        String id = "m" + message.messageId();
         Instant before = phone.templatesSeen.get(id);
         if (before == null || before.plus(REPEATS_KNOWN).isBefore(clock.instant())) {
-            shown.add(pendingMessage.messageId());
+            shown.add(message.messageId());
         }
         phone.templatesSeen.put(id, clock.instant());
-        return new Outcome.Sent("t" + pendingMessage.messageId());
+        return new Outcome.Sent("t" + message.messageId());
     }
 
     @Override

@@ -2,9 +2,9 @@ package org.bandeng.support;
 
 import java.time.Instant;
 import org.bandeng.community.Place;
-import org.bandeng.community.Places;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.ResidentId;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.conversation.PublishedDialogs;
@@ -21,7 +21,7 @@ import org.bandeng.ticket.TicketCommand;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketService;
 import org.bandeng.ticket.TicketTasks;
-import org.bandeng.ticket.Tickets;
+import org.bandeng.ticket.TicketRepository;
 
 /** What 王芳 of the service centre does at her desk. */
 public final class Staff {
@@ -38,9 +38,9 @@ public final class Staff {
 
     /** Hires her, once a program. */
     public static Staff wangFang(TestProgram program) {
-        StaffAccounts accounts = program.bean(StaffAccounts.class);
+        StaffRepository accounts = program.bean(StaffRepository.class);
         StaffMember member = accounts.named("wangfang")
-                .map(StaffAccounts.Account::member)
+                .map(StaffRepository.Account::member)
                 .switchIfEmpty(accounts.add("wangfang", "王芳", StaffMember.Role.DISPATCHER, "{noop}never-used"))
                 .block();
         return new Staff(program, member);
@@ -96,7 +96,7 @@ public final class Staff {
     /** Somebody rang, and she registers it for them. */
     public TicketNumber registersFor(String openId, String category, String place, String words) {
         long resident = (long) program.value("select id from resident where open_id = '" + openId + "'");
-        Place at = program.bean(Places.class).directory().block().places().stream()
+        Place at = program.bean(PlaceRepository.class).directory().block().places().stream()
                 .filter(each -> each.fullName().equals("幸福里" + place))
                 .findFirst()
                 .orElseThrow();
@@ -124,7 +124,7 @@ public final class Staff {
     }
 
     public void shows(TicketNumber number, byte[] picture) {
-        Ticket ticket = program.bean(Tickets.class).numbered(number).block();
+        Ticket ticket = program.bean(TicketRepository.class).byNumber(number).block();
         program.bean(Media.class)
                 .keepPicture(ticket.resident(), picture)
                 .flatMap(kept -> program.bean(StaffReplies.class)
@@ -133,7 +133,7 @@ public final class Staff {
     }
 
     private void writes(TicketNumber number, String text, boolean important) {
-        Ticket ticket = program.bean(Tickets.class).numbered(number).block();
+        Ticket ticket = program.bean(TicketRepository.class).byNumber(number).block();
         program.bean(StaffReplies.class)
                 .write(
                         ticket.resident(),

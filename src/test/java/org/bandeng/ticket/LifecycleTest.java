@@ -96,16 +96,16 @@ class LifecycleTest {
         Ticket ticket = move.action() == TicketAction.MERGE
                 ? SampleTickets.standing(status, WANG).mergedInto(new TicketId(2))
                 : SampleTickets.standing(status, WANG);
-        TicketCommand ticketCommand = SampleTickets.complete(move.action(), actor(kind, WANG), ticket);
+        TicketCommand command = SampleTickets.complete(move.action(), actor(kind, WANG), ticket);
         if (move.from().contains(status) && move.by().contains(kind)) {
             TicketStatus to = move.to().equals("=") ? status : TicketStatus.valueOf(move.to());
-            assertThat(SampleTickets.LIFE.after(ticket, ticketCommand, MONDAY))
+            assertThat(SampleTickets.LIFE.after(ticket, command, MONDAY))
                     .as("%s from %s by %s", move.action(), status, kind)
                     .satisfies(SampleTickets::keepsItsPromises)
                     .satisfies(after -> assertThat(after.status()).isEqualTo(to))
                     .satisfies(after -> assertThat(after.version()).isEqualTo(ticket.version() + 1));
         } else {
-            assertThatThrownBy(() -> SampleTickets.LIFE.after(ticket, ticketCommand, MONDAY))
+            assertThatThrownBy(() -> SampleTickets.LIFE.after(ticket, command, MONDAY))
                     .as("%s from %s by %s", move.action(), status, kind)
                     .isInstanceOf(IllegalTicketActionException.class);
         }
@@ -176,9 +176,9 @@ class LifecycleTest {
     @Test
     void anUrgentTicketDoesNotWaitForTheOffice() {
         Instant night = SampleTickets.at("2026-11-22T23:50");
-        AssignmentPolicy assignmentPolicy = SampleTickets.dispatching(night);
+        AssignmentPolicy policy = SampleTickets.dispatching(night);
 
-        Assignment assignment = assignmentPolicy
+        Assignment assignment = policy
                 .byRule(new AssignmentPolicy.Matter("emergency", null, true))
                 .orElseThrow()
                 .promise();

@@ -116,14 +116,14 @@ final class SampleTickets {
     /** An action with all that the desk would give it. */
     static TicketCommand complete(TicketAction action, Actor actor, Ticket ticket) {
         Instant now = at("2026-11-23T09:00");
-        TicketCommand ticketCommand = action == TicketAction.WAIT
+        TicketCommand command = action == TicketAction.WAIT
                 ? TicketCommand.waits(actor, OnHold.For.PARTS, at("2026-11-27T18:00"), "")
                 : TicketCommand.of(action, actor, "");
         return switch (action) {
             case DISPATCH, DECLINE, ESCALATE, REOPEN ->
-                ticketCommand.promising(dispatching(now).byHand(ticket, null, null));
-            case OVERDUE -> ticketCommand.promising(dispatching(now).again(ticket));
-            default -> ticketCommand;
+                command.promising(dispatching(now).byHand(ticket, null, null));
+            case OVERDUE -> command.promising(dispatching(now).again(ticket));
+            default -> command;
         };
     }
 

@@ -26,8 +26,8 @@ class TicketHistoryIT {
     private static final int COMMANDS = 60;
 
     private final TestProgram program = House.program();
-    private final TicketService desk = program.bean(TicketService.class);
-    private final Tickets tickets = program.bean(Tickets.class);
+    private final TicketService ticketService = program.bean(TicketService.class);
+    private final TicketRepository tickets = program.bean(TicketRepository.class);
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
@@ -36,29 +36,29 @@ class TicketHistoryIT {
         TestResident resident = TestResident.of(program);
         resident.event("subscribe", "");
         StaffId wang = Staff.wangFang(program).id();
-        Ticket ticket = desk.open(newTicket(resident, random), Actor.RESIDENT).block();
+        Ticket ticket = ticketService.open(newTicket(resident, random), Actor.RESIDENT).block();
         int done = 0;
         for (int i = 0; i < COMMANDS; i++) {
-            TicketCommand ticketCommand = command(random, wang);
-            Ticket before = tickets.numbered(ticket.number()).block();
-            boolean possible = before.allows(ticketCommand.action(), ticketCommand.actor());
-            Ticket after = desk.change(ticket.number(), ticketCommand)
+            TicketCommand command = command(random, wang);
+            Ticket before = tickets.byNumber(ticket.number()).block();
+            boolean possible = before.allows(command.action(), command.actor());
+            Ticket after = ticketService.change(ticket.number(), command)
                     .onErrorResume(IllegalTicketActionException.class, refused -> Mono.empty())
                     .block();
             // An escalation has nowhere to go at the top.
-            if (ticketCommand.action() != TicketAction.ESCALATE) {
-                assertThat(after != null).as("%s of %s", ticketCommand, before).isEqualTo(possible);
+            if (command.action() != TicketAction.ESCALATE) {
+                assertThat(after != null).as("%s of %s", command, before).isEqualTo(possible);
             }
             if (after != null) {
                 done++;
                 SampleTickets.keepsItsPromises(after);
                 assertThat(after)
                         .as("what is returned is what is kept")
-                        .isEqualTo(tickets.numbered(ticket.number()).block());
+                        .isEqualTo(tickets.byNumber(ticket.number()).block());
             }
         }
 
-        Ticket last = Objects.requireNonNull(tickets.numbered(ticket.number()).block());
+        Ticket last = Objects.requireNonNull(tickets.byNumber(ticket.number()).block());
         List<TicketEvent> history = tickets.history(last).collectList().block();
         assertThat(last.version()).isEqualTo(history.size()).isGreaterThanOrEqualTo(done);
         assertThat(history.get(history.size() - 1).ticket())
@@ -111,10 +111,10 @@ class TicketHistoryIT {
             OnHold.For what = OnHold.For.values()[random.nextInt(OnHold.For.values().length)];
             return TicketCommand.waits(actor, what, Instant.now().plus(Duration.ofDays(1)), "等一等");
         }
-        TicketCommand ticketCommand = TicketCommand.of(action, actor, "随便");
+        TicketCommand command = TicketCommand.of(action, actor, "随便");
         return action == TicketAction.DISPATCH && random.nextBoolean()
-                ? ticketCommand.to(wang).at(Level.values()[1 + random.nextInt(3)])
-                : ticketCommand;
+                ? command.to(wang).at(Level.values()[1 + random.nextInt(3)])
+                : command;
     }
 
     @Test

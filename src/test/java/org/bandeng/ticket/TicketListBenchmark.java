@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.support.TestProgram;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -55,7 +55,7 @@ public class TicketListBenchmark {
         Path data = Files.createDirectories(Path.of("target", "bench", "lists-" + tickets));
         program = TestProgram.start(data.toAbsolutePath());
         lists = program.bean(TicketQueries.class);
-        StaffId admin = program.bean(StaffAccounts.class).all().blockFirst().id();
+        StaffId admin = program.bean(StaffRepository.class).all().blockFirst().id();
         if (program.rows("select 1 from ticket limit 1").isEmpty()) {
             fill(program, admin, tickets, 300);
         }

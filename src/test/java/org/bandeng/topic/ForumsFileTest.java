@@ -1,5 +1,7 @@
 package org.bandeng.topic;
 
+import java.util.Set;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -15,7 +17,7 @@ class ForumsFileTest {
     private final List<Problem> problems = new ArrayList<>();
 
     private Forums read(String text) {
-        return new ForumsFile().read("forums.yaml", text, problems);
+        return new ForumsFile().read("forums.yaml", text, Set.of(), problems);
     }
 
     @Test

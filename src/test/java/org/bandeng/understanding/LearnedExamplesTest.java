@@ -46,8 +46,8 @@ class LearnedExamplesTest {
 
     @Test
     void aNameIsReadLikeOneOfTheDirectory() {
-        PlaceDirectory placeDirectory = FileDirectory.demo();
-        Place place = placeDirectory.places().stream()
+        PlaceDirectory directory = FileDirectory.demo();
+        Place place = directory.places().stream()
                 .filter(each -> each.fullName().equals("幸福里5号楼1单元"))
                 .findFirst()
                 .orElseThrow();
@@ -55,7 +55,7 @@ class LearnedExamplesTest {
         Understanding understanding = new ExampleUnderstanding(SCRIPTS, java.util.Set.of(), "", Faq.NONE, taught);
 
         PlaceReading read = understanding
-                .understand("老锅炉房的灯坏了", placeDirectory, null, LocalDateTime.of(2026, 11, 25, 9, 0))
+                .understand("老锅炉房的灯坏了", directory, null, LocalDateTime.of(2026, 11, 25, 9, 0))
                 .place();
 
         assertThat(read.places()).extracting(Place::fullName).containsExactly("幸福里5号楼1单元");

@@ -18,8 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class PlaceReaderTest {
 
-    private final PlaceDirectory placeDirectory = FileDirectory.demo();
-    private final PlaceReader reader = new PlaceReader(placeDirectory);
+    private final PlaceDirectory directory = FileDirectory.demo();
+    private final PlaceReader reader = new PlaceReader(directory);
 
     @ParameterizedTest
     @CsvSource({

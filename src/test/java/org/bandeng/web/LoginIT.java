@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import javax.crypto.spec.SecretKeySpec;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffMember;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.House;
@@ -31,7 +31,7 @@ class LoginIT {
     private final TestProgram program = House.program();
     private final Clerk clerk = new Clerk(program);
     private final String username = "login" + System.nanoTime();
-    private final StaffMember member = program.bean(StaffAccounts.class)
+    private final StaffMember member = program.bean(StaffRepository.class)
             .add(
                     username,
                     "周明",
@@ -185,7 +185,7 @@ class LoginIT {
 
     @Test
     void plainKeysOfAnEarlierReleaseAreEncryptedAtStart() {
-        StaffAccounts accounts = program.bean(StaffAccounts.class);
+        StaffRepository accounts = program.bean(StaffRepository.class);
         program.rows("update staff set totp_key = decode(repeat('2a', 20), 'hex') where id = "
                 + member.id().value());
 

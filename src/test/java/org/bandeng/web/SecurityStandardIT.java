@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import javax.crypto.spec.SecretKeySpec;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.ResidentId;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffMember;
 import org.bandeng.media.MediaSource;
 import org.bandeng.media.MediaStore;
@@ -57,7 +57,7 @@ class SecurityStandardIT {
 
     private final TestProgram program = House.program();
     private final FakeWeChat weChat = House.weChat();
-    private final StaffAccounts accounts = program.bean(StaffAccounts.class);
+    private final StaffRepository accounts = program.bean(StaffRepository.class);
     private final HttpClient http = HttpClient.newHttpClient();
     private final Clerk clerk = new Clerk(program);
 

@@ -1,6 +1,6 @@
 package org.bandeng.account.web;
 
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.web.AuditLog;
 import org.bandeng.web.PasswordPolicy;
 import org.bandeng.web.Reauthentication;
@@ -21,11 +21,11 @@ import reactor.core.publisher.Mono;
 @Controller
 class AccountController {
 
-    private final StaffAccounts accounts;
+    private final StaffRepository accounts;
     private final Passwords passwords;
     private final Reauthentication reauthentication;
 
-    AccountController(StaffAccounts accounts, Passwords passwords, Reauthentication reauthentication) {
+    AccountController(StaffRepository accounts, Passwords passwords, Reauthentication reauthentication) {
         this.accounts = accounts;
         this.passwords = passwords;
         this.reauthentication = reauthentication;

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.ui.Times;
@@ -29,11 +29,11 @@ class AuditController {
     private static final Pattern FORM = Pattern.compile("(?:people/)?(?:(?<id>[0-9]{1,18})/?)?(?<deed>[a-z][a-z/-]*)?");
 
     private final AuditLog audit;
-    private final StaffAccounts staff;
+    private final StaffRepository staff;
     private final MessageSource messages;
     private final Times times;
 
-    AuditController(AuditLog audit, StaffAccounts staff, MessageSource messages, Times times) {
+    AuditController(AuditLog audit, StaffRepository staff, MessageSource messages, Times times) {
         this.audit = audit;
         this.staff = staff;
         this.messages = messages;

@@ -1,6 +1,6 @@
 package org.bandeng.account.web;
 
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffMember;
 import org.bandeng.web.FirstAccount;
 import org.springframework.security.crypto.password.PasswordEncoder;
@@ -12,11 +12,11 @@ import reactor.core.scheduler.Schedulers;
 @Component
 class Passwords {
 
-    private final StaffAccounts accounts;
+    private final StaffRepository accounts;
     private final PasswordEncoder encoder;
     private final FirstAccount firstAccount;
 
-    Passwords(StaffAccounts accounts, PasswordEncoder encoder, FirstAccount firstAccount) {
+    Passwords(StaffRepository accounts, PasswordEncoder encoder, FirstAccount firstAccount) {
         this.accounts = accounts;
         this.encoder = encoder;
         this.firstAccount = firstAccount;

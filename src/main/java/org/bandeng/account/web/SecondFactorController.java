@@ -1,6 +1,6 @@
 package org.bandeng.account.web;
 
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.ui.QrPicture;
 import org.bandeng.web.AuditLog;
 import org.bandeng.web.Reauthentication;
@@ -28,13 +28,13 @@ class SecondFactorController {
     /** The key that is being set up, in the session: it counts only once a code of it was typed. */
     private static final String PENDING = "second-factor-key";
 
-    private final StaffAccounts accounts;
+    private final StaffRepository accounts;
     private final SecondFactor secondFactor;
     private final RequiredSecondFactor required;
     private final Reauthentication reauthentication;
 
     SecondFactorController(
-            StaffAccounts accounts,
+            StaffRepository accounts,
             SecondFactor secondFactor,
             RequiredSecondFactor required,
             Reauthentication reauthentication) {

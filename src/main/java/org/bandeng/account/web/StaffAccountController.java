@@ -3,7 +3,7 @@ package org.bandeng.account.web;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bandeng.community.Scopes;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.web.AuditLog;
@@ -33,7 +33,7 @@ class StaffAccountController {
 
     private static final String VIEW = "inbox/staff";
 
-    private final StaffAccounts accounts;
+    private final StaffRepository accounts;
     private final Scopes scopes;
     private final TransactionalOperator transaction;
     private final Passwords passwords;
@@ -41,7 +41,7 @@ class StaffAccountController {
     private final StaffController people;
 
     StaffAccountController(
-            StaffAccounts accounts,
+            StaffRepository accounts,
             Scopes scopes,
             TransactionalOperator transaction,
             Passwords passwords,

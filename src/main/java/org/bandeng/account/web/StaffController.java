@@ -11,10 +11,10 @@ import org.bandeng.community.Grid;
 import org.bandeng.community.LinkCodes;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
-import org.bandeng.community.Places;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.RoleAssignments;
 import org.bandeng.community.Scopes;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.inbox.TicketActions;
@@ -39,9 +39,9 @@ class StaffController {
     private static final Duration RECENTLY = Duration.ofDays(30);
     private static final String VIEW = "inbox/staff";
 
-    private final StaffAccounts staff;
+    private final StaffRepository staff;
     private final AreaRoles areaRoles;
-    private final Places places;
+    private final PlaceRepository places;
     private final LinkCodes linkCodes;
     private final DirectoryImport files;
     private final TicketActions ticketActions;
@@ -49,9 +49,9 @@ class StaffController {
     private final Scopes scopes;
 
     StaffController(
-            StaffAccounts staff,
+            StaffRepository staff,
             AreaRoles areaRoles,
-            Places places,
+            PlaceRepository places,
             LinkCodes linkCodes,
             DirectoryImport files,
             TicketActions ticketActions,
@@ -115,12 +115,12 @@ class StaffController {
                 .then();
     }
 
-    private static Person person(StaffMember member, RoleAssignments roleAssignments, PlaceDirectory placeDirectory) {
+    private static Person person(StaffMember member, RoleAssignments roleAssignments, PlaceDirectory directory) {
         return new Person(
                 member,
                 roleAssignments.of(member.id()).stream()
                         .map(areaRole -> new Held(
-                                areaRole.role(), scope(areaRole, placeDirectory), areaRole.rank(), duty(areaRole)))
+                                areaRole.role(), scope(areaRole, directory), areaRole.rank(), duty(areaRole)))
                         .toList());
     }
 
@@ -130,13 +130,13 @@ class StaffController {
                 : areaRole.duty().inWords();
     }
 
-    private static String scope(AreaRole areaRole, PlaceDirectory placeDirectory) {
+    private static String scope(AreaRole areaRole, PlaceDirectory directory) {
         if (areaRole.place() != null) {
-            return placeDirectory.place(areaRole.place()).map(Place::fullName).orElse("");
+            return directory.place(areaRole.place()).map(Place::fullName).orElse("");
         }
         return areaRole.grid() == null
                 ? ""
-                : placeDirectory.grid(areaRole.grid()).map(Grid::fullName).orElse("");
+                : directory.grid(areaRole.grid()).map(Grid::fullName).orElse("");
     }
 
     /** The form of a post for somebody, known or new. */

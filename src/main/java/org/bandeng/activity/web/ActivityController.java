@@ -15,7 +15,7 @@ import org.bandeng.activity.WorksService;
 import org.bandeng.data.ValidationException;
 import org.bandeng.ticket.PlannedTicketService;
 import org.bandeng.ticket.Ticket;
-import org.bandeng.ticket.Tickets;
+import org.bandeng.ticket.TicketRepository;
 import org.bandeng.topic.TopicRepository;
 import org.bandeng.ui.Form;
 import org.bandeng.ui.QrPicture;
@@ -46,7 +46,7 @@ class ActivityController {
     private final ActivityRepository activities;
     private final ActivityNotices notices;
     private final TopicRepository topics;
-    private final Tickets tickets;
+    private final TicketRepository tickets;
     private final PlannedTicketService plannedTickets;
     private final TemporaryQrCodes codes;
     private final Times times;
@@ -58,7 +58,7 @@ class ActivityController {
             ActivityRepository activities,
             ActivityNotices notices,
             TopicRepository topics,
-            Tickets tickets,
+            TicketRepository tickets,
             PlannedTicketService plannedTickets,
             TemporaryQrCodes codes,
             Times times) {
@@ -98,7 +98,7 @@ class ActivityController {
     }
 
     private Flux<Ticket> reports(Activity activity, Form form) {
-        return activities.tickets(activity.id()).concatMap(tickets::numbered).filter(ticket -> form.scope()
+        return activities.tickets(activity.id()).concatMap(tickets::byNumber).filter(ticket -> form.scope()
                 .contains(ticket.place()));
     }
 

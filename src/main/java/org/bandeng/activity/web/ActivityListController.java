@@ -22,7 +22,7 @@ import org.bandeng.chinese.ChineseDates;
 import org.bandeng.community.BusinessCalendar;
 import org.bandeng.community.Place;
 import org.bandeng.community.ResidentId;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.data.Rows;
@@ -51,7 +51,7 @@ class ActivityListController implements TicketPanel {
     private final ActivityNotices notices;
     private final TopicRepository topics;
     private final VolunteerRepository volunteers;
-    private final StaffAccounts staff;
+    private final StaffRepository staff;
     private final Clock clock;
 
     ActivityListController(
@@ -60,7 +60,7 @@ class ActivityListController implements TicketPanel {
             ActivityNotices notices,
             TopicRepository topics,
             VolunteerRepository volunteers,
-            StaffAccounts staff,
+            StaffRepository staff,
             Clock clock) {
         this.service = service;
         this.activities = activities;

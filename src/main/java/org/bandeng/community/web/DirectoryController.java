@@ -15,7 +15,7 @@ import org.bandeng.community.DirectoryMistakesException;
 import org.bandeng.community.Grid;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
-import org.bandeng.community.Places;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.RoleAssignments;
 import org.bandeng.community.StaffMember;
 import org.bandeng.conversation.PublishedDialogs;
@@ -50,12 +50,12 @@ class DirectoryController {
     private static final int SHOWN = 200;
     private static final String VIEW = "inbox/directory";
 
-    private final Places places;
+    private final PlaceRepository places;
     private final AreaRoles areaRoles;
     private final DirectoryImport files;
     private final PublishedDialogs dialogs;
 
-    DirectoryController(Places places, AreaRoles areaRoles, DirectoryImport files, PublishedDialogs dialogs) {
+    DirectoryController(PlaceRepository places, AreaRoles areaRoles, DirectoryImport files, PublishedDialogs dialogs) {
         this.places = places;
         this.areaRoles = areaRoles;
         this.files = files;
@@ -91,26 +91,26 @@ class DirectoryController {
     }
 
     /** The units that nobody looks after. */
-    private List<Place> orphans(PlaceDirectory placeDirectory, RoleAssignments roleAssignments) {
-        return stewards().isEmpty() ? List.of() : roleAssignments.without(stewards(), Place.Kind.UNIT, placeDirectory);
+    private List<Place> orphans(PlaceDirectory directory, RoleAssignments roleAssignments) {
+        return stewards().isEmpty() ? List.of() : roleAssignments.without(stewards(), Place.Kind.UNIT, directory);
     }
 
     /** What those who are asked in a stairwell are called. */
     private String stewards() {
-        Routing.Rung rung = dialogs.release().routing().rungs().get(Level.BUILDING);
+        Routing.Rung rung = dialogs.release().config(Routing.class).rungs().get(Level.BUILDING);
         return rung == null ? "" : rung.role();
     }
 
-    private static Map<String, Long> counts(PlaceDirectory placeDirectory) {
+    private static Map<String, Long> counts(PlaceDirectory directory) {
         Map<String, Long> counts = new LinkedHashMap<>();
         for (Place.Kind kind : Place.Kind.values()) {
             counts.put(kind.name().toLowerCase(Locale.ROOT), (long)
-                    placeDirectory.ofKind(kind).size());
+                    directory.ofKind(kind).size());
         }
         for (Grid.Kind kind : Grid.Kind.values()) {
             counts.put(
                     kind.name().toLowerCase(Locale.ROOT),
-                    placeDirectory.grids().stream()
+                    directory.grids().stream()
                             .filter(grid -> grid.kind() == kind)
                             .count());
         }

@@ -100,19 +100,19 @@ final class EnvironmentModel {
     }
 
     /** What may come of an effect. */
-    List<Input.Outcome> outcomes(DialogAction dialogAction) {
-        if (dialogAction instanceof DialogAction.FindTickets) {
+    List<Input.Outcome> outcomes(DialogAction action) {
+        if (action instanceof DialogAction.FindTickets) {
             return found();
         }
-        if (dialogAction instanceof DialogAction.Work work && work.deed().equals("list")) {
+        if (action instanceof DialogAction.Work work && work.deed().equals("list")) {
             return found();
         }
 
-        List<Map<String, String>> outcomes = new ArrayList<>(combined(givenBy(dialogAction).stream()
+        List<Map<String, String>> outcomes = new ArrayList<>(combined(givenBy(action).stream()
                 .map(each -> Variable.of(each).orElseThrow())
                 .map(variable -> Map.of(variable.name(), branching.values(variable, words(variable.longest()))))
                 .toList()));
-        boolean mayFail = dialogAction instanceof DialogAction.FindTicket || dialogAction instanceof DialogAction.Join;
+        boolean mayFail = action instanceof DialogAction.FindTicket || action instanceof DialogAction.Join;
         if (mayFail) {
             outcomes.add(Map.of());
         }
@@ -152,7 +152,7 @@ final class EnvironmentModel {
                 .toList();
     }
 
-    private static List<String> givenBy(DialogAction dialogAction) {
+    private static List<String> givenBy(DialogAction action) {
         List<String> ticket = List.of(
                 "ticket.number",
                 "ticket.office",
@@ -161,34 +161,34 @@ final class EnvironmentModel {
                 "ticket.due",
                 "ticket.told",
                 "ticket.line");
-        if (dialogAction instanceof DialogAction.OpenTicket
-                || dialogAction instanceof DialogAction.FindTicket
-                || dialogAction instanceof DialogAction.Join) {
+        if (action instanceof DialogAction.OpenTicket
+                || action instanceof DialogAction.FindTicket
+                || action instanceof DialogAction.Join) {
             return ticket;
         }
         // What is noted in a ticket leaves it as it is known to be.
-        if (dialogAction instanceof DialogAction.AddToTicket
-                || dialogAction instanceof DialogAction.Urge
-                || dialogAction instanceof DialogAction.Reopen) {
+        if (action instanceof DialogAction.AddToTicket
+                || action instanceof DialogAction.Urge
+                || action instanceof DialogAction.Reopen) {
             return List.of("reopened");
         }
-        if (dialogAction instanceof DialogAction.Withdraw) {
+        if (action instanceof DialogAction.Withdraw) {
             return List.of("withdrawn");
         }
-        if (dialogAction instanceof DialogAction.FindSimilar) {
+        if (action instanceof DialogAction.FindSimilar) {
             return List.of("similar.number", "similar.line");
         }
-        if (dialogAction instanceof DialogAction.Work) {
+        if (action instanceof DialogAction.Work) {
             List<String> work = new ArrayList<>(ticket);
             work.add("done");
             work.add("lacks");
             return work;
         }
 
-        if (dialogAction instanceof DialogAction.FindAnswer) {
+        if (action instanceof DialogAction.FindAnswer) {
             return List.of("answer", "answer.source");
         }
-        return dialogAction instanceof DialogAction.Rate ? List.of("low", "reopened") : List.of();
+        return action instanceof DialogAction.Rate ? List.of("low", "reopened") : List.of();
     }
 
     private List<Map<String, String>> combined(List<Map<String, Set<String>>> choices) {

@@ -19,14 +19,14 @@ import org.bandeng.community.CommunityProperties;
 import org.bandeng.community.Grid;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
-import org.bandeng.community.Places;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.PlaceRepository;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.figures.Summary;
 import org.bandeng.figures.TicketStatistics;
 import org.bandeng.figures.TicketTimes;
-import org.bandeng.inbox.Access;
+import org.bandeng.inbox.AccessService;
 import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ui.Times;
 import org.bandeng.web.StaffUser;
@@ -51,17 +51,17 @@ class FiguresController {
     private static final double DEEPEST = 5;
 
     private final TicketStatistics ticketStatistics;
-    private final Access access;
-    private final Places places;
-    private final StaffAccounts staff;
+    private final AccessService access;
+    private final PlaceRepository places;
+    private final StaffRepository staff;
     private final CommunityProperties community;
     private final Times times;
 
     FiguresController(
             TicketStatistics ticketStatistics,
-            Access access,
-            Places places,
-            StaffAccounts staff,
+            AccessService access,
+            PlaceRepository places,
+            StaffRepository staff,
             CommunityProperties community,
             Times times) {
         this.ticketStatistics = ticketStatistics;
@@ -138,22 +138,22 @@ class FiguresController {
 
     private Mono<Void> fill(StaffUser user, LocalDate first, LocalDate last, Model model) {
         ZoneId zone = times.zone();
-        return access.sight(user)
-                .flatMap(ticketVisibility -> Mono.zip(
-                        cases(first, last, ticketVisibility, zone),
-                        ticketStatistics.openByAge(ticketVisibility),
+        return access.visibilityOf(user)
+                .flatMap(visibility -> Mono.zip(
+                        cases(first, last, visibility, zone),
+                        ticketStatistics.openByAge(visibility),
                         places.directory(),
                         staff.all().collectMap(StaffMember::id, StaffMember::name),
                         cases(
                                 first.minusDays(ChronoUnit.DAYS.between(first, last) + 1),
                                 first.minusDays(1),
-                                ticketVisibility,
+                                visibility,
                                 zone)))
                 // A year of a district takes a while to be put together.
                 .publishOn(Schedulers.boundedElastic())
                 .doOnNext(all -> {
                     List<TicketTimes> cases = all.getT1();
-                    PlaceDirectory placeDirectory = all.getT3();
+                    PlaceDirectory directory = all.getT3();
                     Map<StaffId, String> names = all.getT4();
                     model.addAttribute("user", user);
                     model.addAttribute("first", first);
@@ -165,19 +165,19 @@ class FiguresController {
                     model.addAttribute("categories", lines(cases, each -> Optional.of(each.title())));
                     model.addAttribute("people", lines(cases, each -> Optional.ofNullable(each.assignee())
                             .map(id -> names.getOrDefault(id, ""))));
-                    model.addAttribute("grids", lines(cases, each -> grid(each, placeDirectory)));
-                    model.addAttribute("buildings", buildings(cases, placeDirectory));
+                    model.addAttribute("grids", lines(cases, each -> grid(each, directory)));
+                    model.addAttribute("buildings", buildings(cases, directory));
                 })
                 .then();
     }
 
     private Mono<List<TicketTimes>> cases(
-            LocalDate first, LocalDate last, TicketVisibility ticketVisibility, ZoneId zone) {
+            LocalDate first, LocalDate last, TicketVisibility visibility, ZoneId zone) {
         return ticketStatistics
                 .opened(
                         first.atStartOfDay(zone).toInstant(),
                         last.plusDays(1).atStartOfDay(zone).toInstant(),
-                        ticketVisibility)
+                        visibility)
                 .collectList();
     }
 
@@ -213,20 +213,20 @@ class FiguresController {
                 .toList();
     }
 
-    private static Optional<String> grid(TicketTimes each, PlaceDirectory placeDirectory) {
+    private static Optional<String> grid(TicketTimes each, PlaceDirectory directory) {
         return Optional.ofNullable(each.place())
-                .flatMap(placeDirectory::place)
-                .flatMap(place -> placeDirectory.gridsOf(place).stream()
+                .flatMap(directory::place)
+                .flatMap(place -> directory.gridsOf(place).stream()
                         .filter(grid -> grid.kind() == Grid.Kind.GRID)
                         .findFirst())
                 .map(Grid::fullName);
     }
 
-    private static List<Building> buildings(List<TicketTimes> cases, PlaceDirectory placeDirectory) {
+    private static List<Building> buildings(List<TicketTimes> cases, PlaceDirectory directory) {
         Map<Place, List<TicketTimes>> byBuilding = cases.stream()
-                .filter(each -> building(each, placeDirectory).isPresent())
+                .filter(each -> building(each, directory).isPresent())
                 .collect(Collectors.groupingBy(
-                        each -> building(each, placeDirectory).orElseThrow()));
+                        each -> building(each, directory).orElseThrow()));
         long most = byBuilding.values().stream().mapToLong(List::size).max().orElse(1);
         return byBuilding.entrySet().stream()
                 .map(each -> new Building(
@@ -239,10 +239,10 @@ class FiguresController {
                 .toList();
     }
 
-    private static Optional<Place> building(TicketTimes each, PlaceDirectory placeDirectory) {
+    private static Optional<Place> building(TicketTimes each, PlaceDirectory directory) {
         return Optional.ofNullable(each.place())
-                .flatMap(placeDirectory::place)
-                .flatMap(place -> placeDirectory.around(place).stream()
+                .flatMap(directory::place)
+                .flatMap(place -> directory.around(place).stream()
                         .filter(around -> around.kind() == Place.Kind.BUILDING)
                         .findFirst());
     }

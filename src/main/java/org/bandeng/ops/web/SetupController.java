@@ -7,9 +7,9 @@ import org.bandeng.community.AreaRoles;
 import org.bandeng.community.CommunityProperties;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
-import org.bandeng.community.Places;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.RoleAssignments;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffMember;
 import org.bandeng.conversation.PublishedDialogs;
 import org.bandeng.conversation.Transcript;
@@ -38,9 +38,9 @@ class SetupController {
     private final ApiCircuitBreaker gate;
     private final WeChatProperties account;
     private final PublicAddress address;
-    private final Places places;
+    private final PlaceRepository places;
     private final AreaRoles areaRoles;
-    private final StaffAccounts staff;
+    private final StaffRepository staff;
     private final FirstAccount firstAccount;
     private final PublishedDialogs dialogs;
     private final CommunityProperties community;
@@ -53,9 +53,9 @@ class SetupController {
             ApiCircuitBreaker gate,
             WeChatProperties account,
             PublicAddress address,
-            Places places,
+            PlaceRepository places,
             AreaRoles areaRoles,
-            StaffAccounts staff,
+            StaffRepository staff,
             FirstAccount firstAccount,
             PublishedDialogs dialogs,
             CommunityProperties community,
@@ -173,8 +173,8 @@ class SetupController {
         return new Check("address", !found.isEmpty() && !here, found, "");
     }
 
-    private static Check directory(PlaceDirectory placeDirectory) {
-        int units = placeDirectory.ofKind(Place.Kind.UNIT).size();
+    private static Check directory(PlaceDirectory directory) {
+        int units = directory.ofKind(Place.Kind.UNIT).size();
         return new Check("directory", units > 0, String.valueOf(units), "/inbox/directory");
     }
 
@@ -187,12 +187,12 @@ class SetupController {
         return new Check("bound", without == 0, String.valueOf(without), "/inbox/staff");
     }
 
-    private Check stewards(PlaceDirectory placeDirectory, RoleAssignments roleAssignments) {
-        Routing.Rung rung = dialogs.release().routing().rungs().get(Level.BUILDING);
+    private Check stewards(PlaceDirectory directory, RoleAssignments roleAssignments) {
+        Routing.Rung rung = dialogs.release().config(Routing.class).rungs().get(Level.BUILDING);
         String role = rung == null ? "" : rung.role();
         int without = role.isEmpty()
                 ? 0
-                : roleAssignments.without(role, Place.Kind.UNIT, placeDirectory).size();
+                : roleAssignments.without(role, Place.Kind.UNIT, directory).size();
         return new Check("stewards", without == 0, String.valueOf(without), "/inbox/staff");
     }
 }

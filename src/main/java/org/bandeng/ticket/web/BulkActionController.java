@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
-import org.bandeng.inbox.Access;
+import org.bandeng.inbox.AccessService;
 import org.bandeng.inbox.TicketActions;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.IllegalTicketActionException;
@@ -23,7 +23,7 @@ import org.bandeng.ticket.TicketCommand;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRelations;
 import org.bandeng.ticket.TicketStatus;
-import org.bandeng.ticket.Tickets;
+import org.bandeng.ticket.TicketRepository;
 import org.bandeng.web.StaffUser;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -50,14 +50,14 @@ class BulkActionController {
     /** A ticket as it was shown: number and version. */
     private static final Pattern SHOWN = Pattern.compile("([0-9]{2,15}):([0-9]{1,9})");
 
-    private final Tickets tickets;
-    private final Access access;
+    private final TicketRepository tickets;
+    private final AccessService access;
     private final TicketActions ticketActions;
     private final TicketRelations ties;
-    private final StaffAccounts staff;
+    private final StaffRepository staff;
 
     BulkActionController(
-            Tickets tickets, Access access, TicketActions ticketActions, TicketRelations ties, StaffAccounts staff) {
+            TicketRepository tickets, AccessService access, TicketActions ticketActions, TicketRelations ties, StaffRepository staff) {
         this.tickets = tickets;
         this.access = access;
         this.ticketActions = ticketActions;
@@ -146,7 +146,7 @@ class BulkActionController {
             return Flux.fromIterable(numbers)
                     .filterWhen(number -> access.seesTicket(user, number))
                     .concatMap(number -> Mono.justOrEmpty(TicketNumber.parse(number)))
-                    .concatMap(tickets::numbered)
+                    .concatMap(tickets::byNumber)
                     .map(ticket -> new Row(ticket, can(ticket, wanted, user) ? "" : "impossible"))
                     .collectList()
                     .flatMap(rows -> fill(user, form, rows, model).thenReturn("inbox/bulk"));
@@ -227,7 +227,7 @@ class BulkActionController {
     }
 
     private Mono<Row> row(TicketNumber number, String why) {
-        return tickets.numbered(number).map(ticket -> new Row(ticket, why));
+        return tickets.byNumber(number).map(ticket -> new Row(ticket, why));
     }
 
     private Mono<Ticket> change(TicketNumber number, int version, Wanted wanted, StaffUser user) {
@@ -241,7 +241,7 @@ class BulkActionController {
                                 .to(wanted.assignee));
             case NOTE -> ticketActions.change(number, version, TicketCommand.of(TicketAction.NOTE, who, wanted.words));
             case TAG ->
-                ticketActions.told(tickets.numbered(number)
+                ticketActions.told(tickets.byNumber(number)
                         .map(ticket -> Stream.concat(ticket.labels().tags().stream(), Stream.of(wanted.words))
                                 .distinct()
                                 .toList())

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceId;
-import org.bandeng.community.Places;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.PlaceRepository;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
-import org.bandeng.inbox.Access;
+import org.bandeng.inbox.AccessService;
 import org.bandeng.inbox.Corrections;
 import org.bandeng.inbox.TicketActions;
 import org.bandeng.learning.StaffCorrection;
@@ -19,7 +19,7 @@ import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketChangedException;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketService;
-import org.bandeng.ticket.Tickets;
+import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ui.Form;
 import org.bandeng.ui.Times;
 import org.bandeng.web.StaffUser;
@@ -43,25 +43,25 @@ class CorrectionController {
     private static final int LESSONS = 200;
 
     private final TicketActions ticketActions;
-    private final Access access;
+    private final AccessService access;
     private final Corrections corrections;
     private final StaffCorrections staffCorrections;
-    private final StaffAccounts staff;
+    private final StaffRepository staff;
     private final Times times;
     private final TicketService service;
-    private final Tickets tickets;
-    private final Places places;
+    private final TicketRepository tickets;
+    private final PlaceRepository places;
 
     CorrectionController(
             TicketActions ticketActions,
-            Access access,
+            AccessService access,
             Corrections corrections,
             StaffCorrections staffCorrections,
-            StaffAccounts staff,
+            StaffRepository staff,
             Times times,
             TicketService service,
-            Tickets tickets,
-            Places places) {
+            TicketRepository tickets,
+            PlaceRepository places) {
         this.ticketActions = ticketActions;
         this.access = access;
         this.corrections = corrections;
@@ -113,7 +113,7 @@ class CorrectionController {
                         name.isEmpty()
                                 ? done(
                                         number,
-                                        ticketActions.told(tickets.numbered(number(number))
+                                        ticketActions.told(tickets.byNumber(number(number))
                                                 .flatMap(ticket -> placeOf(text, ticket))
                                                 .flatMap(place -> service.relocate(
                                                         number(number),
@@ -148,7 +148,7 @@ class CorrectionController {
         model.addAttribute("times", times)
                 .addAttribute(
                         "assignment",
-                        tickets.numbered(number(number))
+                        tickets.byNumber(number(number))
                                 .flatMap(ticket -> category.isEmpty()
                                         ? placeOf(place, ticket)
                                                 .flatMap(id ->
@@ -191,26 +191,26 @@ class CorrectionController {
         return Mono.zip(
                         staffCorrections
                                 .latest(LESSONS)
-                                .filterWhen(staffCorrection -> access.seesTicket(
-                                        user, staffCorrection.ticket().toString()))
+                                .filterWhen(correction -> access.seesTicket(
+                                        user, correction.ticket().toString()))
                                 .collectList(),
                         staff.all().collectMap(StaffMember::id, StaffMember::name),
                         corrections.placeNames())
                 .map(all -> {
                     List<Learned> learned = all.getT1().stream()
-                            .map(staffCorrection -> new Learned(
-                                    staffCorrection,
-                                    staffCorrection.place() == null
+                            .map(correction -> new Learned(
+                                    correction,
+                                    correction.place() == null
                                             ? corrections
                                                     .categories()
                                                     .getOrDefault(
-                                                            staffCorrection.category(), staffCorrection.category())
-                                            : all.getT3().getOrDefault(staffCorrection.place(), ""),
-                                    name(staffCorrection.staff(), all.getT2()),
-                                    times.show(staffCorrection.learnedAt()),
-                                    staffCorrection.withdrawnBy() == null
+                                                            correction.category(), correction.category())
+                                            : all.getT3().getOrDefault(correction.place(), ""),
+                                    name(correction.staff(), all.getT2()),
+                                    times.show(correction.learnedAt()),
+                                    correction.withdrawnBy() == null
                                             ? ""
-                                            : name(staffCorrection.withdrawnBy(), all.getT2())))
+                                            : name(correction.withdrawnBy(), all.getT2())))
                             .toList();
                     model.addAttribute("user", user);
                     model.addAttribute("lessons", learned);
@@ -226,11 +226,11 @@ class CorrectionController {
     Mono<String> withdraw(@AuthenticationPrincipal StaffUser user, @PathVariable long id) {
         return staffCorrections
                 .latest(LESSONS)
-                .filter(staffCorrection -> staffCorrection.id() == id)
-                .filterWhen(staffCorrection ->
-                        access.seesTicket(user, staffCorrection.ticket().toString()))
+                .filter(correction -> correction.id() == id)
+                .filterWhen(correction ->
+                        access.seesTicket(user, correction.ticket().toString()))
                 .next()
-                .flatMap(staffCorrection -> ticketActions.withdraw(id, user.id()))
+                .flatMap(correction -> ticketActions.withdraw(id, user.id()))
                 .thenReturn("redirect:/inbox/lessons");
     }
 

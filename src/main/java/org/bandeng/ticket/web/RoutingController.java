@@ -100,7 +100,7 @@ class RoutingController {
     }
 
     private void routing(DialogRelease release, Locale language, Model model) {
-        Routing routing = release.routing();
+        Routing routing = release.config(Routing.class);
         List<Limit> limits = new ArrayList<>();
         routing.rungs()
                 .forEach((level, rung) -> limits.add(new Limit(

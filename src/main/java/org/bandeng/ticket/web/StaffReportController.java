@@ -5,8 +5,8 @@ import java.util.regex.Pattern;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.Place;
 import org.bandeng.community.ResidentId;
-import org.bandeng.community.StaffAccounts;
-import org.bandeng.inbox.Access;
+import org.bandeng.community.StaffRepository;
+import org.bandeng.inbox.AccessService;
 import org.bandeng.inbox.Corrections;
 import org.bandeng.inbox.TicketActions;
 import org.bandeng.ticket.Actor;
@@ -37,23 +37,23 @@ class StaffReportController {
     /** Seven digits within a town, fifteen with a country's code; written with blanks, hyphens or brackets. */
     private static final Pattern TELEPHONE = Pattern.compile("[+(（]?(?:[0-9][- ()（）]*){7,15}");
 
-    private final TicketService desk;
+    private final TicketService ticketService;
     private final TicketActions told;
     private final TransactionalOperator transaction;
     private final PhoneContacts phoneContacts;
-    private final StaffAccounts staff;
+    private final StaffRepository staff;
     private final Corrections corrections;
-    private final Access access;
+    private final AccessService access;
 
     StaffReportController(
-            TicketService desk,
+            TicketService ticketService,
             TicketActions told,
             TransactionalOperator transaction,
             PhoneContacts phoneContacts,
-            StaffAccounts staff,
+            StaffRepository staff,
             Corrections corrections,
-            Access access) {
-        this.desk = desk;
+            AccessService access) {
+        this.ticketService = ticketService;
         this.told = told;
         this.transaction = transaction;
         this.phoneContacts = phoneContacts;
@@ -136,7 +136,7 @@ class StaffReportController {
         return place(user, report)
                 .flatMap(place -> told.told(transaction.transactional(reporter(user, report)
                         .flatMap(reporter ->
-                                desk.open(matter(report, title, reporter, place), Actor.staff(user.id()))))))
+                                ticketService.open(matter(report, title, reporter, place), Actor.staff(user.id()))))))
                 .map(ticket -> "redirect:/inbox/tickets/" + ticket.number())
                 // Nobody may open what they could not see afterwards.
                 .switchIfEmpty(Mono.fromSupplier(() -> again(user, "elsewhere", model)));
@@ -155,7 +155,7 @@ class StaffReportController {
         }
         return place(user, report)
                 .flatMap(place ->
-                        told.told(desk.open(matter(report, title, new ResidentId(id), place), Actor.staff(user.id()))))
+                        told.told(ticketService.open(matter(report, title, new ResidentId(id), place), Actor.staff(user.id()))))
                 .map(ticket -> "redirect:/inbox/tickets/" + ticket.number())
                 .defaultIfEmpty("redirect:/inbox/residents/%d?problem=elsewhere".formatted(id));
     }
@@ -166,7 +166,7 @@ class StaffReportController {
                 .placeSaid(report.where())
                 .map(Optional::of)
                 .defaultIfEmpty(Optional.empty())
-                .filterWhen(place -> access.sight(user).map(ticketVisibility -> ticketVisibility
+                .filterWhen(place -> access.visibilityOf(user).map(visibility -> visibility
                         .scope()
                         .contains(place.map(Place::id).orElse(null))));
     }

@@ -1,5 +1,7 @@
 package org.bandeng.ticket.web;
 
+import org.bandeng.ticket.Routing;
+
 import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -10,7 +12,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.conversation.PublishedDialogs;
@@ -35,7 +37,7 @@ import org.bandeng.ticket.TicketCommand;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketService;
 import org.bandeng.ticket.TicketStatus;
-import org.bandeng.ticket.Tickets;
+import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ui.Form;
 import org.bandeng.web.StaffUser;
 import org.bandeng.web.Uploads;
@@ -87,8 +89,8 @@ class TicketActionController {
     private static final int MAX_NOTE = 300;
 
     private final TicketActions ticketActions;
-    private final Tickets tickets;
-    private final StaffAccounts staff;
+    private final TicketRepository tickets;
+    private final StaffRepository staff;
     private final StaffReplies replies;
     private final Media media;
     private final PublishedDialogs dialogs;
@@ -99,8 +101,8 @@ class TicketActionController {
 
     TicketActionController(
             TicketActions ticketActions,
-            Tickets tickets,
-            StaffAccounts staff,
+            TicketRepository tickets,
+            StaffRepository staff,
             StaffReplies replies,
             Media media,
             PublishedDialogs dialogs,
@@ -209,7 +211,7 @@ class TicketActionController {
                     ? service.change(number(number), command)
                     : service.change(number(number), wanted.version(), command);
         }
-        return tickets.numbered(number(number))
+        return tickets.byNumber(number(number))
                 .filter(ticket -> ticket.allows(TicketAction.ACCEPT))
                 .flatMap(ticket -> service.change(
                         ticket.number(),
@@ -241,7 +243,7 @@ class TicketActionController {
         FilePart chosen = wanted.picture();
         return chosen == null || !wanted.hasPicture()
                 ? Mono.empty()
-                : tickets.numbered(number(number)).flatMap(ticket -> Uploads.read(chosen, MediaSource.MAX_BYTES)
+                : tickets.byNumber(number(number)).flatMap(ticket -> Uploads.read(chosen, MediaSource.MAX_BYTES)
                         .flatMap(bytes -> media.keepPicture(ticket.resident(), bytes))
                         .flatMap(kept -> replies.show(
                                 ticket.resident(), user.id(), kept, ticket.id().value())));
@@ -266,7 +268,7 @@ class TicketActionController {
     }
 
     private Mono<Ticket> allowed(StaffUser user, String number, TicketAction action) {
-        return tickets.numbered(number(number))
+        return tickets.byNumber(number(number))
                 .filter(ticket -> isFor(user, action, ticket))
                 .switchIfEmpty(Mono.error(() -> new ResponseStatusException(HttpStatus.FORBIDDEN)));
     }
@@ -274,7 +276,7 @@ class TicketActionController {
     /** Whoever has taken a ticket and hands it over says why. */
     private Mono<Boolean> needsReason(TicketAction action, Wanted wanted, String number) {
         return action == TicketAction.DISPATCH && wanted.words().isEmpty()
-                ? tickets.numbered(number(number))
+                ? tickets.byNumber(number(number))
                         .map(ticket -> ticket.status().isOpen()
                                 && ticket.status() != TicketStatus.OPENED
                                 && ticket.status() != TicketStatus.DISPATCHED)
@@ -301,7 +303,7 @@ class TicketActionController {
                     who,
                     wanted.words().isEmpty() ? notifications.text(Notice.of("resolved-with-photo")) : wanted.words());
         }
-        String reason = dialogs.release().routing().reasons().stream()
+        String reason = dialogs.release().config(Routing.class).reasons().stream()
                 .filter(each -> each.equals(wanted.reason()))
                 .findFirst()
                 .orElseThrow(() -> new ResponseStatusException(HttpStatus.BAD_REQUEST));
@@ -319,7 +321,7 @@ class TicketActionController {
     private Instant until(Wanted wanted) {
         Instant until = OnHold.evening(LocalDate.parse(String.valueOf(wanted.until())), clock.getZone());
         Instant now = Instant.now(clock);
-        Duration longest = dialogs.release().routing().longestWait().plusDays(1);
+        Duration longest = dialogs.release().config(Routing.class).longestWait().plusDays(1);
         if (until.isBefore(now) || until.isAfter(now.plus(longest))) {
             throw new DateTimeException("It cannot wait until then");
         }

@@ -1,27 +1,29 @@
 package org.bandeng.ticket.web;
 
+import org.bandeng.ticket.Routing;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bandeng.community.PhoneContacts;
-import org.bandeng.community.Residents;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.ResidentRepository;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.conversation.PublishedDialogs;
 import org.bandeng.conversation.TicketFormatter;
 import org.bandeng.conversation.TicketViewers;
 import org.bandeng.conversation.Transcript;
-import org.bandeng.inbox.Access;
+import org.bandeng.inbox.AccessService;
 import org.bandeng.inbox.ConversationController;
 import org.bandeng.inbox.Corrections;
 import org.bandeng.inbox.ReadMarks;
 import org.bandeng.inbox.ThreadLine;
 import org.bandeng.inbox.ViewerPrivacy;
-import org.bandeng.issue.Issues;
+import org.bandeng.issue.IssueRepository;
 import org.bandeng.survey.Survey;
-import org.bandeng.survey.Surveys;
+import org.bandeng.survey.SurveyService;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
@@ -33,7 +35,7 @@ import org.bandeng.ticket.TicketStatus;
 import org.bandeng.ticket.TicketTask;
 import org.bandeng.ticket.TicketTasks;
 import org.bandeng.ticket.TicketVisibility;
-import org.bandeng.ticket.Tickets;
+import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ui.TicketPanel;
 import org.bandeng.ui.Times;
 import org.bandeng.web.StaffUser;
@@ -54,20 +56,20 @@ import reactor.core.publisher.Mono;
 @Controller
 class TicketController {
 
-    private final Tickets tickets;
-    private final Access access;
-    private final TicketService desk;
+    private final TicketRepository tickets;
+    private final AccessService access;
+    private final TicketService ticketService;
     private final TicketFormatter words;
     private final PublishedDialogs dialogs;
-    private final Residents residents;
+    private final ResidentRepository residents;
     private final ConversationController conversation;
     private final ReadMarks readMarks;
     private final UndoController undo;
     private final Transcript transcript;
-    private final Surveys surveys;
-    private final StaffAccounts staff;
+    private final SurveyService surveys;
+    private final StaffRepository staff;
     private final Corrections corrections;
-    private final Issues issues;
+    private final IssueRepository issues;
     private final TicketTasks tasks;
     private final PhoneContacts phoneContacts;
     private final TicketViewers ticketViewers;
@@ -76,20 +78,20 @@ class TicketController {
     private final TicketQueries lists;
 
     TicketController(
-            Tickets tickets,
-            Access access,
-            TicketService desk,
+            TicketRepository tickets,
+            AccessService access,
+            TicketService ticketService,
             TicketFormatter words,
             PublishedDialogs dialogs,
-            Residents residents,
+            ResidentRepository residents,
             ConversationController conversation,
             ReadMarks readMarks,
             UndoController undo,
             Transcript transcript,
-            Surveys surveys,
-            StaffAccounts staff,
+            SurveyService surveys,
+            StaffRepository staff,
             Corrections corrections,
-            Issues issues,
+            IssueRepository issues,
             TicketTasks tasks,
             PhoneContacts phoneContacts,
             TicketViewers ticketViewers,
@@ -98,7 +100,7 @@ class TicketController {
             TicketQueries lists) {
         this.tickets = tickets;
         this.access = access;
-        this.desk = desk;
+        this.ticketService = ticketService;
         this.words = words;
         this.dialogs = dialogs;
         this.residents = residents;
@@ -157,10 +159,10 @@ class TicketController {
     }
 
     private Mono<Ticket> fill(StaffUser user, Ticket ticket, Model model) {
-        return access.sight(user).flatMap(ticketVisibility -> fill(user, ticketVisibility, ticket, model));
+        return access.visibilityOf(user).flatMap(visibility -> fill(user, visibility, ticket, model));
     }
 
-    private Mono<Ticket> fill(StaffUser user, TicketVisibility ticketVisibility, Ticket ticket, Model model) {
+    private Mono<Ticket> fill(StaffUser user, TicketVisibility visibility, Ticket ticket, Model model) {
         return Mono.zip(
                         tickets.history(ticket)
                                 .map(event -> ViewerPrivacy.shown(event, user))
@@ -169,12 +171,12 @@ class TicketController {
                                 .filter(survey -> survey.score() != null)
                                 .collectList(),
                         staff.all().collectMap(StaffMember::id, StaffMember::name, java.util.LinkedHashMap::new),
-                        transcript.mediaOf(ticket.id()).collectList(),
+                        transcript.mediaOf(ticket.id().value()).collectList(),
                         issues.besides(ticket)
-                                .filter(ticketVisibility::covers)
+                                .filter(visibility::covers)
                                 .map(other -> ViewerPrivacy.shown(other, user))
                                 .collectList(),
-                        desk.outlook(ticket),
+                        ticketService.outlook(ticket),
                         Flux.concat(
                                         Mono.justOrEmpty(ticket.assignee()).flatMap(staff::find),
                                         ticketViewers
@@ -182,7 +184,7 @@ class TicketController {
                                                 .filter(member -> member.role() != StaffMember.Role.VIEWER))
                                 .collectList(),
                         Mono.zip(
-                                around(ticket, user, ticketVisibility),
+                                around(ticket, user, visibility),
                                 corrections.placeNames().map(places -> places.getOrDefault(ticket.place(), "")),
                                 ticketViewers
                                         .whoMayKnow(ticket)
@@ -205,7 +207,7 @@ class TicketController {
                                     .orElse(""));
                     model.addAttribute(
                             "longestWait",
-                            dialogs.release().routing().longestWait().toDays());
+                            dialogs.release().config(Routing.class).longestWait().toDays());
                     model.addAttribute("rated", rated);
                     model.addAttribute(
                             "staff",
@@ -232,8 +234,8 @@ class TicketController {
                     model.addAttribute("map", user.isHandler() ? ThreadLine.mapOf(ticket.placeText()) : "");
                     model.addAttribute("officeAbove", all.getT6().officeAbove());
                     model.addAttribute(
-                            "levels", dialogs.release().routing().rungs().keySet());
-                    model.addAttribute("reasons", dialogs.release().routing().reasons());
+                            "levels", dialogs.release().config(Routing.class).rungs().keySet());
+                    model.addAttribute("reasons", dialogs.release().config(Routing.class).reasons());
                     model.addAttribute("recategorizable", ticket.allows(TicketAction.RECATEGORIZE));
                     model.addAttribute("relocatable", ticket.allows(TicketAction.RELOCATE));
                     model.addAttribute("categories", corrections.categories());
@@ -259,11 +261,11 @@ class TicketController {
         }
     }
 
-    private Mono<Around> around(Ticket ticket, StaffUser user, TicketVisibility ticketVisibility) {
+    private Mono<Around> around(Ticket ticket, StaffUser user, TicketVisibility visibility) {
         return Mono.zip(
                         tasks.of(ticket.id()).collectList(),
                         tickets.relatedTo(ticket)
-                                .filter(ticketVisibility::covers)
+                                .filter(visibility::covers)
                                 .map(related -> ViewerPrivacy.shown(related, user))
                                 .collectList(),
                         tickets.recurrence(ticket),
@@ -327,13 +329,13 @@ class TicketController {
     private Mono<Optional<Ticket>> other(StaffUser user, String number) {
         return access.seesTicket(user, number)
                 .filter(sees -> sees)
-                .flatMap(sees -> tickets.numbered(number(number)))
+                .flatMap(sees -> tickets.byNumber(number(number)))
                 .map(ticket -> Optional.of(ViewerPrivacy.shown(ticket, user)))
                 .defaultIfEmpty(Optional.empty());
     }
 
     private Mono<Ticket> ticket(String number) {
-        return tickets.numbered(number(number))
+        return tickets.byNumber(number(number))
                 .switchIfEmpty(Mono.error(() -> new ResponseStatusException(HttpStatus.NOT_FOUND)));
     }
 

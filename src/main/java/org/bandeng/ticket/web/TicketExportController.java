@@ -17,14 +17,14 @@ import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
 import org.bandeng.community.Grid;
 import org.bandeng.community.PlaceDirectory;
-import org.bandeng.community.Places;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.PlaceRepository;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
-import org.bandeng.inbox.Access;
+import org.bandeng.inbox.AccessService;
 import org.bandeng.inbox.ListFilter;
 import org.bandeng.inbox.ViewerPrivacy;
-import org.bandeng.survey.Surveys;
+import org.bandeng.survey.SurveyService;
 import org.bandeng.text.Formulas;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketNumber;
@@ -77,19 +77,19 @@ class TicketExportController {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
 
     private final TicketQueries lists;
-    private final Access access;
-    private final Places places;
-    private final Surveys surveys;
-    private final StaffAccounts staff;
+    private final AccessService access;
+    private final PlaceRepository places;
+    private final SurveyService surveys;
+    private final StaffRepository staff;
     private final MessageSource words;
     private final Clock clock;
 
     TicketExportController(
             TicketQueries lists,
-            Access access,
-            Places places,
-            Surveys surveys,
-            StaffAccounts staff,
+            AccessService access,
+            PlaceRepository places,
+            SurveyService surveys,
+            StaffRepository staff,
             MessageSource words,
             Clock clock) {
         this.lists = lists;
@@ -144,7 +144,7 @@ class TicketExportController {
     /** Cells are texts, numbers and times. */
     private Flux<List<Object>> rows(StaffUser user, ListFilter filter, Locale locale) {
         return staff.all().collectMap(StaffMember::id, StaffMember::name).flatMapMany(names -> places.directory()
-                .flatMapMany(directory -> access.sight(user)
+                .flatMapMany(directory -> access.visibilityOf(user)
                         .flatMapMany(visibility -> lists.all(
                                 filter.asTicketFilter(user, visibility, directory, clock.getZone())
                                         .build(),

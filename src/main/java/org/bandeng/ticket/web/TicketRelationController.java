@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bandeng.inbox.Access;
+import org.bandeng.inbox.AccessService;
 import org.bandeng.inbox.Corrections;
 import org.bandeng.inbox.TicketActions;
-import org.bandeng.survey.Surveys;
+import org.bandeng.survey.SurveyService;
 import org.bandeng.ticket.IllegalTicketActionException;
 import org.bandeng.ticket.Labels;
 import org.bandeng.ticket.Mentions;
@@ -17,7 +17,7 @@ import org.bandeng.ticket.TicketChangedException;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRelations;
 import org.bandeng.ticket.TicketTasks;
-import org.bandeng.ticket.Tickets;
+import org.bandeng.ticket.TicketRepository;
 import org.bandeng.web.StaffUser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -37,21 +37,21 @@ class TicketRelationController {
     private static final int LONGEST = 300;
 
     private final TicketActions ticketActions;
-    private final Access access;
+    private final AccessService access;
     private final TicketRelations ties;
     private final TicketTasks tasks;
-    private final Tickets tickets;
-    private final Surveys surveys;
+    private final TicketRepository tickets;
+    private final SurveyService surveys;
     private final Corrections corrections;
     private final TransactionalOperator transaction;
 
     TicketRelationController(
             TicketActions ticketActions,
-            Access access,
+            AccessService access,
             TicketRelations ties,
             TicketTasks tasks,
-            Tickets tickets,
-            Surveys surveys,
+            TicketRepository tickets,
+            SurveyService surveys,
             Corrections corrections,
             TransactionalOperator transaction) {
         this.ticketActions = ticketActions;
@@ -106,7 +106,7 @@ class TicketRelationController {
 
     /** Whether two are of one kind and at one place; else it is asked whether they really are about the same. */
     private Mono<Boolean> isAlike(TicketNumber one, TicketNumber other) {
-        return Mono.zip(tickets.numbered(one), tickets.numbered(other))
+        return Mono.zip(tickets.byNumber(one), tickets.byNumber(other))
                 .map(both -> both.getT1().category().equals(both.getT2().category())
                         && Objects.equals(both.getT1().place(), both.getT2().place()))
                 .defaultIfEmpty(true);
@@ -138,7 +138,7 @@ class TicketRelationController {
         if (title == null || wanted.said().isEmpty()) {
             return Mono.just(back(number, "note"));
         }
-        return tickets.numbered(number(number))
+        return tickets.byNumber(number(number))
                 .flatMap(ticket -> ticketActions.told(
                         ties.split(ticket.number(), second(ticket, category, title, wanted.said()), user.id())))
                 .map(second -> back(second.number().toString(), ""))
@@ -211,7 +211,7 @@ class TicketRelationController {
         }
         return transaction
                 .transactional(surveys.rateFor(number(number), score, user.id()))
-                .flatMap(rated -> tickets.numbered(number(number)))
+                .flatMap(rated -> tickets.byNumber(number(number)))
                 .flatMap(ticket -> ticketActions.told(surveys.remark(ticket.resident(), ticket.number(), wanted.said())
                         .thenReturn(ticket)))
                 .map(ticket -> back(number, ""))

@@ -16,7 +16,7 @@ import org.bandeng.ticket.TicketCommand;
 import org.bandeng.ticket.TicketEvent;
 import org.bandeng.ticket.TicketRelations;
 import org.bandeng.ticket.TicketService;
-import org.bandeng.ticket.Tickets;
+import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ui.Times;
 import org.bandeng.web.StaffUser;
 import org.springframework.http.HttpStatus;
@@ -46,14 +46,14 @@ class UndoController {
             TicketAction.RESOLVE,
             TicketAction.WAIT);
 
-    private final Tickets tickets;
+    private final TicketRepository tickets;
     private final TicketRelations ties;
     private final TicketActions ticketActions;
     private final Times times;
     private final TicketService service;
 
     UndoController(
-            Tickets tickets, TicketRelations ties, TicketActions ticketActions, Times times, TicketService service) {
+            TicketRepository tickets, TicketRelations ties, TicketActions ticketActions, Times times, TicketService service) {
         this.tickets = tickets;
         this.ties = ties;
         this.ticketActions = ticketActions;
@@ -79,7 +79,7 @@ class UndoController {
     @PostMapping("/inbox/tickets/{number}/undo")
     Mono<String> undo(@AuthenticationPrincipal StaffUser user, @PathVariable String number) {
         return Mono.justOrEmpty(org.bandeng.ticket.TicketNumber.parse(number))
-                .flatMap(tickets::numbered)
+                .flatMap(tickets::byNumber)
                 .flatMap(ticket -> tickets.history(ticket).collectList().flatMap(history -> Mono.justOrEmpty(
                                 last(user, history))
                         .flatMap(event -> takeBack(

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.Responsibility;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffMember;
 import org.bandeng.conversation.AnswerMatcher;
 import org.bandeng.conversation.ChatCommand;
@@ -65,7 +65,7 @@ class MeetingCommands implements ChatFeature {
     private final TopicNotifications notices;
     private final PollRepository polls;
     private final PollService pollService;
-    private final StaffAccounts staff;
+    private final StaffRepository staff;
     private final Responsibility responsibility;
     private final Clock clock;
 
@@ -77,7 +77,7 @@ class MeetingCommands implements ChatFeature {
             TopicNotifications notices,
             PollRepository polls,
             PollService pollService,
-            StaffAccounts staff,
+            StaffRepository staff,
             Responsibility responsibility,
             Clock clock) {
         this.meetings = meetings;

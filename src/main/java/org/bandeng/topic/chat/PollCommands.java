@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.bandeng.community.Resident;
-import org.bandeng.community.Residents;
+import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.ChatCommand;
 import org.bandeng.conversation.ChatCommand.Arguments;
 import org.bandeng.conversation.ChatFeature;
@@ -40,7 +40,7 @@ class PollCommands implements ChatFeature {
     private final TopicRepository topics;
     private final TopicService topicService;
     private final TopicNotifications notices;
-    private final Residents residents;
+    private final ResidentRepository residents;
 
     PollCommands(
             PollService service,
@@ -48,7 +48,7 @@ class PollCommands implements ChatFeature {
             TopicRepository topics,
             TopicService topicService,
             TopicNotifications notices,
-            Residents residents) {
+            ResidentRepository residents) {
         this.service = service;
         this.polls = polls;
         this.topics = topics;

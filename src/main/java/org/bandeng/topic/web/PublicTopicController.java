@@ -5,13 +5,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.bandeng.community.Places;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Resident;
-import org.bandeng.community.Residents;
+import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.WebComments;
 import org.bandeng.poll.PollRepository;
 import org.bandeng.poll.PollService;
-import org.bandeng.portal.LoginByWeChat;
+import org.bandeng.portal.WeChatLoginController;
 import org.bandeng.text.Markup;
 import org.bandeng.topic.Participant;
 import org.bandeng.topic.ParticipantRepository;
@@ -44,9 +44,9 @@ class PublicTopicController {
     private final TopicNotifications notices;
     private final PollRepository polls;
     private final PollService pollService;
-    private final LoginByWeChat login;
-    private final Residents residents;
-    private final Places places;
+    private final WeChatLoginController login;
+    private final ResidentRepository residents;
+    private final PlaceRepository places;
     private final Times times;
 
     PublicTopicController(
@@ -56,9 +56,9 @@ class PublicTopicController {
             TopicNotifications notices,
             PollRepository polls,
             PollService pollService,
-            LoginByWeChat login,
-            Residents residents,
-            Places places,
+            WeChatLoginController login,
+            ResidentRepository residents,
+            PlaceRepository places,
             Times times) {
         this.service = service;
         this.topics = topics;

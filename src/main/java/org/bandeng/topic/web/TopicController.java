@@ -5,8 +5,8 @@ import static org.bandeng.topic.web.TopicAccess.after;
 
 import java.util.List;
 import java.util.stream.IntStream;
-import org.bandeng.community.Places;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.PlaceRepository;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffMember;
 import org.bandeng.data.ValidationException;
 import org.bandeng.poll.Poll;
@@ -15,7 +15,7 @@ import org.bandeng.poll.PollService;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.PlannedTicketService;
 import org.bandeng.ticket.Ticket;
-import org.bandeng.ticket.Tickets;
+import org.bandeng.ticket.TicketRepository;
 import org.bandeng.topic.Measure;
 import org.bandeng.topic.MeetingService;
 import org.bandeng.topic.ParticipantRepository;
@@ -48,10 +48,10 @@ class TopicController {
     private final PollRepository polls;
     private final PollService pollService;
     private final PlannedTicketService plannedTickets;
-    private final Tickets tickets;
+    private final TicketRepository tickets;
     private final VolunteerRepository volunteers;
-    private final StaffAccounts staff;
-    private final Places places;
+    private final StaffRepository staff;
+    private final PlaceRepository places;
     private final Times times;
 
     TopicController(
@@ -64,10 +64,10 @@ class TopicController {
             PollRepository polls,
             PollService pollService,
             PlannedTicketService plannedTickets,
-            Tickets tickets,
+            TicketRepository tickets,
             VolunteerRepository volunteers,
-            StaffAccounts staff,
-            Places places,
+            StaffRepository staff,
+            PlaceRepository places,
             Times times) {
         this.service = service;
         this.meetings = meetings;
@@ -102,7 +102,7 @@ class TopicController {
     }
 
     private Flux<Ticket> reports(Topic topic, Form form) {
-        return topics.reports(topic.id()).concatMap(tickets::numbered).filter(ticket -> form.scope()
+        return topics.reports(topic.id()).concatMap(tickets::byNumber).filter(ticket -> form.scope()
                 .contains(ticket.place()));
     }
     /** The decision form starts with what the meeting resolved, else with what the last poll passed. */

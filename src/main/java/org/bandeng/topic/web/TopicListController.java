@@ -1,7 +1,7 @@
 package org.bandeng.topic.web;
 
 import java.util.List;
-import org.bandeng.community.Places;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.ticket.PlannedTicketService;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.topic.NegotiationService;
@@ -28,7 +28,7 @@ class TopicListController implements TicketPanel {
     private final TopicNotifications notices;
     private final TopicForms forms;
     private final PlannedTicketService tickets;
-    private final Places places;
+    private final PlaceRepository places;
     private final Times times;
 
     TopicListController(
@@ -38,7 +38,7 @@ class TopicListController implements TicketPanel {
             TopicNotifications notices,
             TopicForms forms,
             PlannedTicketService tickets,
-            Places places,
+            PlaceRepository places,
             Times times) {
         this.service = service;
         this.negotiations = negotiations;

@@ -7,7 +7,7 @@ import static org.bandeng.conversation.ChatCommand.typed;
 import java.time.Clock;
 import java.util.List;
 import java.util.stream.Stream;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.conversation.ChatCommand;
 import org.bandeng.conversation.ChatCommand.Arguments;
@@ -32,10 +32,10 @@ class VisitCommands implements ChatFeature {
 
     private final VisitService service;
     private final VisitRepository visits;
-    private final StaffAccounts staff;
+    private final StaffRepository staff;
     private final Clock clock;
 
-    VisitCommands(VisitService service, VisitRepository visits, StaffAccounts staff, Clock clock) {
+    VisitCommands(VisitService service, VisitRepository visits, StaffRepository staff, Clock clock) {
         this.service = service;
         this.visits = visits;
         this.staff = staff;

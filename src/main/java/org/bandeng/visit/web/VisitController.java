@@ -3,7 +3,7 @@ package org.bandeng.visit.web;
 import java.time.DayOfWeek;
 import java.time.LocalTime;
 import java.util.List;
-import org.bandeng.community.StaffAccounts;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.ui.Form;
@@ -31,10 +31,10 @@ class VisitController {
 
     private final VisitService service;
     private final VisitRepository visits;
-    private final StaffAccounts staff;
+    private final StaffRepository staff;
     private final Times times;
 
-    VisitController(VisitService service, VisitRepository visits, StaffAccounts staff, Times times) {
+    VisitController(VisitService service, VisitRepository visits, StaffRepository staff, Times times) {
         this.service = service;
         this.visits = visits;
         this.staff = staff;

@@ -21,7 +21,7 @@ import org.bandeng.conversation.Transcript;
 import org.bandeng.notification.ChatQuestion;
 import org.bandeng.notification.Notice;
 import org.bandeng.ticket.Ticket;
-import org.bandeng.ticket.Tickets;
+import org.bandeng.ticket.TicketRepository;
 import org.bandeng.volunteer.VolunteerAssignment;
 import org.bandeng.volunteer.VolunteerRepository;
 import org.bandeng.volunteer.VolunteerService;
@@ -36,11 +36,11 @@ class VolunteerCommands implements ChatFeature {
 
     private final VolunteerService service;
     private final VolunteerRepository volunteers;
-    private final Tickets tickets;
+    private final TicketRepository tickets;
     private final Transcript transcript;
 
     VolunteerCommands(
-            VolunteerService service, VolunteerRepository volunteers, Tickets tickets, Transcript transcript) {
+            VolunteerService service, VolunteerRepository volunteers, TicketRepository tickets, Transcript transcript) {
         this.service = service;
         this.volunteers = volunteers;
         this.tickets = tickets;
@@ -84,7 +84,7 @@ class VolunteerCommands implements ChatFeature {
                 .assignmentsOf(context.sender())
                 .filter(own -> own.status() == ASKED || own.status() == TAKEN)
                 .concatMap(own -> Mono.justOrEmpty(own.ticketNumber())
-                        .flatMap(tickets::numbered)
+                        .flatMap(tickets::byNumber)
                         .filter(ticket -> ticket.status().isOpen())
                         .map(ticket -> own.status() == ASKED
                                 ? VolunteerService.request(ticket)
@@ -100,7 +100,7 @@ class VolunteerCommands implements ChatFeature {
                 .filter(own -> own.ticketNumber() != null && own.ticketNumber().value() == arguments.number())
                 .next()
                 .flatMap(own -> Mono.justOrEmpty(own.ticketNumber())
-                        .flatMap(tickets::numbered)
+                        .flatMap(tickets::byNumber)
                         .flatMap(ticket -> action.apply(ticket, own)));
     }
 
@@ -128,7 +128,7 @@ class VolunteerCommands implements ChatFeature {
         ChatQuestion more = ChatQuestion.of(TEXT, VolunteerService.TASK, arguments.number());
         if (photo != null && arguments.words().isEmpty()) {
             return transcript
-                    .show(context.sender(), List.of(photo), ticket.id())
+                    .show(context.sender(), List.of(photo), ticket.id().value())
                     .thenReturn(
                             own.status() == DONE
                                     ? Notice.of("volunteer-noted").asking(more)
@@ -144,7 +144,7 @@ class VolunteerCommands implements ChatFeature {
                                 arguments.option() == 1 ? "volunteer-note-done" : "volunteer-note-problem",
                                 arguments.comment(),
                                 minutes(arguments.comment()))
-                        .then(transcript.mediaOf(ticket.id()).hasElements())
+                        .then(transcript.mediaOf(ticket.id().value()).hasElements())
                         .map(shown -> arguments.option() == 2 || own.needsPhoto() && !shown
                                 ? Notice.of("volunteer-photo-wanted").asking(more)
                                 : Notice.of("volunteer-noted"));

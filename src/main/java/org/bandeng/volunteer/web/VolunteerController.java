@@ -5,7 +5,7 @@ import org.bandeng.community.ResidentId;
 import org.bandeng.community.Scopes;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketNumber;
-import org.bandeng.ticket.Tickets;
+import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ui.Form;
 import org.bandeng.ui.TicketPanel;
 import org.bandeng.ui.Times;
@@ -27,12 +27,12 @@ class VolunteerController implements TicketPanel {
 
     private final VolunteerService service;
     private final VolunteerRepository volunteers;
-    private final Tickets tickets;
+    private final TicketRepository tickets;
     private final Scopes scopes;
     private final Times times;
 
     VolunteerController(
-            VolunteerService service, VolunteerRepository volunteers, Tickets tickets, Scopes scopes, Times times) {
+            VolunteerService service, VolunteerRepository volunteers, TicketRepository tickets, Scopes scopes, Times times) {
         this.service = service;
         this.volunteers = volunteers;
         this.tickets = tickets;
@@ -70,7 +70,7 @@ class VolunteerController implements TicketPanel {
     @PostMapping("/inbox/tickets/{number}/volunteers")
     Mono<String> ask(@PathVariable String number, Form form) {
         return Mono.justOrEmpty(TicketNumber.parse(number))
-                .flatMap(tickets::numbered)
+                .flatMap(tickets::byNumber)
                 .flatMap(ticket -> volunteers
                         .confirmed(form.scope())
                         .filter(each -> form.numbers("volunteer")

@@ -7,7 +7,7 @@ import org.bandeng.community.CommunityProperties;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
-import org.bandeng.community.Places;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.ui.QrPicture;
 import org.bandeng.web.StaffUser;
 import org.bandeng.wechat.PlaceQrCodes;
@@ -29,12 +29,12 @@ class QrCodeController {
     private static final Logger LOG = LoggerFactory.getLogger(QrCodeController.class);
     private static final Set<String> SIZES = Set.of("a4", "a6");
 
-    private final Places places;
+    private final PlaceRepository places;
     private final PlaceQrCodes codes;
     private final CommunityProperties community;
     private final WeChatProperties weChat;
 
-    QrCodeController(Places places, PlaceQrCodes codes, CommunityProperties community, WeChatProperties weChat) {
+    QrCodeController(PlaceRepository places, PlaceQrCodes codes, CommunityProperties community, WeChatProperties weChat) {
         this.places = places;
         this.codes = codes;
         this.community = community;
@@ -72,9 +72,9 @@ class QrCodeController {
         });
     }
 
-    private static Compound compound(Place compound, PlaceDirectory placeDirectory, Map<PlaceId, String> codes) {
-        List<Coded> coded = PlaceQrCodes.placesIn(placeDirectory).stream()
-                .filter(place -> placeDirectory.isWithin(place, compound))
+    private static Compound compound(Place compound, PlaceDirectory directory, Map<PlaceId, String> codes) {
+        List<Coded> coded = PlaceQrCodes.placesIn(directory).stream()
+                .filter(place -> directory.isWithin(place, compound))
                 .map(place -> new Coded(place, codes.getOrDefault(place.id(), "")))
                 .toList();
         int made = (int) coded.stream().filter(each -> !each.code.isEmpty()).count();

@@ -19,7 +19,7 @@ final class HouseRules {
 
     /** Chooses what comes of an effect. */
     interface Fate {
-        Input.Outcome of(DialogAction dialogAction);
+        Input.Outcome of(DialogAction action);
     }
 
     /** A turn with its effects carried out. */
@@ -34,10 +34,10 @@ final class HouseRules {
             Result result = Engine.turn(scripts, state, next, variables);
             state = result.state();
             replies.addAll(result.replies());
-            DialogAction dialogAction = result.effect();
-            next = dialogAction == null ? null : fate.of(dialogAction);
-            if (dialogAction != null) {
-                effects.add(dialogAction);
+            DialogAction action = result.effect();
+            next = action == null ? null : fate.of(action);
+            if (action != null) {
+                effects.add(action);
             }
             if (effects.size() > MAX_EFFECTS) {
                 throw new AssertionError("There is no end to the effects of " + input);

@@ -68,7 +68,7 @@ class ModelCheckTest {
         // Each effect has at most a few outcomes that differ; the n-th turn takes the n-th of each.
         for (int fate = 0; fate < 3; fate++) {
             int chosen = fate;
-            HouseRules.Fate outcome = dialogAction -> outcome(dialogAction, chosen);
+            HouseRules.Fate outcome = action -> outcome(action, chosen);
             HouseRules.Turned turned = HouseRules.turn(SCRIPTS, state, input, FACTS, outcome);
             turns++;
             add(HouseRules.brokenBy(turned, input), state);
@@ -83,8 +83,8 @@ class ModelCheckTest {
         return after;
     }
 
-    private static Input.Outcome outcome(DialogAction dialogAction, int chosen) {
-        List<Input.Outcome> outcomes = ENVIRONMENT.outcomes(dialogAction);
+    private static Input.Outcome outcome(DialogAction action, int chosen) {
+        List<Input.Outcome> outcomes = ENVIRONMENT.outcomes(action);
         return outcomes.get(chosen % outcomes.size());
     }
 

@@ -45,12 +45,12 @@ public final class RandomHouse {
 
     public Turned turn(ConversationState state, Input input, Variables variables, SplittableRandom chance) {
         HouseRules.Turned turned =
-                HouseRules.turn(scripts, state, input, variables, dialogAction -> fate(dialogAction, chance));
+                HouseRules.turn(scripts, state, input, variables, action -> fate(action, chance));
         return new Turned(turned.state(), turned.replies());
     }
 
-    private Input.Outcome fate(DialogAction dialogAction, SplittableRandom chance) {
-        List<Input.Outcome> outcomes = environment.outcomes(dialogAction);
+    private Input.Outcome fate(DialogAction action, SplittableRandom chance) {
+        List<Input.Outcome> outcomes = environment.outcomes(action);
         return outcomes.get(chance.nextInt(outcomes.size()));
     }
 
@@ -61,8 +61,8 @@ public final class RandomHouse {
 
     /** What is wrong with a state in which the resident now is; empty: nothing. */
     public String brokenIn(ConversationState state, Variables variables) {
-        return HouseRules.brokenIn(scripts, state, variables, dialogAction -> environment
-                .outcomes(dialogAction)
+        return HouseRules.brokenIn(scripts, state, variables, action -> environment
+                .outcomes(action)
                 .get(0));
     }
 

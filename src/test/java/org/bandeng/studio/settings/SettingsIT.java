@@ -89,13 +89,13 @@ class SettingsIT extends TownStories {
 
     @Test
     void aNewRoutingRuleTakesEffect() throws Exception {
-        Routing before = release().routing();
+        Routing before = release().config(Routing.class);
         Document saved = save(send(
                 page("/inbox/routing"),
                 Map.of("routes.4.for", "lighting", "routes.4.level", "community", "levels.2.accept", "3小时")));
         assertThat(TestResident.of(program).says("1号楼3单元楼道灯坏了")).contains("社区服务中心");
         undo(saved);
-        assertThat(release().routing()).isEqualTo(before);
+        assertThat(release().config(Routing.class)).isEqualTo(before);
     }
 
     @Test

@@ -14,13 +14,13 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.community.PlaceDirectory;
-import org.bandeng.community.Places;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.dialog.Script;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketQueries;
 import org.bandeng.ticket.TicketStatus;
-import org.bandeng.ticket.Tickets;
+import org.bandeng.ticket.TicketRepository;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,9 +38,9 @@ import reactor.core.publisher.Mono;
 
 /** The methods of GeoReport v2. There is one jurisdiction, so {@code jurisdiction_id} is taken and not looked at. */
 @RestController
-class Open311Api {
+class Open311Controller {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Open311Api.class);
+    private static final Logger LOG = LoggerFactory.getLogger(Open311Controller.class);
 
     /** "Default query limit is a span of 90 days or first 1000 requests returned, whichever is smallest." */
     private static final Duration LONGEST_SPAN = Duration.ofDays(90);
@@ -50,12 +50,12 @@ class Open311Api {
 
     private final OpenData data;
     private final Reports reports;
-    private final Tickets tickets;
+    private final TicketRepository tickets;
     private final TicketQueries lists;
-    private final Places places;
+    private final PlaceRepository places;
     private final Clock clock;
 
-    Open311Api(OpenData data, Reports reports, Tickets tickets, TicketQueries lists, Places places, Clock clock) {
+    Open311Controller(OpenData data, Reports reports, TicketRepository tickets, TicketQueries lists, PlaceRepository places, Clock clock) {
         this.data = data;
         this.reports = reports;
         this.tickets = tickets;
@@ -109,7 +109,7 @@ class Open311Api {
     private Flux<Ticket> numbered(List<String> ids) {
         return Flux.fromIterable(ids.subList(0, Math.min(MOST, ids.size())))
                 .flatMap(id -> Mono.justOrEmpty(TicketNumber.parse(id)))
-                .concatMap(tickets::numbered)
+                .concatMap(tickets::byNumber)
                 .filter(this::isToBeSeen);
     }
 
@@ -119,13 +119,13 @@ class Open311Api {
     }
 
     private Mono<Answer> rows(Flux<Ticket> found) {
-        return places.directory().flatMap(placeDirectory -> found.map(ticket -> row(ticket, placeDirectory))
+        return places.directory().flatMap(directory -> found.map(ticket -> row(ticket, directory))
                 .collectList()
                 .map(rows -> Answer.of("service_requests", "request", rows)));
     }
 
-    private Map<String, @Nullable Object> row(Ticket ticket, PlaceDirectory placeDirectory) {
-        return data.row(ticket, placeDirectory);
+    private Map<String, @Nullable Object> row(Ticket ticket, PlaceDirectory directory) {
+        return data.row(ticket, directory);
     }
 
     private TicketQueries.Opened query(MultiValueMap<String, String> given) {

@@ -21,7 +21,7 @@ import reactor.core.publisher.Mono;
 
 /** The places of the community, kept in the database and read through a short-lived copy. */
 @Repository
-public class Places {
+public class PlaceRepository {
 
     /** How long another instance's import may stay unseen here. */
     private static final Duration MAX_AGE = Duration.ofMinutes(1);
@@ -31,7 +31,7 @@ public class Places {
     private final DatabaseClient database;
     private final ReadThroughCache<String, PlaceDirectory> copy = new ReadThroughCache<>(MAX_AGE, key -> load());
 
-    Places(DatabaseClient database) {
+    PlaceRepository(DatabaseClient database) {
         this.database = database;
     }
 
@@ -135,12 +135,12 @@ public class Places {
                 .toList());
     }
 
-    private static DirectoryFile.Row row(Place place, PlaceDirectory placeDirectory, Stored own) {
-        List<Place> path = new ArrayList<>(placeDirectory.around(place));
+    private static DirectoryFile.Row row(Place place, PlaceDirectory directory, Stored own) {
+        List<Place> path = new ArrayList<>(directory.around(place));
         Collections.reverse(path);
         List<String> grid = own.grid == null
                 ? List.of()
-                : placeDirectory
+                : directory
                         .grid(new GridId(own.grid))
                         .map(part -> List.of(part.fullName().split(Grid.SEPARATOR, -1)))
                         .orElse(List.of());

@@ -22,9 +22,9 @@ import reactor.core.publisher.Mono;
 
 /** Lets WeChat say whose phone it is, and remembers that in a sealed cookie. */
 @Controller
-public class LoginByWeChat {
+public class WeChatLoginController {
 
-    private static final Logger LOG = LoggerFactory.getLogger(LoginByWeChat.class);
+    private static final Logger LOG = LoggerFactory.getLogger(WeChatLoginController.class);
 
     private static final String RESIDENT = "bandeng-resident";
     private static final String STATE = "bandeng-state";
@@ -41,7 +41,7 @@ public class LoginByWeChat {
     private final PublicAddress address;
     private final PortalProperties properties;
 
-    LoginByWeChat(WeChatLogin weChat, SignedTokens signedTokens, PublicAddress address, PortalProperties properties) {
+    WeChatLoginController(WeChatLogin weChat, SignedTokens signedTokens, PublicAddress address, PortalProperties properties) {
         this.weChat = weChat;
         this.signedTokens = signedTokens;
         this.address = address;

@@ -15,14 +15,14 @@ import org.springframework.web.server.WebSession;
 
 /** The way in. */
 @Controller
-class LoginPage {
+class LoginController {
 
     /** How long a session lasts that nobody uses before the login. Anybody can begin as many as they like. */
     private static final Duration BEFORE_LOGIN = Duration.ofMinutes(10);
 
     private final CommunityProperties community;
 
-    LoginPage(CommunityProperties community) {
+    LoginController(CommunityProperties community) {
         this.community = community;
     }
 

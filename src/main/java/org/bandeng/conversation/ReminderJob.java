@@ -1,7 +1,7 @@
 package org.bandeng.conversation;
 
 import java.time.Duration;
-import org.bandeng.community.Residents;
+import org.bandeng.community.ResidentRepository;
 import org.bandeng.data.DueJob;
 import org.bandeng.data.Rows;
 import org.slf4j.Logger;
@@ -11,18 +11,18 @@ import reactor.core.publisher.Mono;
 
 /** Reminds residents who have not answered, once, and then puts their drafts by. */
 @Component
-class Reminders {
+class ReminderJob {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Reminders.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ReminderJob.class);
 
     private static final int AT_ONCE = 20;
     private static final Duration LEASE = Duration.ofMinutes(2);
 
     private final PendingQuestions pendingQuestions;
-    private final Residents residents;
+    private final ResidentRepository residents;
     private final ConversationService conversationService;
 
-    Reminders(PendingQuestions pendingQuestions, Residents residents, ConversationService conversationService) {
+    ReminderJob(PendingQuestions pendingQuestions, ResidentRepository residents, ConversationService conversationService) {
         this.pendingQuestions = pendingQuestions;
         this.residents = residents;
         this.conversationService = conversationService;

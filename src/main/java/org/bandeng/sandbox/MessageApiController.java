@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
 @RestController
 @RequestMapping("/sandbox/cgi-bin")
 @Conditional(SandboxMode.class)
-class MessageApi {
+class MessageApiController {
 
     private final Platform platform;
     private final Faults faults;
@@ -29,7 +29,7 @@ class MessageApi {
     private final Clock clock;
     private final AtomicLong lastMsgId;
 
-    MessageApi(Platform platform, Faults faults, Phones phones, WebhookClient webhookClient, Clock clock) {
+    MessageApiController(Platform platform, Faults faults, Phones phones, WebhookClient webhookClient, Clock clock) {
         this.platform = platform;
         this.faults = faults;
         this.phones = phones;

@@ -29,7 +29,7 @@ import tools.jackson.databind.JsonNode;
 @RestController
 @RequestMapping("/sandbox")
 @Conditional(SandboxMode.class)
-class AccountApi {
+class AccountApiController {
 
     private static final int MAX_BYTES = 10 * 1024 * 1024;
 
@@ -38,7 +38,7 @@ class AccountApi {
     private final Pictures pictures;
     private final Phones phones;
 
-    AccountApi(Platform platform, Account account, Pictures pictures, Phones phones) {
+    AccountApiController(Platform platform, Account account, Pictures pictures, Phones phones) {
         this.platform = platform;
         this.account = account;
         this.pictures = pictures;
@@ -114,7 +114,7 @@ class AccountApi {
     ResponseEntity<Void> authorize(
             @RequestParam("redirect_uri") URI redirect,
             @RequestParam String state,
-            @CookieValue(name = SimulatorPage.COOKIE, defaultValue = "") String phone) {
+            @CookieValue(name = SimulatorController.COOKIE, defaultValue = "") String phone) {
         if (phones.find(phone).isEmpty()) {
             return ResponseEntity.status(HttpStatus.SEE_OTHER)
                     .location(URI.create("/simulator"))

@@ -8,7 +8,7 @@ import org.bandeng.community.Scopes;
 import org.bandeng.data.Rows;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketVisibility;
-import org.bandeng.ticket.Tickets;
+import org.bandeng.ticket.TicketRepository;
 import org.bandeng.web.StaffUser;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Component;
@@ -16,35 +16,35 @@ import reactor.core.publisher.Mono;
 
 /** What somebody of the staff may see of tickets and residents: those of their part of the community. */
 @Component
-public class Access {
+public class AccessService {
 
     private final Scopes scopes;
-    private final Tickets tickets;
+    private final TicketRepository tickets;
     private final DatabaseClient database;
 
-    Access(Scopes scopes, Tickets tickets, DatabaseClient database) {
+    AccessService(Scopes scopes, TicketRepository tickets, DatabaseClient database) {
         this.scopes = scopes;
         this.tickets = tickets;
         this.database = database;
     }
 
     /** The tickets that somebody sees. */
-    public Mono<TicketVisibility> sight(StaffUser user) {
+    public Mono<TicketVisibility> visibilityOf(StaffUser user) {
         return scopes.of(user.id()).map(scope -> new TicketVisibility(user.id(), scope));
     }
 
     /** Whether there is such a ticket, and they see it. */
     public Mono<Boolean> seesTicket(StaffUser user, String number) {
-        return sight(user)
+        return visibilityOf(user)
                 .flatMap(ticketVisibility -> Mono.justOrEmpty(TicketNumber.parse(number))
-                        .flatMap(tickets::numbered)
+                        .flatMap(tickets::byNumber)
                         .map(ticketVisibility::covers))
                 .defaultIfEmpty(false);
     }
 
     /** Whether they see a resident: one who lives in their part, or reported or follows something that they see. */
     public Mono<Boolean> seesResident(StaffUser user, ResidentId resident) {
-        return sight(user).flatMap(ticketVisibility -> sees(ticketVisibility, resident));
+        return visibilityOf(user).flatMap(ticketVisibility -> sees(ticketVisibility, resident));
     }
 
     /** Whether they see whoever sent a picture, voice or video. What was sent in confidence is shown by its feature alone. */
@@ -91,7 +91,7 @@ public class Access {
     }
 
     Mono<QueueRepository.Reader> reader(StaffUser user) {
-        return sight(user).map(visibility -> new QueueRepository.Reader(visibility, user.isHandler()));
+        return visibilityOf(user).map(visibility -> new QueueRepository.Reader(visibility, user.isHandler()));
     }
 
     /** Whether they may see and change a telephone number: dispatchers, and whoever has one of the resident's latest tickets. */

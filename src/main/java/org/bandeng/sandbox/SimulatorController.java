@@ -44,7 +44,7 @@ import reactor.core.publisher.Mono;
 @Controller
 @RequestMapping("/simulator")
 @Conditional(SandboxMode.class)
-class SimulatorPage {
+class SimulatorController {
 
     static final String COOKIE = "bandeng-phone";
     private static final Duration COOKIE_LIFE = Duration.ofDays(365);
@@ -66,7 +66,7 @@ class SimulatorPage {
     private final Faults faults;
     private final Clock clock;
 
-    SimulatorPage(
+    SimulatorController(
             Phones phones,
             Pictures pictures,
             WebhookClient webhookClient,

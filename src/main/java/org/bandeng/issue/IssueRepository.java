@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import org.bandeng.data.Rows;
 import org.bandeng.ticket.Ticket;
-import org.bandeng.ticket.Tickets;
+import org.bandeng.ticket.TicketRepository;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
@@ -13,16 +13,16 @@ import reactor.core.publisher.Mono;
 
 /** The problems that several people reported. */
 @Repository
-public class Issues {
+public class IssueRepository {
 
     private static final Duration SHOWN = Duration.ofDays(60);
     private static final int TICKETS = 50;
 
     private final DatabaseClient database;
-    private final Tickets tickets;
+    private final TicketRepository tickets;
     private final Clock clock;
 
-    Issues(DatabaseClient database, Tickets tickets, Clock clock) {
+    IssueRepository(DatabaseClient database, TicketRepository tickets, Clock clock) {
         this.database = database;
         this.tickets = tickets;
         this.clock = clock;

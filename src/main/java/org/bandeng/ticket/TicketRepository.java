@@ -17,18 +17,18 @@ import reactor.core.publisher.Mono;
 
 /** All tickets and their histories, for reading; {@link TicketService} changes them. */
 @Repository
-public class Tickets {
+public class TicketRepository {
 
     /** What was reported longer before is no recurrence. */
     private static final Duration RECURS = Duration.ofDays(92);
 
     private final DatabaseClient database;
 
-    Tickets(DatabaseClient database) {
+    TicketRepository(DatabaseClient database) {
         this.database = database;
     }
 
-    public Mono<Ticket> numbered(TicketNumber number) {
+    public Mono<Ticket> byNumber(TicketNumber number) {
         return database.sql("select" + COLUMNS + "from ticket where number = :number")
                 .bind("number", number.value())
                 .map(TicketRows::ticket)

@@ -19,7 +19,7 @@ import reactor.core.publisher.Mono;
 
 /** Who works here, and their accounts. Passwords come and go as hashes only; the keys of second factors are encrypted. */
 @Repository
-public class StaffAccounts {
+public class StaffRepository {
 
     private static final String COLUMNS = " id, username, name, role, password_hash, resident_id, credentials_version, "
             + "totp_key is not null as second_factor ";
@@ -31,7 +31,7 @@ public class StaffAccounts {
     private final Encryption totpKeys;
     private final Clock clock;
 
-    StaffAccounts(DatabaseClient database, Secrets secrets, Clock clock) {
+    StaffRepository(DatabaseClient database, Secrets secrets, Clock clock) {
         this.database = database;
         this.totpKeys = new Encryption(secrets, "totp");
         this.clock = clock;
@@ -77,7 +77,7 @@ public class StaffAccounts {
     public Mono<Account> named(String username) {
         return database.sql("select" + COLUMNS + "from staff where username = :username and left_at is null")
                 .bind("username", username)
-                .map(StaffAccounts::account)
+                .map(StaffRepository::account)
                 .one();
     }
 
@@ -176,7 +176,7 @@ public class StaffAccounts {
     public Mono<Standing> standing(StaffId id) {
         return database.sql("select" + COLUMNS + "from staff where id = :id and left_at is null")
                 .bind("id", id.value())
-                .map(StaffAccounts::standingIn)
+                .map(StaffRepository::standingIn)
                 .one();
     }
 

@@ -1,17 +1,17 @@
 package org.bandeng.portal;
 
-import org.bandeng.community.Residents;
+import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.WebComments;
 import org.bandeng.live.ChangeFeed;
 import org.bandeng.media.Media;
-import org.bandeng.survey.Surveys;
+import org.bandeng.survey.SurveyService;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.IllegalTicketActionException;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketCommand;
 import org.bandeng.ticket.TicketService;
-import org.bandeng.ticket.Tickets;
+import org.bandeng.ticket.TicketRepository;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.core.io.Resource;
@@ -35,17 +35,17 @@ import reactor.core.publisher.Mono;
 
 /** A resident's tickets: each by its sealed link, all of them for who comes by WeChat. */
 @Controller
-class TicketPages {
+class ResidentTicketController {
 
     private static final int LISTED = 30;
 
     private final Links links;
-    private final LoginByWeChat login;
+    private final WeChatLoginController login;
     private final TicketViews sheets;
-    private final Tickets tickets;
-    private final TicketService desk;
-    private final Surveys surveys;
-    private final Residents residents;
+    private final TicketRepository tickets;
+    private final TicketService ticketService;
+    private final SurveyService surveys;
+    private final ResidentRepository residents;
     private final WebComments webComments;
     private final Media media;
     private final Pictures pictures;
@@ -53,14 +53,14 @@ class TicketPages {
     private final TransactionalOperator transaction;
     private final ParticipationService participation;
 
-    TicketPages(
+    ResidentTicketController(
             Links links,
-            LoginByWeChat login,
+            WeChatLoginController login,
             TicketViews sheets,
-            Tickets tickets,
-            TicketService desk,
-            Surveys surveys,
-            Residents residents,
+            TicketRepository tickets,
+            TicketService ticketService,
+            SurveyService surveys,
+            ResidentRepository residents,
             WebComments webComments,
             Media media,
             Pictures pictures,
@@ -71,7 +71,7 @@ class TicketPages {
         this.login = login;
         this.sheets = sheets;
         this.tickets = tickets;
-        this.desk = desk;
+        this.ticketService = ticketService;
         this.surveys = surveys;
         this.residents = residents;
         this.webComments = webComments;
@@ -151,7 +151,7 @@ class TicketPages {
                 .map(said -> back(token, said));
     }
 
-    private static String thanks(Surveys.Rated rated) {
+    private static String thanks(SurveyService.Rated rated) {
         if (rated.reopened()) {
             return "low";
         }
@@ -192,7 +192,7 @@ class TicketPages {
     @PostMapping("/r/t/{token}/withdraw")
     Mono<String> withdraw(@PathVariable String token, @ModelAttribute Withdrawal form) {
         String why = WebComments.typed(form.words());
-        return changed(token, ticket -> desk.change(
+        return changed(token, ticket -> ticketService.change(
                                 ticket.number(), TicketCommand.of(TicketAction.WITHDRAW, Actor.RESIDENT, why))
                         .thenReturn("withdrawn")
                         .onErrorReturn(IllegalTicketActionException.class, "changed"))
@@ -209,7 +209,7 @@ class TicketPages {
 
     /** The ticket of a link; empty if the link is not good, or no longer leads to the resident's own ticket. */
     private Mono<Ticket> linked(String token) {
-        return Mono.justOrEmpty(links.open(token)).flatMap(linked -> tickets.numbered(linked.ticket())
+        return Mono.justOrEmpty(links.open(token)).flatMap(linked -> tickets.byNumber(linked.ticket())
                 .filter(ticket -> ticket.resident().equals(linked.resident()))
                 .filterWhen(ticket -> residents.find(ticket.resident()).map(resident -> !resident.isErased())));
     }

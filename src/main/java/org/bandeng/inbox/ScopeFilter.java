@@ -25,7 +25,7 @@ import reactor.core.publisher.Mono;
  */
 @Component
 @Order(Ordered.LOWEST_PRECEDENCE - 1)
-class ScopeGuard implements WebFilter {
+class ScopeFilter implements WebFilter {
 
     private static final PathPattern TICKET = pattern("/inbox/tickets/{number}/{*rest}");
     private static final PathPattern RESIDENT = pattern("/inbox/residents/{id}/{*rest}");
@@ -35,10 +35,10 @@ class ScopeGuard implements WebFilter {
 
     private static final Mono<Boolean> NOT_THERE = Mono.just(false);
 
-    private final Access access;
+    private final AccessService access;
     private final AuditLog audit;
 
-    ScopeGuard(Access access, AuditLog audit) {
+    ScopeFilter(AccessService access, AuditLog audit) {
         this.access = access;
         this.audit = audit;
     }

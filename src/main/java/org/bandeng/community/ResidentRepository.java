@@ -9,7 +9,7 @@ import reactor.core.publisher.Mono;
 
 /** All residents who ever wrote or followed. */
 @Repository
-public class Residents {
+public class ResidentRepository {
 
     /** What {@link #resident(Readable)} reads. */
     public static final String COLUMNS =
@@ -38,7 +38,7 @@ public class Residents {
     private final DatabaseClient database;
     private final Clock clock;
 
-    Residents(DatabaseClient database, Clock clock) {
+    ResidentRepository(DatabaseClient database, Clock clock) {
         this.database = database;
         this.clock = clock;
     }
@@ -55,14 +55,14 @@ public class Residents {
                 .bind("fence", fence)
                 .bind("follows", false)
                 .bind("now", Instant.now(clock))
-                .map(Residents::resident)
+                .map(ResidentRepository::resident)
                 .one();
     }
 
     public Mono<Resident> find(ResidentId id) {
         return database.sql("select" + COLUMNS + "from resident where id = :id")
                 .bind("id", id.value())
-                .map(Residents::resident)
+                .map(ResidentRepository::resident)
                 .one();
     }
 
@@ -70,7 +70,7 @@ public class Residents {
     public Mono<Resident> named(OpenId openId) {
         return database.sql("select" + COLUMNS + "from resident where open_id = :openId")
                 .bind("openId", openId.value())
-                .map(Residents::resident)
+                .map(ResidentRepository::resident)
                 .one();
     }
 

@@ -1,5 +1,7 @@
 package org.bandeng.survey;
 
+import org.bandeng.poll.Tally;
+
 import io.r2dbc.spi.Readable;
 import java.time.Clock;
 import java.time.Instant;
@@ -19,7 +21,7 @@ import org.bandeng.ticket.TicketId;
 import org.bandeng.ticket.TicketListener;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketService;
-import org.bandeng.ticket.Tickets;
+import org.bandeng.ticket.TicketRepository;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Service;
@@ -28,7 +30,7 @@ import reactor.core.publisher.Mono;
 
 /** Asks after each resolution and takes the marks. */
 @Service
-public class Surveys implements TicketListener, ResolutionFeedback {
+public class SurveyService implements TicketListener, ResolutionFeedback {
 
     /** The highest mark that counts as discontent: the ticket is taken up again. */
     public static final int LOW = 2;
@@ -38,15 +40,15 @@ public class Surveys implements TicketListener, ResolutionFeedback {
             from survey s join ticket t on t.id = s.ticket_id\s""";
 
     private final DatabaseClient database;
-    private final Tickets tickets;
-    private final ObjectProvider<TicketService> desk;
+    private final TicketRepository tickets;
+    private final ObjectProvider<TicketService> ticketService;
     private final Clock clock;
 
-    /** @param desk looked up late, because the desk in turn tells this listener */
-    Surveys(DatabaseClient database, Tickets tickets, ObjectProvider<TicketService> desk, Clock clock) {
+    /** @param ticketService looked up late, because the desk in turn tells this listener */
+    SurveyService(DatabaseClient database, TicketRepository tickets, ObjectProvider<TicketService> ticketService, Clock clock) {
         this.database = database;
         this.tickets = tickets;
-        this.desk = desk;
+        this.ticketService = ticketService;
         this.clock = clock;
     }
 
@@ -106,7 +108,7 @@ public class Surveys implements TicketListener, ResolutionFeedback {
                                 + "where s.resident_id = :resident and t.number = :number and s.score is null order by s.id desc limit 1")
                 .bind("resident", resident.value())
                 .bind("number", ticket.value())
-                .map(Surveys::survey)
+                .map(SurveyService::survey)
                 .one();
     }
 
@@ -115,7 +117,7 @@ public class Surveys implements TicketListener, ResolutionFeedback {
         return database.sql(
                         SELECT + "where s.resident_id = :resident and s.score is null order by s.asked_at desc limit 1")
                 .bind("resident", resident.value())
-                .map(Surveys::survey)
+                .map(SurveyService::survey)
                 .one();
     }
 
@@ -163,7 +165,7 @@ public class Surveys implements TicketListener, ResolutionFeedback {
     public Flux<Survey> ofTicket(TicketId ticket) {
         return database.sql(SELECT + "where s.ticket_id = :ticket order by s.id desc")
                 .bind("ticket", ticket.value())
-                .map(Surveys::survey)
+                .map(SurveyService::survey)
                 .all();
     }
 
@@ -185,7 +187,7 @@ public class Surveys implements TicketListener, ResolutionFeedback {
                 .fetch()
                 .rowsUpdated()
                 .filter(rows -> rows > 0)
-                .flatMap(rows -> tickets.numbered(ticket))
+                .flatMap(rows -> tickets.byNumber(ticket))
                 .flatMap(rated ->
                         moveOn(rated, rated.resident().equals(resident) ? Actor.RESIDENT : Actor.NEIGHBOUR, score));
     }
@@ -209,7 +211,7 @@ public class Surveys implements TicketListener, ResolutionFeedback {
                 .fetch()
                 .rowsUpdated()
                 .filter(rows -> rows > 0)
-                .flatMap(rows -> tickets.numbered(ticket))
+                .flatMap(rows -> tickets.byNumber(ticket))
                 .flatMap(rated -> moveOn(rated, Actor.staff(staff), score));
     }
 
@@ -241,10 +243,10 @@ public class Surveys implements TicketListener, ResolutionFeedback {
         Resolution end = !low && ticket.outcome() == Resolution.UNCONFIRMED ? Resolution.FIXED : null;
         TicketCommand rate =
                 TicketCommand.of(TicketAction.RATE, who, String.valueOf(score)).as(end);
-        return desk.getObject()
+        return ticketService.getObject()
                 .change(ticket.number(), rate)
                 .flatMap(this::of)
-                .flatMap(tally -> desk.getObject().weigh(ticket.number(), tally))
+                .flatMap(tally -> ticketService.getObject().applyFeedback(ticket.number(), tally))
                 .map(moved -> new Rated(low, moved.status().isOpen()))
                 .onErrorResume(IllegalTicketActionException.class, moved -> Mono.empty())
                 .defaultIfEmpty(new Rated(low, false));

@@ -6,7 +6,7 @@ import java.util.List;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
-import org.bandeng.community.Places;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.ResidentId;
 import org.bandeng.data.DueJob;
 import org.bandeng.data.PersonalDataStore;
@@ -26,9 +26,9 @@ import reactor.core.publisher.Mono;
  * done, because somebody must still go there.
  */
 @Component
-public class Erasure {
+public class ErasureJob {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Erasure.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ErasureJob.class);
 
     private static final List<String> HELD = List.of(
             "delete from conversation_wait where resident_id = :id",
@@ -49,15 +49,15 @@ public class Erasure {
             "update survey set comment = null where resident_id = :id");
 
     private final DatabaseClient database;
-    private final Places places;
+    private final PlaceRepository places;
     private final Media media;
     private final TransactionalOperator transaction;
     private final Clock clock;
     private final List<PersonalDataStore> stores;
 
-    Erasure(
+    ErasureJob(
             DatabaseClient database,
-            Places places,
+            PlaceRepository places,
             Media media,
             TransactionalOperator transaction,
             Clock clock,
@@ -138,7 +138,7 @@ public class Erasure {
 
     /** Takes the resident's own words and the room out of tickets that nobody works on any more. */
     private Mono<Void> forgetWords() {
-        return places.directory().flatMap(placeDirectory -> database.sql("""
+        return places.directory().flatMap(directory -> database.sql("""
                         select t.id, t.resident_id, coalesce(t.place_id, 0) as place from ticket t join resident r on r.id = t.resident_id
                         where r.erased_at is not null and not t.words_forgotten and not t.open
                         limit 100""")
@@ -148,12 +148,12 @@ public class Erasure {
                         row.get("place", Long.class)))
                 .all()
                 .transform(Rows::readAll)
-                .concatMap(done -> alone(forgetWords(done, placeDirectory)))
+                .concatMap(done -> alone(forgetWords(done, directory)))
                 .then());
     }
 
-    private Mono<Void> forgetWords(Done done, PlaceDirectory placeDirectory) {
-        String place = placeDirectory
+    private Mono<Void> forgetWords(Done done, PlaceDirectory directory) {
+        String place = directory
                 .place(new PlaceId(done.place))
                 .map(Place::fullName)
                 .orElse("");

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import org.bandeng.community.PlaceDirectory;
-import org.bandeng.community.Places;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.conversation.DialogHistory;
 import org.bandeng.conversation.PublishedDialogs;
 import org.bandeng.dialog.Answer;
@@ -35,18 +35,18 @@ import tools.jackson.databind.json.JsonMapper;
 /** What goes on behind the simulator's phone: where the conversation stands, what is known, what was understood and why. */
 @Controller
 @Conditional(SandboxMode.class)
-class PhonePanel {
+class SimulatorTraceController {
 
     private static final String COOKIE = "bandeng-phone";
     private static final int SHOWN = 3;
 
     private final DialogHistory dialogHistory;
     private final PublishedDialogs dialogs;
-    private final Places places;
+    private final PlaceRepository places;
     private final JsonMapper json;
     private final Clock clock;
 
-    PhonePanel(DialogHistory dialogHistory, PublishedDialogs dialogs, Places places, JsonMapper json, Clock clock) {
+    SimulatorTraceController(DialogHistory dialogHistory, PublishedDialogs dialogs, PlaceRepository places, JsonMapper json, Clock clock) {
         this.dialogHistory = dialogHistory;
         this.dialogs = dialogs;
         this.places = places;
@@ -90,7 +90,7 @@ class PhonePanel {
                 });
     }
 
-    private List<Meaning> meanings(DialogHistory.Turn turn, PlaceDirectory placeDirectory) {
+    private List<Meaning> meanings(DialogHistory.Turn turn, PlaceDirectory directory) {
         String words = turn.played().inputs().stream()
                 .filter(Input.Words.class::isInstance)
                 .map(input -> ((Input.Words) input).text())
@@ -100,7 +100,7 @@ class PhonePanel {
         }
         Understanding understanding = dialogs.release().understanding();
         Prediction<Intent> intent = understanding.intent(words, EnumSet.allOf(Intent.class));
-        Analysis analysis = understanding.understand(words, placeDirectory, null, LocalDateTime.now(clock));
+        Analysis analysis = understanding.understand(words, directory, null, LocalDateTime.now(clock));
         List<Meaning> meanings = new ArrayList<>();
         meanings.add(meaning("想做什么", intent.kind().title(), intent.probability()));
         analysis.guesses().stream()

@@ -1,8 +1,8 @@
 package org.bandeng.portal;
 
-import org.bandeng.community.Places;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Resident;
-import org.bandeng.community.Residents;
+import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.WebComments;
 import org.bandeng.conversation.WebReports;
 import org.bandeng.ticket.Ticket;
@@ -19,20 +19,20 @@ import reactor.core.publisher.Mono;
 
 /** A resident registers something on a page, for whom that is easier than the chat. */
 @Controller
-class ReportPages {
+class ResidentReportController {
 
-    private final LoginByWeChat login;
+    private final WeChatLoginController login;
     private final Links links;
-    private final Residents residents;
-    private final Places places;
+    private final ResidentRepository residents;
+    private final PlaceRepository places;
     private final WebReports reports;
     private final Pictures pictures;
 
-    ReportPages(
-            LoginByWeChat login,
+    ResidentReportController(
+            WeChatLoginController login,
             Links links,
-            Residents residents,
-            Places places,
+            ResidentRepository residents,
+            PlaceRepository places,
             WebReports reports,
             Pictures pictures) {
         this.login = login;
@@ -46,10 +46,10 @@ class ReportPages {
     @GetMapping("/r/report")
     Mono<String> page(ServerWebExchange exchange, @RequestParam(defaultValue = "") String said, Model model) {
         return whose(exchange)
-                .flatMap(resident -> places.directory().map(placeDirectory -> {
+                .flatMap(resident -> places.directory().map(directory -> {
                     String home = resident.home() == null
                             ? ""
-                            : placeDirectory
+                            : directory
                                     .place(resident.home())
                                     .map(place -> place.fullName() + resident.homeRoom())
                                     .orElse("");

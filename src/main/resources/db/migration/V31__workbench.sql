@@ -44,3 +44,6 @@ comment on table robot_alert is 'When the group robot may announce an alert agai
 insert into canned_answer (title, content)
 select * from (values ('收到，我去核实', '收到了，我去核实，有消息就告诉您。'), ('请发张照片', '方便拍一张照片发过来吗？'), ('请留个电话', '方便留一个电话吗？我们好联系您。')) first_ones
 where not exists (select 1 from canned_answer);
+
+-- Erasure finds what volunteers and contractors were told of a ticket.
+create index message_sealed_ticket on message ((facts ->> 'ticket.number')) where kind = 'sealed';

@@ -1,5 +1,7 @@
 package org.bandeng.community;
 
+import java.util.Map;
+
 import io.r2dbc.spi.Parameters;
 import io.r2dbc.spi.R2dbcType;
 import io.r2dbc.spi.Readable;
@@ -269,4 +271,7 @@ public class StaffRepository {
                 role(row),
                 weChat == null ? null : new ResidentId(weChat));
     }
+
+/** Returns the names of all staff, also of those who have left. */
+public Mono<Map<StaffId, String>> names() { return all().collectMap(StaffMember::id, StaffMember::name); }
 }

@@ -12,4 +12,7 @@ public interface PersonalDataStore {
     default Mono<Void> expire(Instant before) {
         return Mono.empty();
     }
+
+/** Erases what belongs to messages that have become too old, in the caller's transaction. */
+default Mono<Void> eraseMessages(Long[] ids) { return Mono.empty(); }
 }

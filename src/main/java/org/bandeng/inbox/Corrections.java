@@ -85,12 +85,6 @@ public class Corrections {
         })));
     }
 
-    /** The full name of every place. */
-    public Mono<Map<PlaceId, String>> placeNames() {
-        return places.directory().map(directory -> directory.places().stream()
-                .collect(Collectors.toMap(Place::id, Place::fullName)));
-    }
-
     /** Whether residents can be understood to mean one place by a name, and nothing else. */
     public Mono<Boolean> canBeName(String name, Place place) {
         if (!NAME.matcher(name).matches() || dialogs.release().isOrdinary(name)) {

@@ -73,7 +73,7 @@ class NoteRepository implements PersonalDataStore {
 
     @Override
     public Mono<Void> erase(long resident) {
-        return sql.execute("delete from resident_note where resident_id = $1", resident);
+        return sql.executeEach(resident, "delete from resident_note where resident_id = $1", "delete from reply_draft where resident_id = $1");
     }
 
     @Override

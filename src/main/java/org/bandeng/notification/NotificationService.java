@@ -152,4 +152,9 @@ public class NotificationService {
                 "update message m set content = '' from message q where q.id = m.reply_to and q.kind = 'sealed' and position($1 in m.content) > 0",
                 words);
     }
+
+/** Erases what staff and volunteers were told of a resident's ticket. */
+public Mono<Void> eraseCopies(long ticketId, long ticketNumber) { return sql.execute("""
+                update message set content = '', facts = '{}'
+                where ticket_id = $1 and notice like 'work-%' or kind = 'sealed' and facts ->> 'ticket.number' = $2::text""", ticketId, ticketNumber); }
 }

@@ -62,12 +62,7 @@ class TicketViews {
     }
 
     Mono<TicketView> of(Ticket ticket) {
-        return Mono.zip(
-                        tickets.history(ticket).collectList(),
-                        transcript.mediaOf(ticket.id().value()).collectList(),
-                        surveys.ofTicket(ticket.id()).collectList(),
-                        staff.all().collectMap(StaffMember::id, StaffMember::name))
-                .map(all -> sheet(ticket, all.getT1(), all.getT2(), all.getT3(), all.getT4()));
+        return staff.names().flatMap(names -> tickets.history(ticket).collectList().flatMap(history -> transcript.mediaOf(ticket.id().value()).collectList().zipWith(surveys.ofTicket(ticket.id()).collectList(), (media, asked) -> sheet(ticket, history, media, asked, names))));
     }
 
     private TicketView sheet(

@@ -30,14 +30,7 @@ public class Retention {
     /** At once; between two of them others get at the tables. */
     private static final int BATCH = 500;
 
-    private static final List<String> SPEAK_OF_THEM = List.of(
-            "delete from conversation_wait where message_id = any(:ids)",
-            "delete from dialog_turn where message_id = any(:ids)",
-            "delete from delivery_attempt where message_id = any(:ids)",
-            "delete from delivery where message_id = any(:ids)",
-            "delete from doorstep_task where message_id = any(:ids)",
-            "delete from unreadable where message_id = any(:ids)",
-            "update message set reply_to = null where reply_to = any(:ids)");
+    
 
     private final DatabaseClient database;
     private final Media media;
@@ -84,7 +77,7 @@ public class Retention {
                         .reduce(Integer::sum)
                         .filter(forgotten -> forgotten > 0)
                         .doOnNext(forgotten -> LOG.info("{} old messages are forgotten", forgotten))
-                        .then(Mono.defer(this::unreadable))
+                        
                         .then(Flux.fromIterable(stores)
                                 .concatMap(store -> store.expire(clock.instant().minus(conversations)))
                                 .then())
@@ -92,13 +85,6 @@ public class Retention {
                             LOG.warn("Old messages could not be forgotten yet, trying again", problem);
                             return Mono.empty();
                         });
-    }
-
-    /** What could not be read belongs to nobody. */
-    private Mono<Void> unreadable() {
-        return database.sql("delete from unreadable where message_id is null and received_at < :before")
-                .bind("before", Instant.now(clock).minus(conversations))
-                .then();
     }
 
     private Mono<Integer> batch() {
@@ -120,15 +106,7 @@ public class Retention {
     }
 
     private Mono<Void> forget(Long[] ids) {
-        return Flux.fromIterable(SPEAK_OF_THEM)
-                .concatMap(sql -> database.sql(sql).bind("ids", ids).then())
-                .thenMany(database.sql("delete from message where id = any(:ids) returning media_id")
-                        .bind("ids", ids)
-                        .map(row -> row.get("media_id", Long.class) == null ? 0L : row.get("media_id", Long.class))
-                        .all())
-                .filter(medium -> medium > 0)
-                .distinct()
-                .collectList()
+        return database.sql("select distinct media_id from message where id = any(:ids) and media_id is not null").bind("ids", ids).mapValue(Long.class).all().collectList().delayUntil(used -> Flux.fromIterable(stores).concatMap(store -> store.eraseMessages(ids)))
                 .flatMap(media::deleteUnused);
     }
 }

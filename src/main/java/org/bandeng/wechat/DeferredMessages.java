@@ -1,5 +1,7 @@
 package org.bandeng.wechat;
 
+import org.bandeng.data.PersonalDataStore;
+
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,7 +15,7 @@ import reactor.core.publisher.Mono;
 
 /** The calls that were answered before their work was done, kept until it is. */
 @Repository
-class DeferredMessages {
+class DeferredMessages implements PersonalDataStore {
 
     private static final Logger LOG = LoggerFactory.getLogger(DeferredMessages.class);
 
@@ -78,4 +80,6 @@ class DeferredMessages {
                         row.get("call", String.class)))
                 .all();
     }
+
+@Override public Mono<Void> erase(long resident) { return database.sql("delete from late_message where dedup_key like (select '%|' || open_id || '|%' from resident where id = :id)").bind("id", resident).then(); }
 }

@@ -19,7 +19,6 @@ class DialogReleaseTest {
                 shipped.scripts(),
                 shipped.notices(),
                 shipped.calendar(),
-                shipped.routing(),
                 shipped.announcements(),
                 shipped.faq(),
                 shipped.featureFiles(),

@@ -96,24 +96,9 @@ class StaffController {
 
     Mono<Void> fill(StaffUser user, String text, Model model) {
         model.addAttribute("scopes", scopes.names()).addAttribute("factors", staff.withSecondFactor());
-        return Mono.defer(() -> Mono.zip(
-                        staff.present().collectList(),
-                        areaRoles.crew(),
-                        places.directory(),
-                        staff.leftSince(times.now().minus(RECENTLY)).collectList()))
-                .doOnNext(all -> {
-                    List<Person> found = all.getT1().stream()
-                            .map(member -> person(member, all.getT2(), all.getT3()))
-                            .filter(person -> person.fits(text))
-                            .toList();
-                    model.addAttribute("user", user);
-                    model.addAttribute("text", text);
-                    model.addAttribute("people", found.stream().limit(SHOWN).toList());
-                    model.addAttribute("count", found.size());
-                    model.addAttribute("gone", all.getT4());
-                })
-                .then();
-    }
+        model.addAttribute("user", user).addAttribute("text", text).addAttribute("gone", staff.leftSince(times.now().minus(RECENTLY)));
+return Mono.defer(areaRoles::crew).flatMap(roles -> places.directory().flatMap(directory -> staff.present().map(member -> person(member, roles, directory)).filter(person -> person.fits(text)).collectList()))
+.doOnNext(found -> model.addAttribute("people", found.stream().limit(SHOWN).toList()).addAttribute("count", found.size())).then(); }
 
     private static Person person(StaffMember member, RoleAssignments roleAssignments, PlaceDirectory directory) {
         return new Person(

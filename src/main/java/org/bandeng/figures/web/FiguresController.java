@@ -139,37 +139,11 @@ class FiguresController {
     private Mono<Void> fill(StaffUser user, LocalDate first, LocalDate last, Model model) {
         ZoneId zone = times.zone();
         return access.visibilityOf(user)
-                .flatMap(visibility -> Mono.zip(
-                        cases(first, last, visibility, zone),
-                        ticketStatistics.openByAge(visibility),
-                        places.directory(),
-                        staff.all().collectMap(StaffMember::id, StaffMember::name),
-                        cases(
-                                first.minusDays(ChronoUnit.DAYS.between(first, last) + 1),
-                                first.minusDays(1),
-                                visibility,
-                                zone)))
-                // A year of a district takes a while to be put together.
-                .publishOn(Schedulers.boundedElastic())
-                .doOnNext(all -> {
-                    List<TicketTimes> cases = all.getT1();
-                    PlaceDirectory directory = all.getT3();
-                    Map<StaffId, String> names = all.getT4();
-                    model.addAttribute("user", user);
-                    model.addAttribute("first", first);
-                    model.addAttribute("last", last);
-                    model.addAttribute("total", new Line("", Summary.of(cases)));
-                    model.addAttribute("previous", new Line("", Summary.of(all.getT5())));
-                    model.addAttribute("ages", all.getT2());
-                    model.addAttribute("days", days(cases, first, last, zone));
-                    model.addAttribute("categories", lines(cases, each -> Optional.of(each.title())));
-                    model.addAttribute("people", lines(cases, each -> Optional.ofNullable(each.assignee())
-                            .map(id -> names.getOrDefault(id, ""))));
-                    model.addAttribute("grids", lines(cases, each -> grid(each, directory)));
-                    model.addAttribute("buildings", buildings(cases, directory));
-                })
-                .then();
-    }
+                .flatMap(visibility -> {
+model.addAttribute("user", user).addAttribute("first", first).addAttribute("last", last).addAttribute("ages", ticketStatistics.openByAge(visibility))
+.addAttribute("previous", cases(first.minusDays(ChronoUnit.DAYS.between(first, last) + 1), first.minusDays(1), visibility, zone).map(earlier -> new Line("", Summary.of(earlier))));
+return staff.names().flatMap(names -> places.directory().flatMap(directory -> cases(first, last, visibility, zone).doOnNext(cases -> model.addAttribute("total", new Line("", Summary.of(cases))).addAttribute("days", days(cases, first, last, zone)).addAttribute("categories", lines(cases, each -> Optional.of(each.title()))).addAttribute("people", lines(cases, each -> Optional.ofNullable(each.assignee()).map(names::get))).addAttribute("grids", lines(cases, each -> grid(each, directory))).addAttribute("buildings", buildings(cases, directory)))));
+}).then(); }
 
     private Mono<List<TicketTimes>> cases(
             LocalDate first, LocalDate last, TicketVisibility visibility, ZoneId zone) {
@@ -177,8 +151,9 @@ class FiguresController {
                 .opened(
                         first.atStartOfDay(zone).toInstant(),
                         last.plusDays(1).atStartOfDay(zone).toInstant(),
-                        visibility)
-                .collectList();
+                        visibility).collectList()
+// A year of a district takes a while to add up.
+.publishOn(Schedulers.boundedElastic());
     }
 
     private LocalDate today() {

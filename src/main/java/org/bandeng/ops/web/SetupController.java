@@ -1,5 +1,7 @@
 package org.bandeng.ops.web;
 
+import reactor.core.publisher.Flux;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -127,43 +129,14 @@ class SetupController {
 
     private Mono<List<Check>> checks(StaffUser user) {
         Mono<String> published =
-                menu.isPublished().map(same -> same ? "yes" : "no").onErrorReturn("unknown");
-        return Mono.zip(
-                        published,
-                        gate.problems(),
-                        places.directory(),
-                        areaRoles.crew(),
-                        staff.withAccounts().collectList(),
-                        transcript.lastHeard().map(times::show).defaultIfEmpty(""),
-                        staff.present().collectList())
-                .map(all -> {
-                    List<Check> checks = new ArrayList<>();
-                    checks.add(new Check("password", firstAccount.password().isEmpty(), "", "/inbox/account"));
-                    checks.add(new Check("second-factor", user.hasSecondFactor(), "", "/inbox/account/second-factor"));
-                    checks.add(new Check(
-                            "name", !CommunityProperties.UNNAMED.equals(community.name()), community.name(), ""));
-                    checks.add(new Check("account", !account.appId().isBlank(), account.appId(), ""));
-                    checks.add(address());
-                    checks.add(new Check(
-                            "api", !all.getT1().equals("unknown") && all.getT2().isEmpty(), "", "/inbox/wechat"));
-                    checks.add(new Check("callback", !all.getT6().isEmpty(), all.getT6(), ""));
-                    checks.add(new Check("menu", all.getT1().equals("yes"), "", "/inbox/wechat"));
-                    checks.add(new Check(
-                            "templates",
-                            !templates.usable().isEmpty(),
-                            String.valueOf(templates.usable().size()),
-                            "/inbox/wechat"));
-                    checks.add(directory(all.getT3()));
-                    checks.add(stewards(all.getT3(), all.getT4()));
-                    checks.add(bound(all.getT4(), all.getT7()));
-                    checks.add(new Check(
-                            "staff",
-                            all.getT5().size() > 1,
-                            String.valueOf(all.getT5().size()),
-                            "/inbox/staff"));
-                    checks.add(new Check("dialogs", dialogs.refused() == null, "", "/inbox/dialogs"));
-                    return checks;
-                });
+                menu.isPublished().map(same -> same ? "yes" : "no").onErrorReturn("unknown").cache();
+        return Flux.concat(Flux.just(new Check("password", firstAccount.password().isEmpty(), "", "/inbox/account"), new Check("second-factor", user.hasSecondFactor(), "", "/inbox/account/second-factor"), new Check("name", !CommunityProperties.UNNAMED.equals(community.name()), community.name(), ""), new Check("account", !account.appId().isBlank(), account.appId(), ""), address()),
+published.zipWith(gate.problems(), (state, problems) -> new Check("api", !state.equals("unknown") && problems.isEmpty(), "", "/inbox/wechat")),
+transcript.lastHeard().map(times::show).defaultIfEmpty("").map(heard -> new Check("callback", !heard.isEmpty(), heard, "")),
+published.map(state -> new Check("menu", state.equals("yes"), "", "/inbox/wechat")),
+Mono.just(templates.usable().size()).map(count -> new Check("templates", count > 0, String.valueOf(count), "/inbox/wechat")),
+places.directory().map(SetupController::directory), places.directory().zipWith(areaRoles.crew(), this::stewards), areaRoles.crew().zipWith(staff.present().collectList(), SetupController::bound),
+staff.withAccounts().count().map(count -> new Check("staff", count > 1, String.valueOf(count), "/inbox/staff")), Mono.just(new Check("dialogs", dialogs.refused() == null, "", "/inbox/dialogs"))).collectList();
     }
 
     /** Nobody's phone gets to this very computer. */

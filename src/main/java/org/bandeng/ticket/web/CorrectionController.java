@@ -187,39 +187,10 @@ class CorrectionController {
     }
 
     @GetMapping("/inbox/lessons")
-    Mono<String> page(@AuthenticationPrincipal StaffUser user, Model model) {
-        return Mono.zip(
-                        staffCorrections
-                                .latest(LESSONS)
-                                .filterWhen(correction -> access.seesTicket(
-                                        user, correction.ticket().toString()))
-                                .collectList(),
-                        staff.all().collectMap(StaffMember::id, StaffMember::name),
-                        corrections.placeNames())
-                .map(all -> {
-                    List<Learned> learned = all.getT1().stream()
-                            .map(correction -> new Learned(
-                                    correction,
-                                    correction.place() == null
-                                            ? corrections
-                                                    .categories()
-                                                    .getOrDefault(
-                                                            correction.category(), correction.category())
-                                            : all.getT3().getOrDefault(correction.place(), ""),
-                                    name(correction.staff(), all.getT2()),
-                                    times.show(correction.learnedAt()),
-                                    correction.withdrawnBy() == null
-                                            ? ""
-                                            : name(correction.withdrawnBy(), all.getT2())))
-                            .toList();
-                    model.addAttribute("user", user);
-                    model.addAttribute("lessons", learned);
-                    return "inbox/lessons";
-                });
-    }
-
-    private static String name(StaffId id, java.util.Map<StaffId, String> names) {
-        return names.getOrDefault(id, "");
+    String page(@AuthenticationPrincipal StaffUser user, Model model) {
+        model.addAttribute("user", user).addAttribute("lessons", staff.names().flatMapMany(names -> places.directory().flatMapMany(directory -> staffCorrections.latest(LESSONS).filterWhen(lesson -> access.seesTicket(user, lesson.ticket().toString()))
+.map(lesson -> new Learned(lesson, lesson.place() == null ? corrections.categories().getOrDefault(lesson.category(), lesson.category()) : directory.nameOf(lesson.place()), names.getOrDefault(lesson.staff(), ""), times.show(lesson.learnedAt()), names.getOrDefault(lesson.withdrawnBy(), ""))))));
+return "inbox/lessons";
     }
 
     @PostMapping("/inbox/lessons/{id}/withdraw")

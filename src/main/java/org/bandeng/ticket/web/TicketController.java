@@ -1,5 +1,7 @@
 package org.bandeng.ticket.web;
 
+import org.bandeng.community.PlaceRepository;
+
 import org.bandeng.ticket.Routing;
 
 import java.util.List;
@@ -76,6 +78,7 @@ class TicketController {
     private final Times times;
     private final List<TicketPanel> panels;
     private final TicketQueries lists;
+    private final PlaceRepository places;
 
     TicketController(
             TicketRepository tickets,
@@ -97,7 +100,7 @@ class TicketController {
             TicketViewers ticketViewers,
             Times times,
             List<TicketPanel> panels,
-            TicketQueries lists) {
+            TicketQueries lists, PlaceRepository places) {
         this.tickets = tickets;
         this.access = access;
         this.ticketService = ticketService;
@@ -118,6 +121,7 @@ class TicketController {
         this.times = times;
         this.panels = panels;
         this.lists = lists;
+this.places = places;
     }
 
     /**
@@ -163,86 +167,15 @@ class TicketController {
     }
 
     private Mono<Ticket> fill(StaffUser user, TicketVisibility visibility, Ticket ticket, Model model) {
-        return Mono.zip(
-                        tickets.history(ticket)
-                                .map(event -> ViewerPrivacy.shown(event, user))
-                                .collectList(),
-                        surveys.ofTicket(ticket.id())
-                                .filter(survey -> survey.score() != null)
-                                .collectList(),
-                        staff.all().collectMap(StaffMember::id, StaffMember::name, java.util.LinkedHashMap::new),
-                        transcript.mediaOf(ticket.id().value()).collectList(),
-                        issues.besides(ticket)
-                                .filter(visibility::covers)
-                                .map(other -> ViewerPrivacy.shown(other, user))
-                                .collectList(),
-                        ticketService.outlook(ticket),
-                        Flux.concat(
-                                        Mono.justOrEmpty(ticket.assignee()).flatMap(staff::find),
-                                        ticketViewers
-                                                .whoMayKnow(ticket)
-                                                .filter(member -> member.role() != StaffMember.Role.VIEWER))
-                                .collectList(),
-                        Mono.zip(
-                                around(ticket, user, visibility),
-                                corrections.placeNames().map(places -> places.getOrDefault(ticket.place(), "")),
-                                ticketViewers
-                                        .whoMayKnow(ticket)
-                                        .filter(member -> !member.id().equals(user.id()))
-                                        .map(StaffMember::name)
-                                        .distinct()
-                                        .collectList()))
-                .map(all -> {
-                    Map<StaffId, String> names = all.getT3();
-                    List<Survey> rated = all.getT2();
-                    model.addAttribute("user", user);
-                    model.addAttribute("ticket", ViewerPrivacy.shown(ticket, user));
-                    model.addAttribute("opened", times.show(ticket.openedAt()));
-                    model.addAttribute("assignee", ticket.assignee() == null ? "" : names.get(ticket.assignee()));
-                    model.addAttribute("steps", steps(all.getT1(), names));
-                    model.addAttribute(
-                            "undo",
-                            undo.offered(user, all.getT1())
-                                    .map(TicketAction::code)
-                                    .orElse(""));
-                    model.addAttribute(
-                            "longestWait",
-                            dialogs.release().config(Routing.class).longestWait().toDays());
-                    model.addAttribute("rated", rated);
-                    model.addAttribute(
-                            "staff",
-                            Stream.concat(all.getT6().people().stream(), all.getT7().stream())
-                                    .distinct()
-                                    .toList());
-                    model.addAttribute("media", all.getT4());
-                    model.addAttribute("same", all.getT5());
-                    model.addAttribute("around", all.getT8().getT1());
-                    model.addAttribute("place", all.getT8().getT2());
-                    model.addAttribute("callable", all.getT8().getT3());
-                    model.addAttribute(
-                            "panels",
-                            Flux.fromIterable(panels)
-                                    .filter(panel -> user.isHandler())
-                                    .concatMap(panel -> panel.of(ticket)));
-                    model.addAttribute("names", names);
-                    model.addAttribute("actions", actions(user, ticket, all.getT6()));
-                    model.addAttribute("phone", phone(user, ticket, all.getT8().getT1()));
-                    model.addAttribute("due", words.due(ticket));
-                    model.addAttribute("unheard", isUnheard(ticket, all.getT7()));
-                    model.addAttribute("details", lists.details(List.of(ticket)).next());
-                    model.addAttribute("times", times);
-                    model.addAttribute("map", user.isHandler() ? ThreadLine.mapOf(ticket.placeText()) : "");
-                    model.addAttribute("officeAbove", all.getT6().officeAbove());
-                    model.addAttribute(
-                            "levels", dialogs.release().config(Routing.class).rungs().keySet());
-                    model.addAttribute("reasons", dialogs.release().config(Routing.class).reasons());
-                    model.addAttribute("recategorizable", ticket.allows(TicketAction.RECATEGORIZE));
-                    model.addAttribute("relocatable", ticket.allows(TicketAction.RELOCATE));
-                    model.addAttribute("categories", corrections.categories());
-                    model.addAttribute("guesses", corrections.guesses(ticket));
-                    return ticket;
-                });
-    }
+        Routing routing = dialogs.release().config(Routing.class);
+Mono<Map<StaffId, String>> names = staff.names().cache();
+Mono<List<TicketEvent>> history = tickets.history(ticket).map(event -> ViewerPrivacy.shown(event, user)).collectList().cache();
+Mono<TicketService.Outlook> outlook = ticketService.outlook(ticket).cache();
+Mono<Around> around = around(ticket, user, visibility).cache();
+Flux<StaffMember> viewers = ticketViewers.whoMayKnow(ticket).cache();
+Flux<StaffMember> handlers = Mono.justOrEmpty(ticket.assignee()).flatMap(staff::find).concatWith(viewers.filter(member -> member.role() != StaffMember.Role.VIEWER)).cache();
+model.addAttribute("user", user).addAttribute("times", times).addAttribute("ticket", ViewerPrivacy.shown(ticket, user)).addAttribute("details", lists.details(List.of(ticket)).next()).addAttribute("opened", times.show(ticket.openedAt())).addAttribute("due", words.due(ticket)).addAttribute("place", places.directory().map(directory -> directory.nameOf(ticket.place()))).addAttribute("map", user.isHandler() ? ThreadLine.mapOf(ticket.placeText()) : "").addAttribute("names", names).addAttribute("assignee", names.mapNotNull(all -> all.get(ticket.assignee()))).addAttribute("steps", history.zipWith(names, this::steps)).addAttribute("undo", history.map(events -> undo.offered(user, events).map(TicketAction::code).orElse(""))).addAttribute("rated", surveys.ofTicket(ticket.id()).filter(survey -> survey.score() != null)).addAttribute("media", transcript.mediaOf(ticket.id().value())).addAttribute("same", issues.besides(ticket).filter(visibility::covers).map(other -> ViewerPrivacy.shown(other, user))).addAttribute("around", around).addAttribute("phone", around.map(known -> phone(user, ticket, known))).addAttribute("staff", outlook.flatMapIterable(TicketService.Outlook::people).concatWith(handlers).distinct()).addAttribute("callable", viewers.filter(member -> !member.id().equals(user.id())).map(StaffMember::name).distinct()).addAttribute("unheard", handlers.collectList().map(people -> isUnheard(ticket, people))).addAttribute("panels", Flux.fromIterable(panels).filter(panel -> user.isHandler()).concatMap(panel -> panel.of(ticket))).addAttribute("actions", outlook.map(ahead -> actions(user, ticket, ahead))).addAttribute("officeAbove", outlook.map(TicketService.Outlook::officeAbove)).addAttribute("longestWait", routing.longestWait().toDays()).addAttribute("levels", routing.rungs().keySet()).addAttribute("reasons", routing.reasons()).addAttribute("recategorizable", ticket.allows(TicketAction.RECATEGORIZE)).addAttribute("relocatable", ticket.allows(TicketAction.RELOCATE)).addAttribute("categories", corrections.categories()).addAttribute("guesses", corrections.guesses(ticket));
+return Mono.just(ticket); }
 
     /**
      * What stands around a ticket.
@@ -262,16 +195,7 @@ class TicketController {
     }
 
     private Mono<Around> around(Ticket ticket, StaffUser user, TicketVisibility visibility) {
-        return Mono.zip(
-                        tasks.of(ticket.id()).collectList(),
-                        tickets.relatedTo(ticket)
-                                .filter(visibility::covers)
-                                .map(related -> ViewerPrivacy.shown(related, user))
-                                .collectList(),
-                        tickets.recurrence(ticket),
-                        phoneContacts.find(ticket.resident()).map(Optional::of).defaultIfEmpty(Optional.empty()))
-                .map(all -> new Around(
-                        all.getT1(), all.getT2(), all.getT3(), all.getT4().orElse(null)));
+        return tasks.of(ticket.id()).collectList().flatMap(parts -> tickets.relatedTo(ticket).filter(visibility::covers).map(other -> ViewerPrivacy.shown(other, user)).collectList().flatMap(related -> tickets.recurrence(ticket).zipWith(phoneContacts.find(ticket.resident()).singleOptional(), (recurrence, caller) -> new Around(parts, related, recurrence, caller.orElse(null)))));
     }
 
     private List<Step> steps(List<TicketEvent> history, Map<StaffId, String> names) {

@@ -59,7 +59,7 @@ class OfficialAccountController {
     record Event(String kind, String detail, String time) {}
 
     @GetMapping("/inbox/wechat")
-    Mono<String> page(
+    String page(
             @AuthenticationPrincipal StaffUser user, @RequestParam(defaultValue = "") String said, Model model) {
         Mono<String> published = menu.isPublished()
                 .map(same -> same ? "yes" : "no")
@@ -67,28 +67,8 @@ class OfficialAccountController {
                     LOG.warn("The menu could not be looked at", problem);
                     return Mono.just("unknown");
                 });
-        return Mono.zip(
-                        published,
-                        gate.callsToday(),
-                        gate.problems(),
-                        events.latest(EVENTS)
-                                .map(event -> new Event(event.kind(), event.detail(), times.show(event.at())))
-                                .collectList())
-                .map(all -> {
-                    model.addAllAttributes(Map.of(
-                            "user", user,
-                            "said", said,
-                            "menu", menu.entries(),
-                            "published", all.getT1(),
-                            "calls", all.getT2(),
-                            "problems", all.getT3(),
-                            "events", all.getT4(),
-                            "templates", templates.usable(),
-                            "appId", properties.appId(),
-                            "safe", !properties.encodingAesKey().isBlank()));
-                    model.addAttribute("address", address.get().orElse(""));
-                    return "inbox/wechat";
-                });
+        model.addAttribute("user", user).addAttribute("said", said).addAttribute("menu", menu.entries()).addAttribute("published", published).addAttribute("calls", gate.callsToday()).addAttribute("problems", gate.problems()).addAttribute("events", events.latest(EVENTS).map(event -> new Event(event.kind(), event.detail(), times.show(event.at())))).addAttribute("templates", templates.usable()).addAttribute("appId", properties.appId()).addAttribute("safe", !properties.encodingAesKey().isBlank()).addAttribute("address", address.get().orElse(""));
+return "inbox/wechat";
     }
 
     @PostMapping("/inbox/wechat/menu")

@@ -12,9 +12,9 @@ editor.getScrollerElement().tabIndex = 0;
 let said = [];
 
 // An unpublished draft stays in this browser, with the revision that it was made from.
-const key = `draft ${file} ${new URLSearchParams(location.search).get('template') ?? ''}`;
+const key = `draft ${file} ${new URLSearchParams(location.search).get('template') ?? new URLSearchParams(location.search).get('version') ?? ''}`;
 const kept = JSON.parse(localStorage.getItem(key));
-if (kept && kept.text !== editor.getValue() && !location.search.includes('version=')) {
+if (kept && kept.text !== editor.getValue() ) {
   editor.setValue(kept.text);
   form.elements.base.value = kept.base;
   one('#restored').hidden = false;
@@ -36,6 +36,7 @@ async function post(action, target) {
       location.href = response.url;
     } else if (own === target.request) {
       target.innerHTML = html;
+      form.elements.base.value = one('[data-base]', target)?.dataset.base ?? form.elements.base.value;
     }
   } catch {
     toast(one('#toast').dataset.failed);
@@ -46,8 +47,12 @@ async function post(action, target) {
 
 const isHere = item => item.dataset.file.split('/').pop() === file;
 let marks = [];
+let checking = false;
 async function check() {
+  if (checking) { return checkSoon(); }
+  checking = true;
   await post('/check', one('#report'));
+  checking = false;
   editor.operation(() => {
     marks.forEach(mark => { mark.clear(); editor.removeLineClass(mark.line, 'wrap'); });
     marks = all('#report [data-line]').filter(isHere).map(item => {
@@ -59,11 +64,14 @@ async function check() {
 }
 
 let pause;
+function checkSoon() {
+  clearTimeout(pause);
+  pause = setTimeout(check, 700);
+}
 editor.on('change', () => {
   localStorage.setItem(key, JSON.stringify({ text: editor.getValue(), base: form.elements.base.value }));
   one('#status').replaceChildren();
-  clearTimeout(pause);
-  pause = setTimeout(check, 700);
+  checkSoon();
 });
 check();
 

@@ -2,34 +2,70 @@ package org.bandeng;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.springframework.modulith.core.ApplicationModules;
 
-/** The rooms of the house and the doors between them. */
+/** The modules and their dependencies. */
 class ArchitectureTest {
 
+    private static final ApplicationModules MODULES = ApplicationModules.of(BandengApplication.class);
     private static final JavaClasses MAIN = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages("org.bandeng");
 
     @Test
-    void eachRoomKnowsOnlyTheRoomsThatItSays() {
-        ApplicationModules.of(BandengApplication.class).verify();
+    void eachModuleUsesOnlyTheModulesThatItDeclares() {
+        MODULES.verify();
+    }
+
+    /** With {@code -Dupdate.docs=true} it writes the diagram. An arrow is left out if others imply it. */
+    @Test
+    void theDiagramShowsTheModules() throws IOException {
+        Map<String, Set<String>> uses = new TreeMap<>();
+        MODULES.forEach(module -> uses.put(
+                module.getIdentifier().toString(),
+                module.getDirectDependencies(MODULES)
+                        .uniqueModules()
+                        .map(other -> other.getIdentifier().toString())
+                        .collect(Collectors.toCollection(TreeSet::new))));
+        StringBuilder diagram = new StringBuilder("```mermaid\ngraph TD\n");
+        uses.forEach((module, targets) -> targets.stream()
+                .filter(target -> targets.stream().noneMatch(other -> reaches(other, target, uses)))
+                .forEach(target -> diagram.append("  " + module + " --> " + target + "\n")));
+        Path page = Path.of("docs/architecture.md");
+        if (Boolean.getBoolean("update.docs")) {
+            Files.writeString(page, Files.readString(page).replaceFirst("```mermaid[^`]*", diagram.toString()));
+        }
+        assertThat(Files.readString(page)).contains(diagram + "```");
+    }
+
+    private static boolean reaches(String from, String to, Map<String, Set<String>> uses) {
+        return uses.get(from).stream().anyMatch(next -> next.equals(to) || reaches(next, to, uses));
     }
 
     @Test
     void theDialogEngineIsPure() {
         classes()
                 .that()
-                .resideInAPackage("org.bandeng.dialog")
+                .resideInAnyPackage("org.bandeng.dialog", "org.bandeng.dialog.slot")
                 .should()
                 .onlyDependOnClassesThat()
                 .resideInAnyPackage(
                         "org.bandeng.dialog",
+                        "org.bandeng.dialog.slot",
                         "org.bandeng.chinese",
                         "java.lang",
                         "java.lang.invoke",
@@ -48,7 +84,7 @@ class ArchitectureTest {
     void theEngineAsksNoClockAndNoChance() {
         noClasses()
                 .that()
-                .resideInAPackage("org.bandeng.dialog")
+                .resideInAnyPackage("org.bandeng.dialog", "org.bandeng.dialog.slot")
                 .should()
                 .callMethod(System.class, "currentTimeMillis")
                 .orShould()
@@ -67,10 +103,9 @@ class ArchitectureTest {
                 .that()
                 .resideInAnyPackage(
                         "org.bandeng.dialog..",
-                        "org.bandeng.understanding..",
+                        "org.bandeng.nlu..",
                         "org.bandeng.community..",
                         "org.bandeng.ticket..",
-                        "org.bandeng.survey..",
                         "org.bandeng.conversation..",
                         "org.bandeng.notification..")
                 .and()

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.bandeng.community.DirectoryImport;
 import org.bandeng.community.LinkCodes;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
+import org.bandeng.community.importer.DirectoryImport;
 import org.bandeng.live.ChangeFeed;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.House;
@@ -350,7 +350,10 @@ class ClosedLoopIT {
         program.bean(TicketRelations.class)
                 .merge(
                         second,
-                        program.bean(TicketRepository.class).byNumber(second).block().version(),
+                        program.bean(TicketRepository.class)
+                                .byNumber(second)
+                                .block()
+                                .version(),
                         first,
                         wangFang.id())
                 .block();

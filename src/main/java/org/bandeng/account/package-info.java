@@ -1,5 +1,5 @@
 /** Staff, their accounts and the audit log. */
-@ApplicationModule(allowedDependencies = {"community", "inbox", "ui", "web"})
+@ApplicationModule(allowedDependencies = {"community", "community :: importer", "inbox", "ui", "web"})
 @NullMarked
 package org.bandeng.account;
 

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.bandeng.community.importer.PeopleFile;
 import org.bandeng.data.ReadThroughCache;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Repository;
@@ -41,12 +42,12 @@ public class AreaRoles {
     }
 
     /** Looks again next time. */
-    void changed() {
+    public void changed() {
         copy.invalidate(ALL);
     }
 
     /** All posts as a file would have them. */
-    Flux<PeopleFile.Row> rows() {
+    public Flux<PeopleFile.Row> rows() {
         return database.sql("""
                         with recursive place_name as (
                             select id, name as full_name from place where parent_id is null
@@ -73,7 +74,7 @@ public class AreaRoles {
     }
 
     /** Gives each person of the rows the posts that the rows name for them, and no other; whoever is in no row keeps theirs. */
-    Mono<Void> save(List<PeopleFile.Row> rows, PlaceDirectory directory) {
+    public Mono<Void> save(List<PeopleFile.Row> rows, PlaceDirectory directory) {
         Map<String, PlaceId> places = new HashMap<>();
         directory.places().forEach(place -> places.put(place.fullName(), place.id()));
         Map<String, GridId> grids = new HashMap<>();

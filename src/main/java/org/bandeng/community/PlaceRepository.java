@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.ToDoubleFunction;
+import org.bandeng.community.importer.DirectoryFile;
 import org.bandeng.data.ReadThroughCache;
 import org.jspecify.annotations.Nullable;
 import org.springframework.r2dbc.core.DatabaseClient;
@@ -41,17 +42,17 @@ public class PlaceRepository {
     }
 
     /** As they are at this moment. */
-    Mono<PlaceDirectory> fresh() {
+    public Mono<PlaceDirectory> fresh() {
         return load();
     }
 
     /** Looks again next time. */
-    void changed() {
+    public void changed() {
         copy.invalidate(ALL);
     }
 
     /** Adds what is new and changes what differs; places that the rows do not name stay as they are. */
-    Mono<Void> save(List<DirectoryFile.Row> rows) {
+    public Mono<Void> save(List<DirectoryFile.Row> rows) {
         return Flux.fromIterable(rows).concatMap(this::save).then().doFinally(end -> changed());
     }
 
@@ -125,7 +126,7 @@ public class PlaceRepository {
     }
 
     /** All places as a file would have them: with what was said of each itself. */
-    Mono<List<DirectoryFile.Row>> rows() {
+    public Mono<List<DirectoryFile.Row>> rows() {
         return load().zipWith(own().collectMap(Stored::id)).map(both -> both.getT1().places().stream()
                 .filter(place -> both.getT2().containsKey(place.id().value()))
                 .map(place -> row(

@@ -1,13 +1,12 @@
 package org.bandeng.community;
 
-import org.bandeng.data.Sql;
-import reactor.core.publisher.Flux;
-
 import io.r2dbc.spi.Readable;
 import java.time.Clock;
 import java.time.Instant;
+import org.bandeng.data.Sql;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Repository;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** All residents who ever wrote or followed. */
@@ -45,7 +44,7 @@ public class ResidentRepository {
     ResidentRepository(DatabaseClient database, Clock clock, Sql sql) {
         this.database = database;
         this.clock = clock;
-this.sql = sql;
+        this.sql = sql;
     }
 
     /**
@@ -154,15 +153,28 @@ this.sql = sql;
                 Boolean.TRUE.equals(row.get("erased", Boolean.class)));
     }
 
-/** Returns up to 20 residents whose time of erasure has come. */
-public Flux<ResidentId> dueForErasure() { return sql.query(ResidentId.class, "select id from resident where erase_at <= $1 order by erase_at limit 20", clock.instant()); }
+    /** Returns up to 20 residents whose time of erasure has come. */
+    public Flux<ResidentId> dueForErasure() {
+        return sql.query(
+                ResidentId.class,
+                "select id from resident where erase_at <= $1 order by erase_at limit 20",
+                clock.instant());
+    }
 
-/** Locks a resident for erasure; empty if they came back at the last moment. */
-public Mono<ResidentId> lockIfDue(ResidentId id) { return sql.queryFirst(ResidentId.class, "select id from resident where id = $1 and erase_at <= $2 for update", id, clock.instant()); }
+    /** Locks a resident for erasure; empty if they came back at the last moment. */
+    public Mono<ResidentId> lockIfDue(ResidentId id) {
+        return sql.queryFirst(
+                ResidentId.class,
+                "select id from resident where id = $1 and erase_at <= $2 for update",
+                id,
+                clock.instant());
+    }
 
-/** Leaves a row without a person, to which tickets still refer. */
-public Mono<Void> anonymize(ResidentId id) { return sql.execute("""
+    /** Leaves a row without a person, to which tickets still refer. */
+    public Mono<Void> anonymize(ResidentId id) {
+        return sql.execute("""
                 with unlinked as (update staff set resident_id = null where resident_id = $1)
                 update resident set open_id = 'erased-' || id, account = '', followed = false, with_staff_since = null, last_message_at = null,
-                    home_id = null, home_room = '', name = '', phone = null, phone_hash = null, erase_at = null, erased_at = $2 where id = $1""", id, clock.instant()); }
+                    home_id = null, home_room = '', name = '', phone = null, phone_hash = null, erase_at = null, erased_at = $2 where id = $1""", id, clock.instant());
+    }
 }

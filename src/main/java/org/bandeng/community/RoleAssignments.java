@@ -39,8 +39,7 @@ public final class RoleAssignments {
      *
      * @param place null: not known; then only who is there for the whole community
      */
-    public List<StaffMember> asked(
-            String role, @Nullable Place place, PlaceDirectory directory, LocalDateTime now) {
+    public List<StaffMember> asked(String role, @Nullable Place place, PlaceDirectory directory, LocalDateTime now) {
         return posts(role)
                 .filter(areaRole ->
                         areaRole.holder().canBeTold() && areaRole.duty().isOpen(now))
@@ -79,8 +78,8 @@ public final class RoleAssignments {
     /** The places of a kind for which nobody has such a post, not even for a larger part of the community. */
     public List<Place> without(String role, Place.Kind kind, PlaceDirectory directory) {
         return directory.ofKind(kind).stream()
-                .filter(place -> posts(role).noneMatch(areaRole -> reach(areaRole, place, directory)
-                        .isPresent()))
+                .filter(place -> posts(role)
+                        .noneMatch(areaRole -> reach(areaRole, place, directory).isPresent()))
                 .toList();
     }
 

@@ -87,10 +87,9 @@ public class Scopes {
     }
 
     private static Optional<String> name(Part part, PlaceDirectory directory) {
-        return directory
-                .place(new PlaceId(part.place))
-                .map(Place::fullName)
-                .or(() -> directory.grid(new GridId(part.grid)).map(Grid::fullName));
+        return directory.place(new PlaceId(part.place)).map(Place::fullName).or(() -> directory
+                .grid(new GridId(part.grid))
+                .map(Grid::fullName));
     }
 
     /** Those of the names that there is no place and no part of the grid of. */

@@ -1,7 +1,5 @@
 package org.bandeng.community;
 
-import java.util.Map;
-
 import io.r2dbc.spi.Parameters;
 import io.r2dbc.spi.R2dbcType;
 import io.r2dbc.spi.Readable;
@@ -10,6 +8,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -272,6 +271,8 @@ public class StaffRepository {
                 weChat == null ? null : new ResidentId(weChat));
     }
 
-/** Returns the names of all staff, also of those who have left. */
-public Mono<Map<StaffId, String>> names() { return all().collectMap(StaffMember::id, StaffMember::name); }
+    /** Returns the names of all staff, also of those who have left. */
+    public Mono<Map<StaffId, String>> names() {
+        return all().collectMap(StaffMember::id, StaffMember::name);
+    }
 }

@@ -11,6 +11,7 @@ import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentRepository;
+import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.notification.MessagingWindow;
 import org.bandeng.notification.Outbox;
 import org.bandeng.notification.OutboxRelay;
@@ -27,8 +28,6 @@ import reactor.core.publisher.Mono;
 public class ConversationService {
 
     private static final Logger LOG = LoggerFactory.getLogger(ConversationService.class);
-
-    
 
     /** How long a late call may take to be kept; with the patience it stays below the five seconds that WeChat waits. */
     private static final Duration KEEPING = Duration.ofMillis(300);
@@ -124,8 +123,9 @@ public class ConversationService {
                                 .timeout(KEEPING)
                                 .then(showTyping(inboundMessage))
                                 .thenReturn(Reply.NONE)
-                                .onErrorResume(
-                                        problem -> follows(inboundMessage) ? Mono.just(unsaved("system-slow")) : Mono.error(problem))
+                                .onErrorResume(problem -> follows(inboundMessage)
+                                        ? Mono.just(unsaved("system-slow"))
+                                        : Mono.error(problem))
                         : work));
     }
 
@@ -170,9 +170,7 @@ public class ConversationService {
                                     InboundMessageWriter.Subjects.NONE,
                                     inputInterpreter,
                                     true);
-                            return messageRouter
-                                    .silence(context, last)
-                                    .flatMap(result -> write(context, result));
+                            return messageRouter.silence(context, last).flatMap(result -> write(context, result));
                         })));
         return work.flatMap(taken -> conversationLock.commit(turn, resident.id(), taken.after, Reply.NONE))
                 .switchIfEmpty(Mono.defer(() -> conversationLock.release(turn)))
@@ -282,8 +280,7 @@ public class ConversationService {
         return write(
                 context,
                 tooMany == 1
-                        ? TurnResult.of(
-                                dialogs.notices().say("too-fast", Map.of()), context.before())
+                        ? TurnResult.of(dialogs.notices().say("too-fast", Map.of()), context.before())
                         : TurnResult.silent(context.before()));
     }
 
@@ -315,10 +312,7 @@ public class ConversationService {
 
     private static Taken taken(MessageContext context, TurnResult result, long reply) {
         return new Taken(
-                context.resident(),
-                result.after(),
-                reply == 0 ? Reply.NONE : new Reply(result.reply(), reply),
-                false);
+                context.resident(), result.after(), reply == 0 ? Reply.NONE : new Reply(result.reply(), reply), false);
     }
 
     private Mono<Taken> inTransaction(
@@ -342,8 +336,8 @@ public class ConversationService {
             boolean inTransaction) {
         Resident resident = arrival.resident();
         long message = Objects.requireNonNull(arrival.messageId());
-        HomeAddress homeAddress = HomeAddress.at(resident.home(), resident.homeRoom(), directory)
-                .orElse(null);
+        HomeAddress homeAddress =
+                HomeAddress.at(resident.home(), resident.homeRoom(), directory).orElse(null);
         InputInterpreter inputInterpreter = new InputInterpreter(
                 dialogs.release(), directory, homeAddress, LocalDateTime.now(clock), recognized.opinion(), true);
         return new MessageContext(
@@ -366,30 +360,23 @@ public class ConversationService {
     }
 
     private Mono<Taken> answer(MessageContext context) {
-        Mono<TurnResult> outcome =
-                context.content() instanceof InboundMessage.Content.Unreadable unreadable
-                        ? transcript
-                                .keepUnreadable(context.messageId(), unreadable.raw())
-                                .thenReturn(TurnResult.of(
-                                        dialogs.notices().say("unreadable", Map.of()), context.before()))
-                        : messageRouter.route(context);
+        Mono<TurnResult> outcome = context.content() instanceof InboundMessage.Content.Unreadable unreadable
+                ? transcript
+                        .keepUnreadable(context.messageId(), unreadable.raw())
+                        .thenReturn(TurnResult.of(dialogs.notices().say("unreadable", Map.of()), context.before()))
+                : messageRouter.route(context);
         return outcome.flatMap(result -> write(context, result));
     }
 
     private Mono<Taken> write(MessageContext context, TurnResult turnResult) {
         PendingQuestions.Change question = pendingQuestions.after(context, turnResult.after());
         // Whoever cannot be read cannot be answered passively either: the call gets "success", the notice goes by push.
-        boolean push = context.content() instanceof InboundMessage.Content.Unreadable
-                || context.messageId() == 0;
+        boolean push = context.content() instanceof InboundMessage.Content.Unreadable || context.messageId() == 0;
         if (!push || turnResult.reply().isEmpty()) {
             return turns.store(context, turnResult, question).map(id -> taken(context, turnResult, id));
         }
         OutgoingMessage reply = OutgoingMessage.reply(
-                context.resident().id(),
-                turnResult.reply(),
-                turnResult.choices(),
-                context.messageId(),
-                Duration.ZERO);
+                context.resident().id(), turnResult.reply(), turnResult.choices(), context.messageId(), Duration.ZERO);
         return outbox.put(reply)
                 .then(turns.store(context, turnResult.withoutReply(), question))
                 .thenReturn(taken(context, turnResult, 0));
@@ -447,6 +434,8 @@ public class ConversationService {
     /** @param again whether the message had been answered before */
     private record Taken(Resident resident, StoredConversation after, Reply reply, boolean again) {}
 
-/** A reply that needs no database. */
-private Reply unsaved(String notice) { return new Reply(dialogs.notices().say(notice, Map.of()), null); }
+    /** A reply that needs no database. */
+    private Reply unsaved(String notice) {
+        return new Reply(dialogs.notices().say(notice, Map.of()), null);
+    }
 }

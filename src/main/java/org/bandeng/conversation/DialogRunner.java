@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bandeng.community.CommunityProperties;
+import org.bandeng.conversation.history.DialogTurn;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.DialogFrame;
@@ -22,7 +23,7 @@ import reactor.core.publisher.Mono;
 
 /** Runs the engine until the conversation waits, and has its effects carried out on the way. */
 @Component
-class DialogRunner {
+public class DialogRunner {
 
     private final DialogActionExecutor actions;
     private final CommunityProperties community;
@@ -35,18 +36,18 @@ class DialogRunner {
     }
 
     /** Runs the script for an event. */
-    Mono<TurnResult> on(String event, MessageContext context) {
+    public Mono<TurnResult> on(String event, MessageContext context) {
         return take(context, Input.Event.of(event));
     }
 
     /** Takes a turn. */
-    Mono<TurnResult> take(MessageContext context, Input input) {
+    public Mono<TurnResult> take(MessageContext context, Input input) {
         Run run = new Run(context, context.facts(community.name()), Instant.now(clock));
         return go(run, run.turn(input)).map(run::outcome);
     }
 
     /** Says what no dialog says, and asks again what a dialog had asked. */
-    Mono<TurnResult> say(MessageContext context, String text) {
+    public Mono<TurnResult> say(MessageContext context, String text) {
         Run run = new Run(context, context.facts(community.name()), Instant.now(clock));
         return go(run, run.repeat(text)).map(run::outcome).map(TurnResult::unrecorded);
     }
@@ -55,9 +56,7 @@ class DialogRunner {
         DialogAction action = result.effect();
         return action == null
                 ? Mono.just(result)
-                : actions
-                        .carryOut(action, run.context)
-                        .flatMap(outcome -> go(run, run.next(action, outcome)));
+                : actions.carryOut(action, run.context).flatMap(outcome -> go(run, run.next(action, outcome)));
     }
 
     /** What has come together in one turn. */
@@ -91,10 +90,7 @@ class DialogRunner {
             inputs.add(input);
             Result before = latest;
             return take(Engine.turn(
-                    context.release().scripts(),
-                    before == null ? context.talk() : before.state(),
-                    input,
-                    variables));
+                    context.release().scripts(), before == null ? context.talk() : before.state(), input, variables));
         }
 
         private Result take(Result result) {
@@ -143,20 +139,17 @@ class DialogRunner {
 
         /** What is to be said first to who begins something. */
         private List<String> announcements() {
-            Set<String> before = context.talk().stack().stream()
-                    .map(DialogFrame::dialog)
-                    .collect(Collectors.toSet());
+            Set<String> before =
+                    context.talk().stack().stream().map(DialogFrame::dialog).collect(Collectors.toSet());
             return ran.stream()
                     .filter(step -> step.endsWith(":0"))
                     .map(step -> step.substring(0, step.length() - 2))
                     .filter(dialog -> !before.contains(dialog))
-                    .flatMap(dialog -> context
-                            .release()
+                    .flatMap(dialog -> context.release()
                             .announcements()
                             .on(
                                     dialog,
-                                    context
-                                            .release()
+                                    context.release()
                                             .scripts()
                                             .named(dialog)
                                             .filter(Script::isMatter)

@@ -7,13 +7,15 @@ import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.FallbackClassifier.Inquiry;
 import org.bandeng.conversation.FallbackClassifier.Opinion;
+import org.bandeng.conversation.release.DialogRelease;
+import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.DialogFrame;
 import org.bandeng.dialog.Engine;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Question;
-import org.bandeng.understanding.Intent;
-import org.bandeng.understanding.PersonalData;
+import org.bandeng.nlu.Intent;
+import org.bandeng.nlu.PersonalData;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
@@ -33,7 +35,8 @@ class FallbackClassification {
     private final ResidentRepository residents;
     private final @Nullable FallbackClassifier outside;
 
-    FallbackClassification(PublishedDialogs dialogs, ResidentRepository residents, ObjectProvider<FallbackClassifier> outside) {
+    FallbackClassification(
+            PublishedDialogs dialogs, ResidentRepository residents, ObjectProvider<FallbackClassifier> outside) {
         this.dialogs = dialogs;
         this.residents = residents;
         this.outside = outside.getIfAvailable();

@@ -2,7 +2,7 @@ package org.bandeng.conversation;
 
 import java.util.Map;
 import java.util.Set;
-import org.bandeng.understanding.Intent;
+import org.bandeng.nlu.Intent;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 

@@ -8,7 +8,7 @@ import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.PlaceMatch;
-import org.bandeng.understanding.PlaceReading;
+import org.bandeng.nlu.place.PlaceReading;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -77,7 +77,7 @@ class InboundMessageWriter {
      * @param tickets whether any ticket concerns them
      * @param questionUntil until when a question of a feature can be answered
      */
-    record Subjects(boolean tickets, Instant questionUntil) {
+    public record Subjects(boolean tickets, Instant questionUntil) {
 
         /** They were told of nothing. */
         static final Subjects NONE = new Subjects(false, Instant.MIN);

@@ -11,6 +11,7 @@ import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.Position;
+import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.ConversationState;
@@ -20,12 +21,12 @@ import org.bandeng.dialog.Input;
 import org.bandeng.dialog.MessageAnalysis;
 import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.dialog.TimeMatch;
+import org.bandeng.nlu.Analysis;
+import org.bandeng.nlu.Intent;
+import org.bandeng.nlu.Prediction;
+import org.bandeng.nlu.place.PlaceReading;
+import org.bandeng.nlu.time.TimeReading;
 import org.bandeng.text.Markup;
-import org.bandeng.understanding.Analysis;
-import org.bandeng.understanding.Intent;
-import org.bandeng.understanding.PlaceReading;
-import org.bandeng.understanding.Prediction;
-import org.bandeng.understanding.TimeReading;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,7 +84,7 @@ public record InputInterpreter(
     }
 
     /** What the resident wants with words, as far as that can be. */
-    Prediction<Intent> intent(String text, boolean inDialog) {
+    public Prediction<Intent> intent(String text, boolean inDialog) {
         Set<Intent> possible = reported ? EnumSet.allOf(Intent.class) : inDialog ? WHILE_REPORTING : AT_FIRST;
         // Which ticket is meant says nothing of what is wanted.
         String rest = TICKET.matcher(text).replaceAll("");
@@ -171,7 +172,7 @@ public record InputInterpreter(
      *
      * @param before where it was said to be; null: nowhere in the directory
      */
-    Input.Words correction(String said, @Nullable Place before) {
+    public Input.Words correction(String said, @Nullable Place before) {
         String text = Markup.removed(said);
         Analysis analysis = release.understanding()
                 .understand(Corrections.affirmed(text), directory, before == null ? null : besides(before), now);

@@ -1,15 +1,14 @@
 package org.bandeng.conversation;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentId;
+import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.ConversationState;
@@ -37,17 +36,16 @@ public record MessageContext(
         InputInterpreter interpreter,
         boolean inTransaction) {
 
-
-    MessageContext with(InputInterpreter others) {
+    public MessageContext with(InputInterpreter others) {
         return new MessageContext(resident, before, content, messageId, media, subjects, others, inTransaction);
     }
 
-    MessageContext with(StoredConversation other) {
+    public MessageContext with(StoredConversation other) {
         return new MessageContext(resident, other, content, messageId, media, subjects, interpreter, inTransaction);
     }
 
     /** Changes more than the conversation; an error if the turn has no transaction, so that it is taken again in one. */
-    <T> Mono<T> change(Supplier<Mono<T>> work) {
+    public <T> Mono<T> change(Supplier<Mono<T>> work) {
         return inTransaction ? Mono.defer(work) : Mono.error(new TransactionMissingException());
     }
 
@@ -71,7 +69,7 @@ public record MessageContext(
     }
 
     /** What scripts may know in it. */
-    Variables facts(String community) {
+    public Variables facts(String community) {
         HomeAddress homeAddress = interpreter.home();
         Candidate candidate = homeAddress == null ? null : homeAddress.candidate();
         return release().facts(community, candidate, interpreter.now());

@@ -1,35 +1,11 @@
 package org.bandeng.conversation;
 
-import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.bandeng.community.Place;
-import org.bandeng.community.PlaceId;
-import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.InboundMessage.Content;
-import org.bandeng.dialog.Candidate;
-import org.bandeng.dialog.Engine;
+import org.bandeng.conversation.command.ChatCommandHandler;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.MessageAnalysis;
-import org.bandeng.dialog.PlaceMatch;
-import org.bandeng.dialog.Rating;
-import org.bandeng.dialog.Script;
-import org.bandeng.survey.SurveyService;
-import org.bandeng.ticket.TicketNumber;
-import org.bandeng.understanding.Intent;
-import org.bandeng.understanding.Prediction;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
@@ -37,20 +13,24 @@ import reactor.core.publisher.Mono;
 @Component
 class MessageRouter {
 
-private final DialogRunner dialogs;
-private final StaffHandover handover;
-private final SubscriptionEventHandler subscriptionEventHandler;
-private final ChatCommandHandler commands;
-private final RequestHandler requestHandler;
+    private final DialogRunner dialogs;
+    private final StaffHandover handover;
+    private final SubscriptionEventHandler subscriptionEventHandler;
+    private final ChatCommandHandler commands;
+    private final RequestHandler requestHandler;
 
-MessageRouter(DialogRunner dialogs, StaffHandover handover, SubscriptionEventHandler subscriptionEventHandler, ChatCommandHandler commands, RequestHandler requestHandler) {
-this.dialogs = dialogs;
-this.handover = handover;
-this.subscriptionEventHandler = subscriptionEventHandler;
-this.commands = commands;
-this.requestHandler = requestHandler;
-}
-
+    MessageRouter(
+            DialogRunner dialogs,
+            StaffHandover handover,
+            SubscriptionEventHandler subscriptionEventHandler,
+            ChatCommandHandler commands,
+            RequestHandler requestHandler) {
+        this.dialogs = dialogs;
+        this.handover = handover;
+        this.subscriptionEventHandler = subscriptionEventHandler;
+        this.commands = commands;
+        this.requestHandler = requestHandler;
+    }
 
     /** Answers one message. */
     Mono<TurnResult> route(MessageContext messageContext) {
@@ -72,8 +52,8 @@ this.requestHandler = requestHandler;
         }
         return subscriptionEventHandler
                 .handle(messageContext)
-                .switchIfEmpty(
-                        Mono.defer(() -> handover.unlessStaff(messageContext, () -> dialogs.on("unsupported", messageContext))));
+                .switchIfEmpty(Mono.defer(
+                        () -> handover.unlessStaff(messageContext, () -> dialogs.on("unsupported", messageContext))));
     }
 
     /** Nobody has answered for a while. */
@@ -98,35 +78,52 @@ this.requestHandler = requestHandler;
         return handover.unlessTakenOver(messageContext, () -> dialogs.take(messageContext, input));
     }
 
-private Mono<TurnResult> words(MessageContext context, String words, String choice) {
-return commands.first(context, words, choice).flatMap(handled -> withRest(context, handled))
-.switchIfEmpty(Mono.defer(() -> requestHandler.command(context, words, choice))).switchIfEmpty(Mono.defer(() -> interpret(context, words, choice)));
-}
+    private Mono<TurnResult> words(MessageContext context, String words, String choice) {
+        return commands.first(context, words, choice)
+                .flatMap(handled -> withRest(context, handled))
+                .switchIfEmpty(Mono.defer(() -> requestHandler.command(context, words, choice)))
+                .switchIfEmpty(Mono.defer(() -> interpret(context, words, choice)));
+    }
 
-private Mono<TurnResult> interpret(MessageContext given, String words, String choice) {
-if (given.isAtWork()) {
-Input.Words input = new Input.Words(words, choice, MessageAnalysis.NOTHING);
-return byCommand(given, input, Instant.MIN).switchIfEmpty(Mono.defer(() -> dialogs.take(given, input)));
-}
-return requestHandler.requestsOf(given).flatMap(requests -> {
-MessageContext context = given.with(given.interpreter().with(!requests.isEmpty()));
-Input.Words input = context.interpreter().interpret(FollowUpQuestion.complete(words, context.before().question()), choice, context.talk());
-return requests.emergency(context, input).switchIfEmpty(Mono.defer(() -> byCommand(context, input, requests.lastQuestion()))).switchIfEmpty(Mono.defer(() -> requests.words(context, input)));
-});
-}
+    private Mono<TurnResult> interpret(MessageContext given, String words, String choice) {
+        if (given.isAtWork()) {
+            Input.Words input = new Input.Words(words, choice, MessageAnalysis.NOTHING);
+            return byCommand(given, input, Instant.MIN).switchIfEmpty(Mono.defer(() -> dialogs.take(given, input)));
+        }
+        return requestHandler.requestsOf(given).flatMap(requests -> {
+            MessageContext context = given.with(given.interpreter().with(!requests.isEmpty()));
+            Input.Words input = context.interpreter()
+                    .interpret(FollowUpQuestion.complete(words, context.before().question()), choice, context.talk());
+            return requests.emergency(context, input)
+                    .switchIfEmpty(Mono.defer(() -> byCommand(context, input, requests.lastQuestion())))
+                    .switchIfEmpty(Mono.defer(() -> requests.words(context, input)));
+        });
+    }
 
-/** A survey, a list of requests or a person may have asked later than a feature did. */
-private Mono<TurnResult> byCommand(MessageContext context, Input.Words input, Instant lastSurvey) {
-Instant otherQuestion = context.resident().isWithStaff() || !context.before().shown().isEmpty() ? Instant.MAX : lastSurvey;
-return input.tapped().contains(":") ? Mono.empty() : commands.words(context, input, otherQuestion).flatMap(handled -> withRest(context, handled));
-}
+    /** A survey, a list of requests or a person may have asked later than a feature did. */
+    private Mono<TurnResult> byCommand(MessageContext context, Input.Words input, Instant lastSurvey) {
+        Instant otherQuestion =
+                context.resident().isWithStaff() || !context.before().shown().isEmpty() ? Instant.MAX : lastSurvey;
+        return input.tapped().contains(":")
+                ? Mono.empty()
+                : commands.words(context, input, otherQuestion).flatMap(handled -> withRest(context, handled));
+    }
 
-/** Answers what a command has left over, such as the report in 同意，另外楼道灯坏了. */
-private Mono<TurnResult> withRest(MessageContext context, ChatCommandHandler.Handled handled) {
-return handled.rest().isEmpty() ? Mono.just(handled.result()) : requestHandler.requestsOf(context).flatMap(requests -> requests.words(context, context.interpreter().interpret(handled.rest(), "", context.talk()))).map(result -> result.precededBy(handled.result().replies().get(0)));
-}
+    /** Answers what a command has left over, such as the report in 同意，另外楼道灯坏了. */
+    private Mono<TurnResult> withRest(MessageContext context, ChatCommandHandler.Handled handled) {
+        return handled.rest().isEmpty()
+                ? Mono.just(handled.result())
+                : requestHandler
+                        .requestsOf(context)
+                        .flatMap(requests -> requests.words(
+                                context, context.interpreter().interpret(handled.rest(), "", context.talk())))
+                        .map(result ->
+                                result.precededBy(handled.result().replies().get(0)));
+    }
 
-private Mono<TurnResult> picture(MessageContext context) {
-return requestHandler.requestsOf(context).flatMap(requests -> commands.picture(context, requests.lastNews()).map(ChatCommandHandler.Handled::result).switchIfEmpty(Mono.defer(() -> requests.picture(context))));
-}
+    private Mono<TurnResult> picture(MessageContext context) {
+        return requestHandler.requestsOf(context).flatMap(requests -> commands.picture(context, requests.lastNews())
+                .map(ChatCommandHandler.Handled::result)
+                .switchIfEmpty(Mono.defer(() -> requests.picture(context))));
+    }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.bandeng.community.OpenId;
+import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.dialog.Answer;
 import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.DialogFrame;

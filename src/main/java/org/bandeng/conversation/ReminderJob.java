@@ -22,7 +22,8 @@ class ReminderJob {
     private final ResidentRepository residents;
     private final ConversationService conversationService;
 
-    ReminderJob(PendingQuestions pendingQuestions, ResidentRepository residents, ConversationService conversationService) {
+    ReminderJob(
+            PendingQuestions pendingQuestions, ResidentRepository residents, ConversationService conversationService) {
         this.pendingQuestions = pendingQuestions;
         this.residents = residents;
         this.conversationService = conversationService;

@@ -5,8 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.bandeng.understanding.Intent;
-import org.bandeng.understanding.Prediction;
+import org.bandeng.nlu.Intent;
+import org.bandeng.nlu.Prediction;
 
 /** What residents mean when they answer something that they were told, in the words of the {@code follow-up} script. */
 public enum ReplyIntent {
@@ -81,7 +81,7 @@ public enum ReplyIntent {
     }
 
     /** Whether words say that something is not done, whatever mark they are besides. */
-    static boolean isUndone(String words) {
+    public static boolean isUndone(String words) {
         Pattern undone = PATTERNS.get(UNDONE);
         return undone != null && undone.matcher(words).find();
     }
@@ -91,7 +91,7 @@ public enum ReplyIntent {
      *
      * @param intent what the resident probably wants with them
      */
-    static ReplyIntent of(String words, Prediction<Intent> intent) {
+    public static ReplyIntent of(String words, Prediction<Intent> intent) {
         ReplyIntent said = of(words);
         if (said == MARK || said == CHOICE || intent.probability() < PROBABLE && !callsOff(words, intent)) {
             return said;

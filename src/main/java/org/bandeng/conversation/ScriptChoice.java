@@ -5,11 +5,12 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Script;
-import org.bandeng.understanding.Analysis;
-import org.bandeng.understanding.Intent;
-import org.bandeng.understanding.Prediction;
+import org.bandeng.nlu.Analysis;
+import org.bandeng.nlu.Intent;
+import org.bandeng.nlu.Prediction;
 
 /**
  * Chooses the script that a message is for. Whoever reports something gets the most probable one and is never asked for the office's
@@ -17,7 +18,7 @@ import org.bandeng.understanding.Prediction;
  *
  * @param opinion what somebody outside takes the message to be about; empty: nobody was asked, or knew
  */
-record ScriptChoice(DialogRelease release, String opinion) {
+public record ScriptChoice(DialogRelease release, String opinion) {
 
     /** From here on a wish for a person, for progress and the like is taken for one. */
     private static final double PROBABLE = 0.5;
@@ -94,6 +95,11 @@ record ScriptChoice(DialogRelease release, String opinion) {
                 && (!matter && !RHETORICAL.matcher(words).find() || intent.probability() >= CLEAR)
                 && (letters(words) >= TELLING || intent.probability() >= PROBABLE);
         Optional<Script> own = ownScript(words, analysis)
+                .filter(script -> script.asksForPlace()
+                        || !(intent.kind() == Intent.REPORT
+                                && category.filter(Script::asksForPlace)
+                                        .filter(sure -> !sure.head().about().isEmpty())
+                                        .isPresent()))
                 .filter(script -> !(asks
                         && script.isMatter()
                         && (script.asksForPlace() && !AnswerPatterns.namesTrouble(words)
@@ -133,7 +139,8 @@ record ScriptChoice(DialogRelease release, String opinion) {
                 .filter(script -> script.hasFewExamples()
                         && script.isNamedIn(words)
                         && (script.isMatter() && script.asksForPlace() || !AnswerPatterns.namesTrouble(words)))
-                .min(Comparator.comparingInt(script -> likely.indexOf(script.name())));
+                .min(Comparator.comparingInt(
+                        script -> Math.floorMod(likely.indexOf(script.name()), likely.size() + 1)));
     }
 
     /** 你找个师傅来 ends many a long report, and asks for no talk. */
@@ -195,7 +202,7 @@ record ScriptChoice(DialogRelease release, String opinion) {
     }
 
     /** 漏水 我住5号楼 tells where it leaks. */
-    boolean isJustAddress(String words) {
+    public boolean isJustAddress(String words) {
         String letters = words.replaceAll("[^\\p{L}\\p{N}]", "");
         String rest = AROUND_ADDRESS.matcher(letters).replaceAll("");
         return rest.length() < SOMETHING

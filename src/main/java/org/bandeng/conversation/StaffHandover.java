@@ -3,33 +3,9 @@ package org.bandeng.conversation;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.bandeng.community.Place;
-import org.bandeng.community.PlaceId;
 import org.bandeng.community.ResidentRepository;
-import org.bandeng.conversation.InboundMessage.Content;
-import org.bandeng.dialog.Candidate;
-import org.bandeng.dialog.Engine;
-import org.bandeng.dialog.Input;
-import org.bandeng.dialog.MessageAnalysis;
-import org.bandeng.dialog.PlaceMatch;
-import org.bandeng.dialog.Rating;
-import org.bandeng.dialog.Script;
-import org.bandeng.survey.SurveyService;
-import org.bandeng.ticket.TicketNumber;
-import org.bandeng.understanding.Intent;
-import org.bandeng.understanding.Prediction;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
@@ -39,20 +15,24 @@ public class StaffHandover {
 
     private static final Duration COMFORT_AGAIN = Duration.ofMinutes(10);
 
-private final DialogRunner dialogs;
-private final ResidentRepository residents;
-private final Transcript transcript;
-private final ConversationProperties properties;
-private final Clock clock;
+    private final DialogRunner dialogs;
+    private final ResidentRepository residents;
+    private final Transcript transcript;
+    private final ConversationProperties properties;
+    private final Clock clock;
 
-StaffHandover(DialogRunner dialogs, ResidentRepository residents, Transcript transcript, ConversationProperties properties, Clock clock) {
-this.dialogs = dialogs;
-this.residents = residents;
-this.transcript = transcript;
-this.properties = properties;
-this.clock = clock;
-}
-
+    StaffHandover(
+            DialogRunner dialogs,
+            ResidentRepository residents,
+            Transcript transcript,
+            ConversationProperties properties,
+            Clock clock) {
+        this.dialogs = dialogs;
+        this.residents = residents;
+        this.transcript = transcript;
+        this.properties = properties;
+        this.clock = clock;
+    }
 
     /** Whether a person answers now; the lease of a person who has long been silent ends here. */
     private Mono<Boolean> answeredByStaff(MessageContext context) {
@@ -61,21 +41,18 @@ this.clock = clock;
             return Mono.just(false);
         }
         if (since.plus(properties.staffLease()).isBefore(Instant.now(clock))) {
-            return context
-                    .change(() -> residents.handBack(context.resident().id()))
+            return context.change(() -> residents.handBack(context.resident().id()))
                     .thenReturn(false);
         }
         return Mono.just(true);
     }
 
-    public Mono<TurnResult> unlessStaff(
-            MessageContext context, Supplier<Mono<TurnResult>> bot) {
+    public Mono<TurnResult> unlessStaff(MessageContext context, Supplier<Mono<TurnResult>> bot) {
         return answeredByStaff(context).flatMap(staff -> staff ? waiting(context) : bot.get());
     }
 
     /** Once a person has begun to talk in the middle of a dialog, the bot is silent: two must not ask at once. */
-    public Mono<TurnResult> unlessTakenOver(
-            MessageContext context, Supplier<Mono<TurnResult>> bot) {
+    public Mono<TurnResult> unlessTakenOver(MessageContext context, Supplier<Mono<TurnResult>> bot) {
         Instant since = context.resident().withStaffSince();
         return answeredByStaff(context)
                 .flatMap(staff -> staff && since != null
@@ -88,8 +65,7 @@ this.clock = clock;
     private Mono<TurnResult> waiting(MessageContext context) {
         Instant now = Instant.now(clock);
         Instant comforted = context.before().comfortedAt();
-        Instant since =
-                Optional.ofNullable(context.resident().withStaffSince()).orElse(now);
+        Instant since = Optional.ofNullable(context.resident().withStaffSince()).orElse(now);
         boolean recently = comforted != null
                 && comforted.isAfter(since)
                 && comforted.plus(COMFORT_AGAIN).isAfter(now);

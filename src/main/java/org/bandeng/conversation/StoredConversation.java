@@ -61,7 +61,7 @@ public record StoredConversation(
                 VERSION, next, waiting ? message : 0, waiting ? now : null, comfortedAt, nowShown, asked, emergency);
     }
 
-    StoredConversation withoutTop() {
+    public StoredConversation withoutTop() {
         return new StoredConversation(
                 version, talk.withoutTop(), waits, askedAt, comfortedAt, shown, question, emergency);
     }
@@ -71,7 +71,7 @@ public record StoredConversation(
     }
 
     /** @param at when the resident said that the danger is over; null: it goes on */
-    StoredConversation calledOff(@Nullable Instant at) {
+    public StoredConversation calledOff(@Nullable Instant at) {
         return emergency == null ? this : during(new Emergency(emergency.ticket, emergency.alarm, emergency.since, at));
     }
 

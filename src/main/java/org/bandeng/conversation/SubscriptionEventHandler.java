@@ -8,6 +8,7 @@ import org.bandeng.community.Place;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.InboundMessage.Content;
+import org.bandeng.conversation.command.ChatCommandHandler;
 import org.bandeng.dialog.Input;
 import org.bandeng.notification.Attempts;
 import org.bandeng.notification.MessageQuota;
@@ -67,8 +68,8 @@ class SubscriptionEventHandler {
         }
         if (content instanceof Content.TemplateChoices choices) {
             return Flux.fromIterable(choices.choices())
-                    .concatMap(each ->
-                            messageQuota.consented(context.resident().id(), each.templateId(), each.accepted()))
+                    .concatMap(
+                            each -> messageQuota.consented(context.resident().id(), each.templateId(), each.accepted()))
                     .then(outbox.releaseHeld(context.resident().id()))
                     .thenReturn(TurnResult.silent(context.before()));
         }

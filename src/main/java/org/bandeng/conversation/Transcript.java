@@ -135,7 +135,7 @@ public class Transcript {
     }
 
     /** Writes down what a resident added to a ticket on its page. */
-    Mono<Void> addFromPage(ResidentId resident, long ticket, String kind, String text, @Nullable Long media) {
+    public Mono<Void> addFromPage(ResidentId resident, long ticket, String kind, String text, @Nullable Long media) {
         return database.sql("""
                         insert into message (resident_id, direction, author, kind, content, media_id, ticket_id, created_at)
                         values (:resident, 'in', 'resident', :kind, :text, :media, :ticket, :now)""")
@@ -175,7 +175,7 @@ public class Transcript {
     }
 
     /** Puts the message and the pictures just before it to a ticket. */
-    Mono<Void> attach(ResidentId resident, long messageId, long ticket) {
+    public Mono<Void> attach(ResidentId resident, long messageId, long ticket) {
         return database.sql("""
                         update message set ticket_id = :ticket
                         where resident_id = :resident and ticket_id is null
@@ -216,7 +216,7 @@ public class Transcript {
     }
 
     /** The notifications about a ticket that were written to those who work on it: recipient and name of each. */
-    Flux<Map.Entry<ResidentId, String>> notificationsToStaff(long ticket) {
+    public Flux<Map.Entry<ResidentId, String>> notificationsToStaff(long ticket) {
         return database.sql(
                         "select resident_id, notice from message where ticket_id = :ticket and direction = 'out' and notice like 'work-%'")
                 .bind("ticket", ticket)

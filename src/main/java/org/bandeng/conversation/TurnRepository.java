@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.bandeng.community.OpenId;
 import org.bandeng.community.ResidentRepository;
+import org.bandeng.conversation.history.DialogTurn;
 import org.bandeng.data.Batcher;
 import org.bandeng.notification.MessageQuota;
 import org.bandeng.notification.MessagingWindow;
@@ -83,7 +84,8 @@ class TurnRepository {
             + "select received.id as message, coalesce(replied.id, 0) as reply from received left join replied on reply_to = received.id";
 
     /** With the id that the message will have. */
-    private static final String LOOK_UP = """
+    private static final String LOOK_UP =
+            """
             select %s, nextval(pg_get_serial_sequence('message', 'id')) as message, %s
             from resident sender
             where open_id = any(:openIds) and erased_at is null and with_staff_since is null
@@ -149,8 +151,7 @@ class TurnRepository {
      *
      * @return the answer's id; 0: there is none
      */
-    Mono<Long> store(
-            MessageContext context, TurnResult result, PendingQuestions.Change question) {
+    Mono<Long> store(MessageContext context, TurnResult result, PendingQuestions.Change question) {
         return database.sql(STORE)
                 .bind("turns", json.writeValueAsString(List.of(row(context, result, question, null))))
                 .mapValue(Long.class)
@@ -190,10 +191,7 @@ class TurnRepository {
     }
 
     private Row row(
-            MessageContext context,
-            TurnResult result,
-            PendingQuestions.Change question,
-            @Nullable Received received) {
+            MessageContext context, TurnResult result, PendingQuestions.Change question, @Nullable Received received) {
         return new Row(
                 context.messageId(),
                 context.resident().id().value(),

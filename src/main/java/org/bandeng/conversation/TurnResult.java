@@ -2,21 +2,9 @@ package org.bandeng.conversation;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.bandeng.community.Place;
-import org.bandeng.community.PlaceDirectory;
-import org.bandeng.community.PlaceId;
-import org.bandeng.community.Resident;
-import org.bandeng.community.ResidentId;
-import org.bandeng.dialog.AnswerPatterns;
-import org.bandeng.dialog.Candidate;
-import org.bandeng.dialog.ConversationState;
-import org.bandeng.dialog.DialogFrame;
-import org.bandeng.dialog.Variables;
+import org.bandeng.conversation.history.DialogTurn;
 import org.jspecify.annotations.Nullable;
-import reactor.core.publisher.Mono;
 
 /**
  * What the turn came to.
@@ -42,8 +30,7 @@ public record TurnResult(
     }
 
     TurnResult precededBy(String reply) {
-        return new TurnResult(
-                Stream.concat(Stream.of(reply), replies.stream()).toList(), choices, after, turn);
+        return new TurnResult(Stream.concat(Stream.of(reply), replies.stream()).toList(), choices, after, turn);
     }
 
     TurnResult withoutReply() {
@@ -51,7 +38,7 @@ public record TurnResult(
     }
 
     /** Words that are no part of a dialog. */
-    static TurnResult of(String reply, StoredConversation after) {
+    public static TurnResult of(String reply, StoredConversation after) {
         return new TurnResult(List.of(reply), Map.of(), after, null);
     }
 
@@ -64,7 +51,7 @@ public record TurnResult(
         return new TurnResult(replies, choices, after, null);
     }
 
-    TurnResult with(StoredConversation other) {
+    public TurnResult with(StoredConversation other) {
         return new TurnResult(replies, choices, other, turn);
     }
 }

@@ -1,23 +1,6 @@
 /** A resident's turn: taken once, in order, answered in time; who answers, bot or person; and the transcript of it all. */
 @ApplicationModule(
-        allowedDependencies = {
-            "chinese",
-            "community",
-            "data",
-            "dialog",
-            "dialog :: check",
-            "dialog :: json",
-            "dialog :: yaml",
-            "issue",
-            "learning",
-            "live",
-            "notification",
-            "survey",
-            "text",
-            "ticket",
-            "understanding",
-            "yaml"
-        })
+        allowedDependencies = {"community", "data", "dialog", "dialog :: *", "live", "nlu", "nlu :: *", "notification", "text", "yaml"})
 @NullMarked
 package org.bandeng.conversation;
 

@@ -13,6 +13,8 @@ public interface PersonalDataStore {
         return Mono.empty();
     }
 
-/** Erases what belongs to messages that have become too old, in the caller's transaction. */
-default Mono<Void> eraseMessages(Long[] ids) { return Mono.empty(); }
+    /** Erases what belongs to messages that have become too old, in the caller's transaction. */
+    default Mono<Void> eraseMessages(Long[] ids) {
+        return Mono.empty();
+    }
 }

@@ -52,9 +52,13 @@ public class Sql {
     }
 
     /** Runs statements in order, each with the same single parameter. */
-public Mono<Void> executeEach(Object parameter, String... statements) { return Flux.just(statements).concatMap(each -> execute(each, new Object[] {parameter})).then(); }
+    public Mono<Void> executeEach(Object parameter, String... statements) {
+        return Flux.just(statements)
+                .concatMap(each -> execute(each, new Object[] {parameter}))
+                .then();
+    }
 
-private DatabaseClient.GenericExecuteSpec bind(String sql, @Nullable Object... parameters) {
+    private DatabaseClient.GenericExecuteSpec bind(String sql, @Nullable Object... parameters) {
         DatabaseClient.GenericExecuteSpec statement = database.sql(sql);
         for (int i = 0; i < parameters.length; i++) {
             Object value = parameters[i];

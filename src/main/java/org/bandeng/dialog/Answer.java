@@ -16,7 +16,7 @@ public record Answer(String value, String text) {
         return new Answer(text, text);
     }
 
-    static Answer of(boolean flag) {
+    public static Answer of(boolean flag) {
         return new Answer(String.valueOf(flag), flag ? "是" : "否");
     }
 

@@ -83,14 +83,14 @@ public final class AnswerPatterns {
         };
     }
 
-    static boolean isYes(String words) {
+    public static boolean isYes(String words) {
         String plain = plain(words);
         return YES.contains(plain)
                 || YES.contains(withoutParticles(words))
                 || YES_AND_MORE.matcher(plain).matches();
     }
 
-    static boolean isNo(String words) {
+    public static boolean isNo(String words) {
         String plain = plain(words);
         boolean no = NO.contains(plain)
                 || NO.contains(withoutParticles(words))
@@ -104,7 +104,7 @@ public final class AnswerPatterns {
     }
 
     /** The number of 2, 二, 第二个 or 选2; 0 unless the words are nothing but that. */
-    static int ordinal(String words) {
+    public static int ordinal(String words) {
         Matcher ordinal = ORDINAL.matcher(plain(words));
         if (!ordinal.matches()) {
             return 0;
@@ -115,7 +115,7 @@ public final class AnswerPatterns {
     }
 
     /** Whether the resident cannot tell. */
-    static boolean isUnknown(String words) {
+    public static boolean isUnknown(String words) {
         return UNKNOWN.matcher(plain(words)).find();
     }
 

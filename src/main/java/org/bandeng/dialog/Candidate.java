@@ -7,7 +7,7 @@ package org.bandeng.dialog;
  * @param name as people say it
  */
 public record Candidate(String value, String name) {
-    Answer answer() {
+    public Answer answer() {
         return new Answer(value, name);
     }
 }

@@ -7,6 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.bandeng.dialog.slot.ChoiceSlot;
+import org.bandeng.dialog.slot.PlaceSlot;
+import org.bandeng.dialog.slot.SlotMatch;
 import org.jspecify.annotations.Nullable;
 
 /** One turn of a conversation: which of the scripts under way takes the input, and which goes on when one ends. */
@@ -51,8 +54,7 @@ final class DialogStackRunner {
     }
 
     Result result() {
-        return new Result(
-                new ConversationState(stack, asides, drafts, turns), replies, choices, action, notes, steps);
+        return new Result(new ConversationState(stack, asides, drafts, turns), replies, choices, action, notes, steps);
     }
 
     // The inputs.
@@ -221,9 +223,7 @@ final class DialogStackRunner {
                 return;
             }
         }
-        if (isWanted(words)
-                && (match == null || match == SlotMatch.NONE || isWeakAnswer(match))
-                && isReport(script)) {
+        if (isWanted(words) && (match == null || match == SlotMatch.NONE || isWeakAnswer(match)) && isReport(script)) {
             wanted(words, script, top);
             return;
         }

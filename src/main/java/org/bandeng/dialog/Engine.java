@@ -1,6 +1,8 @@
 package org.bandeng.dialog;
 
 import java.util.Optional;
+import org.bandeng.dialog.slot.PlaceSlot;
+import org.bandeng.dialog.slot.TextSlot;
 
 /**
  * Runs conversations: {@code (scripts, state, input, facts) → (state, replies, effect)}, the same for the same arguments,

@@ -5,12 +5,12 @@ import java.util.Optional;
 import org.bandeng.chinese.SharedCharacters;
 
 /** Choosing among things that were offered by number and name. */
-final class Offers {
+public final class Offers {
 
     private Offers() {}
 
     /** The one that the words mean: by its number, or by a part of its name that no other has. */
-    static Optional<Candidate> chosen(String words, List<Candidate> offered) {
+    public static Optional<Candidate> chosen(String words, List<Candidate> offered) {
         int number = AnswerPatterns.ordinal(words);
         if (number > 0 && number <= offered.size()) {
             return Optional.of(offered.get(number - 1));

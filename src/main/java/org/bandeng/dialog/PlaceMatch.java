@@ -29,20 +29,20 @@ public record PlaceMatch(List<Candidate> places, boolean complete, boolean named
         return places.isEmpty() || complete || wide ? this : new PlaceMatch(places.subList(0, 1), true, true);
     }
 
-    boolean isOne() {
+    public boolean isOne() {
         return places.size() == 1;
     }
 
-    boolean isAmbiguous() {
+    public boolean isAmbiguous() {
         return places.size() > 1;
     }
 
     /** Whether it is clear which place is meant, down to the unit. */
-    boolean isClear() {
+    public boolean isClear() {
         return isOne() && complete;
     }
 
-    Candidate one() {
+    public Candidate one() {
         return places.get(0);
     }
 }

@@ -1,6 +1,7 @@
 package org.bandeng.dialog;
 
 import java.util.List;
+import org.bandeng.dialog.slot.SlotType;
 
 /**
  * A question and what becomes of its answer.

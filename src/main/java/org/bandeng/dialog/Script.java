@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bandeng.dialog.slot.PlaceSlot;
 
 /**
  * One dialog script, read and ready to run.

@@ -8,6 +8,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bandeng.dialog.slot.ChoiceSlot;
+import org.bandeng.dialog.slot.ImageSlot;
+import org.bandeng.dialog.slot.PlaceSlot;
+import org.bandeng.dialog.slot.SlotMatch;
+import org.bandeng.dialog.slot.SlotType;
+import org.bandeng.dialog.slot.TextSlot;
 import org.jspecify.annotations.Nullable;
 
 /** One run through one script, from one input until it waits again. */
@@ -45,11 +51,7 @@ final class ScriptRunner {
 
     /** @param quiet whether what was said once on the way to the waiting question is not said again */
     ScriptRunner(
-            DialogStackRunner stackRunner,
-            Script script,
-            DialogFrame state,
-            @Nullable Input input,
-            boolean quiet) {
+            DialogStackRunner stackRunner, Script script, DialogFrame state, @Nullable Input input, boolean quiet) {
         this.stackRunner = stackRunner;
         this.script = script;
         this.state = state;

@@ -115,9 +115,7 @@ public sealed interface Step {
             return runner.effect(new DialogAction.FindSimilar(
                     category,
                     runner.answer(placeSlot).value(),
-                    (runner.firstChoice() + " "
-                                    + runner.answer("request").text())
-                            .strip()));
+                    (runner.firstChoice() + " " + runner.answer("request").text()).strip()));
         }
     }
 
@@ -141,16 +139,9 @@ public sealed interface Step {
         public Flow runIn(ScriptRunner runner) {
             String ticket =
                     runner.answer(slot.isEmpty() ? "ticket.number" : slot).value();
-            int wait = days.isEmpty()
-                    ? 0
-                    : Integer.parseInt(runner.answer(days).value());
+            int wait = days.isEmpty() ? 0 : Integer.parseInt(runner.answer(days).value());
             return runner.effect(new DialogAction.Work(
-                    deed,
-                    ticket,
-                    runner.fillWhole(note),
-                    runner.fillWhole(to),
-                    wait,
-                    runner.pictures()));
+                    deed, ticket, runner.fillWhole(note), runner.fillWhole(to), wait, runner.pictures()));
         }
     }
 
@@ -182,9 +173,7 @@ public sealed interface Step {
     record GoTo(String dialog, int atMost) implements Step {
         @Override
         public Flow runIn(ScriptRunner runner) {
-            return atMost > 0 && runner.laps() >= atMost
-                    ? runner.next()
-                    : runner.leaveFor(dialog, Flow.GO_TO);
+            return atMost > 0 && runner.laps() >= atMost ? runner.next() : runner.leaveFor(dialog, Flow.GO_TO);
         }
     }
 
@@ -203,8 +192,7 @@ public sealed interface Step {
             DialogAction on(ScriptRunner runner, Perform step) {
                 return step.slot().isEmpty()
                         ? new DialogAction.FindTickets()
-                        : new DialogAction.FindTicket(
-                                runner.answer(step.slot()).value());
+                        : new DialogAction.FindTicket(runner.answer(step.slot()).value());
             }
         },
         ADD_TO_TICKET {
@@ -242,15 +230,13 @@ public sealed interface Step {
         JOIN {
             @Override
             DialogAction on(ScriptRunner runner, Perform step) {
-                return new DialogAction.Join(
-                        runner.answer("similar.number").value(), runner.fillWhole(step.note()));
+                return new DialogAction.Join(runner.answer("similar.number").value(), runner.fillWhole(step.note()));
             }
         },
         FIND_ANSWER {
             @Override
             DialogAction on(ScriptRunner runner, Perform step) {
-                return new DialogAction.FindAnswer(
-                        runner.answer(step.slot()).text());
+                return new DialogAction.FindAnswer(runner.answer(step.slot()).text());
             }
         },
         HAND_OVER {
@@ -295,8 +281,7 @@ public sealed interface Step {
 
         /** The ticket of the slot that the step names, else the one that the script speaks of. */
         private static String ticket(ScriptRunner runner, Perform step) {
-            return runner
-                    .answer(step.slot().isEmpty() ? "ticket.number" : step.slot())
+            return runner.answer(step.slot().isEmpty() ? "ticket.number" : step.slot())
                     .value();
         }
     }

@@ -9,7 +9,7 @@ package org.bandeng.dialog;
  * @param past whether it began before the moment at which it was said
  */
 public record TimeMatch(String value, String text, boolean past) {
-    Answer answer() {
+    public Answer answer() {
         return new Answer(value, text);
     }
 }

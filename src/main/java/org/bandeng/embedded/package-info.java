@@ -1,5 +1,5 @@
 /** A real PostgreSQL and a real Redis of the program's own, for whoever has set no URL; durable, on loopback, on free ports. */
-@ApplicationModule(allowedDependencies = "yaml")
+@ApplicationModule(allowedDependencies = {"yaml"})
 @NullMarked
 package org.bandeng.embedded;
 

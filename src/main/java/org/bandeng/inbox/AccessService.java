@@ -7,8 +7,8 @@ import org.bandeng.community.ResidentId;
 import org.bandeng.community.Scopes;
 import org.bandeng.data.Rows;
 import org.bandeng.ticket.TicketNumber;
-import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ticket.TicketRepository;
+import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.web.StaffUser;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Component;
@@ -90,12 +90,12 @@ public class AccessService {
         return seen(ticketVisibility, List.of(resident)).map(seen -> !seen.isEmpty());
     }
 
-    Mono<QueueRepository.Reader> reader(StaffUser user) {
+    public Mono<QueueRepository.Reader> reader(StaffUser user) {
         return visibilityOf(user).map(visibility -> new QueueRepository.Reader(visibility, user.isHandler()));
     }
 
     /** Whether they may see and change a telephone number: dispatchers, and whoever has one of the resident's latest tickets. */
-    Mono<Boolean> mayCall(StaffUser user, ResidentId resident) {
+    public Mono<Boolean> mayCall(StaffUser user, ResidentId resident) {
         return user.isDispatcher()
                 ? Mono.just(true)
                 : tickets.of(resident, 20).transform(Rows::readAll).any(ticket -> user.id()

@@ -7,4 +7,4 @@ package org.bandeng.inbox;
  * @param path its page in the inbox
  * @param subject the number and the category of an emergency. It contains no personal data, because it leaves the inbox
  */
-record Alert(String id, boolean emergency, String path, String subject) {}
+public record Alert(String id, boolean emergency, String path, String subject) {}

@@ -26,7 +26,7 @@ public class CannedAnswerRepository {
      */
     public record CannedAnswer(long id, String title, String category, String content) {
 
-        CannedAnswer filled(Map<String, String> facts) {
+        public CannedAnswer filled(Map<String, String> facts) {
             return new CannedAnswer(
                     id,
                     title,
@@ -38,14 +38,14 @@ public class CannedAnswerRepository {
     }
 
     /** Returns those of a category, then those for all; the most used first. */
-    Flux<CannedAnswer> of(String category) {
+    public Flux<CannedAnswer> of(String category) {
         return sql.query(
                 CannedAnswer.class,
                 "select * from canned_answer where category in ('', $1) order by category = '', used desc, id",
                 category);
     }
 
-    Mono<Void> used(long id) {
+    public Mono<Void> used(long id) {
         return sql.execute("update canned_answer set used = used + 1 where id = $1", id);
     }
 

@@ -5,14 +5,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.bandeng.community.Place;
-import org.bandeng.community.PlaceId;
 import org.bandeng.community.PlaceRepository;
-import org.bandeng.conversation.PublishedDialogs;
+import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.dialog.Script;
+import org.bandeng.nlu.place.PlaceReading;
 import org.bandeng.ticket.Ticket;
-import org.bandeng.understanding.PlaceReading;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 

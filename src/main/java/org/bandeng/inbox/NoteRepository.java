@@ -16,7 +16,7 @@ import reactor.core.publisher.Mono;
 
 /** Stores private notes about a resident. No message is ever made of them. */
 @Repository
-class NoteRepository implements PersonalDataStore {
+public class NoteRepository implements PersonalDataStore {
 
     private final Sql sql;
     private final Clock clock;
@@ -31,7 +31,7 @@ class NoteRepository implements PersonalDataStore {
      *
      * @param ticket null: it is about the resident
      */
-    record Note(
+    public record Note(
             String id,
             String author,
             String content,
@@ -39,7 +39,7 @@ class NoteRepository implements PersonalDataStore {
             Instant at) {}
 
     /** Returns the notes about a resident and those on the resident's visible tickets, the latest hundred. */
-    Flux<Note> of(ResidentId resident, TicketVisibility visibility) {
+    public Flux<Note> of(ResidentId resident, TicketVisibility visibility) {
         return sql.query(
                 Note.class,
                 """
@@ -54,7 +54,7 @@ class NoteRepository implements PersonalDataStore {
                 visibility.staff());
     }
 
-    Mono<Void> add(ResidentId resident, StaffId author, String content, List<StaffId> mentioned) {
+    public Mono<Void> add(ResidentId resident, StaffId author, String content, List<StaffId> mentioned) {
         return sql.execute(
                 "insert into resident_note (resident_id, staff_id, content, unread_by, at) select id, $2, $3, $4::bigint[], $5 from resident where id = $1 and erased_at is null",
                 resident,
@@ -64,7 +64,7 @@ class NoteRepository implements PersonalDataStore {
                 clock.instant());
     }
 
-    Mono<Void> markRead(ResidentId resident, StaffId reader) {
+    public Mono<Void> markRead(ResidentId resident, StaffId reader) {
         return sql.execute(
                 "update resident_note set unread_by = array_remove(unread_by, $2) where resident_id = $1 and $2 = any(unread_by)",
                 resident,
@@ -73,7 +73,10 @@ class NoteRepository implements PersonalDataStore {
 
     @Override
     public Mono<Void> erase(long resident) {
-        return sql.executeEach(resident, "delete from resident_note where resident_id = $1", "delete from reply_draft where resident_id = $1");
+        return sql.executeEach(
+                resident,
+                "delete from resident_note where resident_id = $1",
+                "delete from reply_draft where resident_id = $1");
     }
 
     @Override

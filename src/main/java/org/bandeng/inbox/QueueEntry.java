@@ -2,10 +2,10 @@ package org.bandeng.inbox;
 
 import java.time.Instant;
 import org.bandeng.community.StaffId;
+import org.bandeng.nlu.PersonalData;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketStatus;
-import org.bandeng.understanding.PersonalData;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param lateSince the first deadline that it missed; null: none
  * @param mark 1 to 5; null: not rated
  */
-record QueueEntry(
+public record QueueEntry(
         @Nullable TicketNumber number,
         long residentId,
         Reason reason,
@@ -63,7 +63,7 @@ record QueueEntry(
     }
 
     /** The same without names and numbers of people. */
-    QueueEntry masked() {
+    public QueueEntry masked() {
         return new QueueEntry(
                 number,
                 residentId,

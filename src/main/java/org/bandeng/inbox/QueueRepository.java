@@ -19,7 +19,7 @@ import reactor.core.publisher.Mono;
 
 /** Reads the queue. It joins the tables of tickets and conversations, and writes none of them. */
 @Repository
-class QueueRepository {
+public class QueueRepository {
 
     /** A count stops here, so that it takes the same time however many tickets are open. */
     static final int HIGHEST_COUNT = 1_000;
@@ -90,13 +90,13 @@ class QueueRepository {
      *
      * @param conversations whether they may read conversations
      */
-    record Reader(TicketVisibility visibility, boolean conversations) {}
+    public record Reader(TicketVisibility visibility, boolean conversations) {}
 
     /** How many rows the views have, each up to about {@link #HIGHEST_COUNT}. */
     record Counts(long mine, long unassigned, long overdue) {}
 
     /** The views of the queue. */
-    enum View {
+    public enum View {
         OPEN("true"),
         MINE("owner_id = $3"),
         UNASSIGNED("owner_id is null");
@@ -109,7 +109,7 @@ class QueueRepository {
     }
 
     /** Returns the first rows of a view. Of one reason the longest waiting stands first; of ordinary tickets the newest. */
-    Flux<QueueEntry> queue(Reader reader, View view, int limit) {
+    public Flux<QueueEntry> queue(Reader reader, View view, int limit) {
         return query(
                 QueueEntry.class,
                 reader,
@@ -137,7 +137,7 @@ class QueueRepository {
     }
 
     /** Returns the rows of these tickets, in their order. */
-    Flux<QueueEntry> of(Reader reader, List<Ticket> tickets) {
+    public Flux<QueueEntry> of(Reader reader, List<Ticket> tickets) {
         return query(
                 QueueEntry.class,
                 reader,
@@ -150,7 +150,7 @@ class QueueRepository {
     }
 
     /** Finds residents by name, by telephone number or by their recent messages. The title of a row is the message that was found. */
-    Flux<QueueEntry> search(Reader reader, String text, String phoneHash, int limit) {
+    public Flux<QueueEntry> search(Reader reader, String text, String phoneHash, int limit) {
         return query(
                 QueueEntry.class,
                 reader,
@@ -181,14 +181,14 @@ class QueueRepository {
             long openTickets) {}
 
     /** Finds residents by name, telephone number or home; those who wrote last come first. An empty text finds everybody. */
-    Flux<Contact> contacts(Reader reader, String text, String phoneHash, List<PlaceId> homes, int limit) {
+    public Flux<Contact> contacts(Reader reader, String text, String phoneHash, List<PlaceId> homes, int limit) {
         return query(Contact.class, reader, """
                 select r.*, (select count(*) from tickets where resident_id = r.id and open) as open_tickets from (
                     select * from residents where not starts_with(open_id, $10) and (name ~* $6 or phone_hash = $7 or home_id = any($8::bigint[]) or home_room ~* $6)
                     order by last_message_at desc nulls last, id desc limit $9) r""", SearchText.regex(text), phoneHash, homes, limit, OpenId.OFFICE);
     }
 
-    Mono<Counts> counts(Reader reader) {
+    public Mono<Counts> counts(Reader reader) {
         return query(Counts.class, reader, CONVERSATIONS + """
                 select (select count(*) from (select from tickets where open and assignee_id = $3 limit $6) t) + count(distinct resident_id) filter (where owner_id = $3) as mine,
                     (select count(*) from (select from tickets where open and assignee_id is null limit $6) t) + count(distinct resident_id) filter (where owner_id is null) as unassigned,
@@ -197,7 +197,7 @@ class QueueRepository {
     }
 
     /** Returns emergencies, then waiting residents; the latest hundred of each. */
-    Flux<Alert> alerts(Reader reader) {
+    public Flux<Alert> alerts(Reader reader) {
         return query(Alert.class, reader, """
                 (select number::text as id, true as emergency, '/inbox/tickets/' || number as path, number || ' ' || title as subject
                     from tickets where open and urgent and status in ('opened', 'dispatched') order by opened_at desc limit 100)

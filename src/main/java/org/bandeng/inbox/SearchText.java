@@ -5,14 +5,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Reads what a clerk types into the search. Pure. */
-final class SearchText {
+public final class SearchText {
 
     private static final int LONGEST = 100;
 
     private SearchText() {}
 
     /** Makes full-width digits and letters narrow, and reads 编号 1820 and #1820 as 1820. */
-    static String normalize(String typed) {
+    public static String normalize(String typed) {
         String narrow = Pattern.compile("[０-９Ａ-Ｚａ-ｚ＃\\u3000]+")
                 .matcher(typed.replace("\0", ""))
                 .replaceAll(wide -> Normalizer.normalize(wide.group(), Normalizer.Form.NFKC))

@@ -2,13 +2,13 @@ package org.bandeng.inbox;
 
 import org.bandeng.community.Place;
 import org.bandeng.community.StaffId;
-import org.bandeng.conversation.DialogPublisher;
-import org.bandeng.learning.StaffCorrections;
+import org.bandeng.conversation.release.DialogPublisher;
 import org.bandeng.live.ChangeFeed;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketCommand;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketService;
+import org.bandeng.ticket.learning.StaffCorrections;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Mono;
@@ -45,7 +45,8 @@ public class TicketActions {
 
     /** Puts a ticket under another category, and learns that words like its own are about that. */
     public Mono<Ticket> recategorize(TicketNumber number, int version, String category, String title, StaffId staff) {
-        return told(transaction.transactional(ticketService.recategorize(number, version, category, title, staff)
+        return told(transaction.transactional(ticketService
+                        .recategorize(number, version, category, title, staff)
                         .flatMap(ticket ->
                                 staffCorrections.learnCategory(ticket, staff).thenReturn(ticket))))
                 .doOnNext(changed -> learnInBackground());
@@ -57,7 +58,8 @@ public class TicketActions {
      * @param name what residents call the place, to be learned; empty: nothing is
      */
     public Mono<Ticket> relocate(TicketNumber number, int version, Place place, String name, StaffId staff) {
-        return told(transaction.transactional(ticketService.relocate(number, version, place.id(), place.fullName(), staff)
+        return told(transaction.transactional(ticketService
+                        .relocate(number, version, place.id(), place.fullName(), staff)
                         .flatMap(ticket -> (name.isEmpty()
                                         ? Mono.<Void>empty()
                                         : staffCorrections.learnName(name, place, ticket, staff))
@@ -67,7 +69,10 @@ public class TicketActions {
 
     /** Asks the next in line to take what somebody had who works here no longer. */
     public Mono<Void> passOn(StaffId left) {
-        return ticketService.passOn(left).concatMap(changed -> told(Mono.just(changed))).then();
+        return ticketService
+                .passOn(left)
+                .concatMap(changed -> told(Mono.just(changed)))
+                .then();
     }
 
     /** Takes a lesson back. */

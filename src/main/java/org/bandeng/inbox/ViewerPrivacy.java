@@ -1,8 +1,8 @@
 package org.bandeng.inbox;
 
+import org.bandeng.nlu.PersonalData;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketEvent;
-import org.bandeng.understanding.PersonalData;
 import org.bandeng.web.StaffUser;
 
 /**

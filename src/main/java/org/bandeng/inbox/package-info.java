@@ -1,22 +1,6 @@
 /** The pages of the staff: tickets, conversations, accounts. */
 @ApplicationModule(
-        allowedDependencies = {
-            "community",
-            "conversation",
-            "data",
-            "dialog",
-            "issue",
-            "learning",
-            "live",
-            "media",
-            "notification",
-            "survey",
-            "text",
-            "ticket",
-            "ui",
-            "understanding",
-            "web"
-        })
+        allowedDependencies = {"community", "conversation", "conversation :: release", "data", "dialog", "live", "media", "nlu", "nlu :: place", "notification", "text", "ticket", "ticket :: *", "ui", "web"})
 @NullMarked
 package org.bandeng.inbox;
 

@@ -1,5 +1,5 @@
 /** Tells every instance's open staff pages that something changed. */
-@ApplicationModule(allowedDependencies = "community")
+@ApplicationModule(allowedDependencies = {"community"})
 @NullMarked
 package org.bandeng.live;
 

@@ -70,8 +70,7 @@ public class Attempts {
         return transaction.transactional(messageQuota
                 .take(message.resident(), route)
                 .filter(taken -> taken)
-                .flatMap(taken -> outbox.goes(message.messageId(), route)
-                        .then(insert(message, route))));
+                .flatMap(taken -> outbox.goes(message.messageId(), route).then(insert(message, route))));
     }
 
     private Mono<Long> insert(PendingMessage message, DeliveryRoute route) {

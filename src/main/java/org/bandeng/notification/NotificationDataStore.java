@@ -1,24 +1,39 @@
 package org.bandeng.notification;
 
+import org.bandeng.data.PersonalDataStore;
 import org.bandeng.data.Sql;
 import org.springframework.core.annotation.Order;
-import reactor.core.publisher.Mono;
 import org.springframework.stereotype.Repository;
-import org.bandeng.data.PersonalDataStore;
+import reactor.core.publisher.Mono;
 
 /** Erases what is known of deliveries. It runs first, because its rows refer to messages. */
 @Repository
 @Order(0)
 class NotificationDataStore implements PersonalDataStore {
 
-private final Sql sql;
+    private final Sql sql;
 
-NotificationDataStore(Sql sql) {
-this.sql = sql;
-}
+    NotificationDataStore(Sql sql) {
+        this.sql = sql;
+    }
 
+    @Override
+    public Mono<Void> erase(long resident) {
+        return sql.executeEach(
+                resident,
+                "delete from doorstep_task where resident_id = $1",
+                "delete from delivery_attempt where message_id in (select id from message where resident_id = $1)",
+                "delete from delivery where resident_id = $1",
+                "delete from service_window where resident_id = $1",
+                "delete from template_consent where resident_id = $1");
+    }
 
-@Override public Mono<Void> erase(long resident) { return sql.executeEach(resident, "delete from doorstep_task where resident_id = $1", "delete from delivery_attempt where message_id in (select id from message where resident_id = $1)", "delete from delivery where resident_id = $1", "delete from service_window where resident_id = $1", "delete from template_consent where resident_id = $1"); }
-
-@Override public Mono<Void> eraseMessages(Long[] ids) { return sql.executeEach(ids, "delete from delivery_attempt where message_id = any($1)", "delete from delivery where message_id = any($1)", "delete from doorstep_task where message_id = any($1)"); }
+    @Override
+    public Mono<Void> eraseMessages(Long[] ids) {
+        return sql.executeEach(
+                ids,
+                "delete from delivery_attempt where message_id = any($1)",
+                "delete from delivery where message_id = any($1)",
+                "delete from doorstep_task where message_id = any($1)");
+    }
 }

@@ -6,9 +6,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.ResidentId;
-import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.data.Sql;
 import org.bandeng.dialog.Rating;
 import org.jspecify.annotations.Nullable;
@@ -153,8 +153,10 @@ public class NotificationService {
                 words);
     }
 
-/** Erases what staff and volunteers were told of a resident's ticket. */
-public Mono<Void> eraseCopies(long ticketId, long ticketNumber) { return sql.execute("""
+    /** Erases what staff and volunteers were told of a resident's ticket. */
+    public Mono<Void> eraseCopies(long ticketId, long ticketNumber) {
+        return sql.execute("""
                 update message set content = '', facts = '{}'
-                where ticket_id = $1 and notice like 'work-%' or kind = 'sealed' and facts ->> 'ticket.number' = $2::text""", ticketId, ticketNumber); }
+                where ticket_id = $1 and notice like 'work-%' or kind = 'sealed' and facts ->> 'ticket.number' = $2::text""", ticketId, ticketNumber);
+    }
 }

@@ -169,13 +169,11 @@ public class OutboxRelay implements SmartLifecycle {
             return Mono.just(
                     new Open(List.of(again), Standing.of("unconfirmed", "it is not known whether it arrived")));
         }
-        List<DeliveryRoute> declared =
-                message.media() == null ? templates.waysFor(message.notice()) : List.of();
+        List<DeliveryRoute> declared = message.media() == null ? templates.waysFor(message.notice()) : List.of();
         return messageQuota
                 .of(message.resident())
                 .map(reachable -> new Open(
-                        reachable.open(declared, message.reserve()),
-                        Standing.of("held", reachable.whyClosed())));
+                        reachable.open(declared, message.reserve()), Standing.of("held", reachable.whyClosed())));
     }
 
     private Mono<Standing> tryWays(PendingMessage message, List<DeliveryRoute> ways, Standing otherwise) {
@@ -185,10 +183,8 @@ public class OutboxRelay implements SmartLifecycle {
         DeliveryRoute route = ways.get(0);
         List<DeliveryRoute> others = ways.subList(1, ways.size());
         return attempts.begin(message, route)
-                .flatMap(attempt -> delivery.deliver(message, route)
-                        .flatMap(outcome -> attempts.end(attempt, outcome)
-                                .then(Mono.defer(
-                                        () -> after(message, route, outcome, others, otherwise)))))
+                .flatMap(attempt -> delivery.deliver(message, route).flatMap(outcome -> attempts.end(attempt, outcome)
+                        .then(Mono.defer(() -> after(message, route, outcome, others, otherwise)))))
                 .switchIfEmpty(Mono.defer(() -> tryWays(message, others, otherwise)));
     }
 
@@ -207,16 +203,13 @@ public class OutboxRelay implements SmartLifecycle {
         }
         if (outcome instanceof Delivery.Outcome.Unavailable unavailable) {
             Standing later = new Standing("pending", problem, unavailable.after(), message.templateId());
-            return messageQuota
-                    .giveBack(message.resident(), route)
-                    .then(tryWays(message, others, later));
+            return messageQuota.giveBack(message.resident(), route).then(tryWays(message, others, later));
         }
         if (outcome instanceof Delivery.Outcome.Closed closed) {
             Standing next = otherwise.status.equals("held") ? Standing.of("held", problem) : otherwise;
             return messageQuota
                     .closed(message.resident(), route, closed.why())
-                    .then(tryWays(
-                            message, closed.why() == MessageQuota.Closed.UNFOLLOWED ? List.of() : others, next));
+                    .then(tryWays(message, closed.why() == MessageQuota.Closed.UNFOLLOWED ? List.of() : others, next));
         }
         if (outcome instanceof Delivery.Outcome.Failed) {
             Standing next = otherwise.status.equals("held") ? Standing.of("failed", problem) : otherwise;
@@ -226,8 +219,7 @@ public class OutboxRelay implements SmartLifecycle {
             boolean again = unconfirmed.repeatable() && message.attempt() <= REPEATS;
             return Mono.just(
                     again
-                            ? new Standing(
-                                    "pending", problem, backoff(message.attempt()), route.templateId())
+                            ? new Standing("pending", problem, backoff(message.attempt()), route.templateId())
                             : Standing.of("unconfirmed", problem));
         }
         return Mono.just(Standing.of("sent", ""));
@@ -253,9 +245,7 @@ public class OutboxRelay implements SmartLifecycle {
             return recorded;
         }
         return recorded.then(
-                end.status.equals("sent")
-                        ? homeVisitTasks.noLongerNeeded(message)
-                        : homeVisitTasks.needed(message));
+                end.status.equals("sent") ? homeVisitTasks.noLongerNeeded(message) : homeVisitTasks.needed(message));
     }
 
     /** Lets the messages on their way arrive first. */

@@ -68,8 +68,7 @@ public record QuotaStatus(
 
     private boolean isOpen(DeliveryRoute route) {
         return !refused.contains(route.templateId())
-                && (route.channel() == Channel.TEMPLATE
-                        || subscriptions.getOrDefault(route.templateId(), 0) > 0);
+                && (route.channel() == Channel.TEMPLATE || subscriptions.getOrDefault(route.templateId(), 0) > 0);
     }
 
     /** Why nothing is open, in a few words for the staff. */

@@ -18,9 +18,9 @@ import org.bandeng.community.PlaceRepository;
 import org.bandeng.dialog.Script;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketNumber;
-import org.bandeng.ticket.TicketQueries;
-import org.bandeng.ticket.TicketStatus;
 import org.bandeng.ticket.TicketRepository;
+import org.bandeng.ticket.TicketStatus;
+import org.bandeng.ticket.search.TicketQueries;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,7 +55,13 @@ class Open311Controller {
     private final PlaceRepository places;
     private final Clock clock;
 
-    Open311Controller(OpenData data, Reports reports, TicketRepository tickets, TicketQueries lists, PlaceRepository places, Clock clock) {
+    Open311Controller(
+            OpenData data,
+            Reports reports,
+            TicketRepository tickets,
+            TicketQueries lists,
+            PlaceRepository places,
+            Clock clock) {
         this.data = data;
         this.reports = reports;
         this.tickets = tickets;

@@ -12,11 +12,11 @@ import java.util.Optional;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.Position;
-import org.bandeng.conversation.PublishedDialogs;
-import org.bandeng.conversation.TicketFormatter;
+import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.dialog.Script;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketStatus;
+import org.bandeng.ticket.chat.TicketFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -67,8 +67,7 @@ class OpenData {
                 .filter(place -> !ticket.urgent())
                 .flatMap(directory::place)
                 .map(place -> outside(place, directory));
-        Position position =
-                building.map(place -> position(place, directory)).orElse(null);
+        Position position = building.map(place -> position(place, directory)).orElse(null);
         Map<String, @Nullable Object> row = new LinkedHashMap<>();
         row.put("service_request_id", ticket.number().toString());
         row.put("status", isOpen(ticket) ? "open" : "closed");

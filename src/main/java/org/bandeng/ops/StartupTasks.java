@@ -2,9 +2,9 @@ package org.bandeng.ops;
 
 import java.time.Duration;
 import org.bandeng.community.CommunityProperties;
-import org.bandeng.community.DirectoryImport;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.StaffRepository;
+import org.bandeng.community.importer.DirectoryImport;
 import org.bandeng.embedded.Embedded;
 import org.bandeng.portal.SignedTokens;
 import org.bandeng.visit.VisitRepository;

@@ -2,15 +2,15 @@ package org.bandeng.portal;
 
 import java.util.Optional;
 import org.bandeng.community.ResidentId;
-import org.bandeng.conversation.TicketLinks;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.chat.TicketLinks;
 import org.bandeng.web.PublicAddress;
 import org.springframework.stereotype.Component;
 
 /** Links to the pages of tickets: good for one resident and one ticket, for a time, and not to be guessed. */
 @Component
-class Links implements TicketLinks {
+public class Links implements TicketLinks {
 
     private static final String PURPOSE = "ticket";
 
@@ -25,7 +25,7 @@ class Links implements TicketLinks {
     }
 
     /** What a link stands for. */
-    record Linked(ResidentId resident, TicketNumber ticket) {}
+    public record Linked(ResidentId resident, TicketNumber ticket) {}
 
     @Override
     public Optional<String> pageOf(Ticket ticket) {
@@ -33,13 +33,13 @@ class Links implements TicketLinks {
     }
 
     /** The last part of the address of a ticket's page. */
-    String token(Ticket ticket) {
+    public String token(Ticket ticket) {
         return signedTokens.seal(
                 PURPOSE, ticket.number() + ":" + ticket.resident().value(), properties.linkLife());
     }
 
     /** What a token stands for; empty if it is not ours or too old. */
-    Optional<Linked> open(String token) {
+    public Optional<Linked> open(String token) {
         return signedTokens.open(PURPOSE, token).map(text -> {
             String[] parts = text.split(":", 2);
             return new Linked(new ResidentId(Long.parseLong(parts[1])), new TicketNumber(Long.parseLong(parts[0])));

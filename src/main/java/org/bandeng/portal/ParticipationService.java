@@ -4,8 +4,8 @@ import java.util.Comparator;
 import java.util.List;
 import org.bandeng.community.ParticipationSource;
 import org.bandeng.community.ResidentId;
-import org.bandeng.conversation.ChatCommand;
-import org.bandeng.conversation.ChatFeature;
+import org.bandeng.conversation.command.ChatCommand;
+import org.bandeng.conversation.command.ChatFeature;
 import org.bandeng.data.Rows;
 import org.bandeng.notification.Notice;
 import org.bandeng.notification.NotificationService;
@@ -17,7 +17,7 @@ import reactor.core.publisher.Mono;
 
 /** Tells residents what they reported, proposed, voted on and did. */
 @Service
-class ParticipationService implements ChatFeature {
+public class ParticipationService implements ChatFeature {
 
     /** As many lines of each kind fit into one WeChat message. */
     private static final int IN_CHAT = 7;
@@ -41,7 +41,7 @@ class ParticipationService implements ChatFeature {
     /** @param path empty: there is no page */
     record Line(String text, String path) {}
     /** Everything but tickets, latest first. */
-    Flux<Line> of(ResidentId resident) {
+    public Flux<Line> of(ResidentId resident) {
         return Flux.fromIterable(sources)
                 .concatMap(source -> source.participationOf(resident))
                 .sort(Comparator.comparing(ParticipationSource.Participation::at)

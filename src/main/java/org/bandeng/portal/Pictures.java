@@ -14,7 +14,7 @@ import reactor.core.publisher.Mono;
 
 /** The picture that comes with a form. One that cannot be kept is no reason to lose the words beside it. */
 @Component("portalPictures")
-class Pictures {
+public class Pictures {
 
     private static final Kept NONE = new Kept(null, false);
     private static final Kept UNFIT = new Kept(null, true);
@@ -36,10 +36,10 @@ class Pictures {
      * @param id ours; null: there is none
      * @param unfit whether there was one that could not be kept
      */
-    record Kept(@Nullable Long id, boolean unfit) {}
+    public record Kept(@Nullable Long id, boolean unfit) {}
 
     /** Keeps it; null and a part without a name are no picture. */
-    Mono<Kept> keep(ResidentId resident, @Nullable FilePart picture) {
+    public Mono<Kept> keep(ResidentId resident, @Nullable FilePart picture) {
         return picture == null || picture.filename().isEmpty()
                 ? Mono.just(NONE)
                 : media.count(resident, clock.instant().minus(Duration.ofDays(1)))

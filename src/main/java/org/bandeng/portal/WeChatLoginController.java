@@ -41,7 +41,8 @@ public class WeChatLoginController {
     private final PublicAddress address;
     private final PortalProperties properties;
 
-    WeChatLoginController(WeChatLogin weChat, SignedTokens signedTokens, PublicAddress address, PortalProperties properties) {
+    WeChatLoginController(
+            WeChatLogin weChat, SignedTokens signedTokens, PublicAddress address, PortalProperties properties) {
         this.weChat = weChat;
         this.signedTokens = signedTokens;
         this.address = address;

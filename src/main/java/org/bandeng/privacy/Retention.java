@@ -30,8 +30,6 @@ public class Retention {
     /** At once; between two of them others get at the tables. */
     private static final int BATCH = 500;
 
-    
-
     private final DatabaseClient database;
     private final Media media;
     private final TransactionalOperator transaction;
@@ -77,7 +75,6 @@ public class Retention {
                         .reduce(Integer::sum)
                         .filter(forgotten -> forgotten > 0)
                         .doOnNext(forgotten -> LOG.info("{} old messages are forgotten", forgotten))
-                        
                         .then(Flux.fromIterable(stores)
                                 .concatMap(store -> store.expire(clock.instant().minus(conversations)))
                                 .then())
@@ -106,7 +103,12 @@ public class Retention {
     }
 
     private Mono<Void> forget(Long[] ids) {
-        return database.sql("select distinct media_id from message where id = any(:ids) and media_id is not null").bind("ids", ids).mapValue(Long.class).all().collectList().delayUntil(used -> Flux.fromIterable(stores).concatMap(store -> store.eraseMessages(ids)))
+        return database.sql("select distinct media_id from message where id = any(:ids) and media_id is not null")
+                .bind("ids", ids)
+                .mapValue(Long.class)
+                .all()
+                .collectList()
+                .delayUntil(used -> Flux.fromIterable(stores).concatMap(store -> store.eraseMessages(ids)))
                 .flatMap(media::deleteUnused);
     }
 }

@@ -1,5 +1,5 @@
 /** What is held about somebody ends when they leave. */
-@ApplicationModule(allowedDependencies = {"community", "data", "media"})
+@ApplicationModule(allowedDependencies = {"community", "data", "media", "notification", "ticket"})
 @NullMarked
 package org.bandeng.privacy;
 

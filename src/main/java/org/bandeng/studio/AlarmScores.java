@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.bandeng.understanding.Analysis;
+import org.bandeng.nlu.Analysis;
 
 /** How many dangers are found, and how many alarms are none. */
 final class AlarmScores {

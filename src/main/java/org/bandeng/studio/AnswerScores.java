@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bandeng.understanding.Understanding;
+import org.bandeng.nlu.Understanding;
 
 /** How many questions of those that the FAQ answers are answered, and how many of the answers are right. */
 final class AnswerScores {

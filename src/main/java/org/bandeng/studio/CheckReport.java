@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import org.bandeng.community.PlaceDirectory;
-import org.bandeng.conversation.DialogRelease;
+import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.check.Report;
 import org.bandeng.yaml.Problem;

@@ -11,8 +11,8 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.bandeng.understanding.PersonalData;
-import org.bandeng.understanding.TimeReading;
+import org.bandeng.nlu.PersonalData;
+import org.bandeng.nlu.time.TimeReading;
 
 /** How well times, and who somebody is, are found in messages. */
 final class DetailScores {

@@ -13,9 +13,9 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
-import org.bandeng.conversation.DialogPublisher;
-import org.bandeng.conversation.DialogRelease;
-import org.bandeng.conversation.PublishedDialogs;
+import org.bandeng.conversation.release.DialogPublisher;
+import org.bandeng.conversation.release.DialogRelease;
+import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.dialog.DialogFrame;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Script;
@@ -31,7 +31,7 @@ import reactor.core.publisher.Mono;
 
 /** Checks a draft and talks to it. Nothing here reaches a resident or opens a ticket. */
 @Service
-class DraftService {
+public class DraftService {
 
     private static final String PLACEHOLDER = "【请填写";
 
@@ -51,7 +51,7 @@ class DraftService {
     }
 
     /** Returns the problems and the warnings of a draft. It trains no model, so it is fast enough for every pause in typing. */
-    Mono<Report> check(String file, String text) {
+    public Mono<Report> check(String file, String text) {
         return publisher
                 .draft(file, text)
                 .map(release -> {
@@ -74,19 +74,19 @@ class DraftService {
                         broken -> Mono.just(new Report(broken.problems(), List.of(), List.of())));
     }
 
-    static List<Problem> placeholders(String file, String text) {
+    public static List<Problem> placeholders(String file, String text) {
         return text.lines()
                 .filter(line -> line.contains(PLACEHOLDER))
                 .map(line -> Problem.at(file, text, line, "replace the template's placeholder with your own words"))
                 .toList();
     }
 
-    static String nameOf(String file) {
+    public static String nameOf(String file) {
         return file.replaceFirst("\\..*", "");
     }
 
     /** One message and what came of it. */
-    record Turn(String said, DialogSimulator.Turned result, List<RanStep> steps) {}
+    public record Turn(String said, DialogSimulator.Turned result, List<RanStep> steps) {}
 
     /**
      * A step that ran.
@@ -96,7 +96,7 @@ class DraftService {
     record RanStep(String file, String title, int line, String source, String outcome) {}
 
     /** Plays the whole conversation with the draft. Fails with a {@link ProblemsException} if the draft has mistakes. */
-    Mono<List<Turn>> simulate(String file, String text, List<String> messages) {
+    public Mono<List<Turn>> simulate(String file, String text, List<String> messages) {
         return withDraft(file, text, (release, directory) -> {
             DialogSimulator simulator = new DialogSimulator(
                     release,
@@ -158,7 +158,7 @@ class DraftService {
     }
 
     /** Adds a conversation to the script's stories. Fails with an {@link UncheckedIOException} if the folder cannot be written to. */
-    Mono<Path> saveStory(String file, String text, List<String> messages) {
+    public Mono<Path> saveStory(String file, String text, List<String> messages) {
         Story story = new Story(
                 file,
                 1,
@@ -196,12 +196,12 @@ class DraftService {
     }
 
     /** Reads files; call it on a worker thread. */
-    List<Story> stories(String file) {
+    public List<Story> stories(String file) {
         return StoryFile.read(dialogs.updatedFolder(), (nameOf(file) + ".test.yaml")::equals);
     }
 
     /** Returns the stories that the draft breaks. A story that fails in the same way with the published text is not the draft's fault. */
-    Mono<List<Problem>> brokenStories(String file, String text) {
+    public Mono<List<Problem>> brokenStories(String file, String text) {
         return withDraft(file, text, (release, directory) -> stories(file).stream()
                 .flatMap(story -> {
                     List<StoryPlayer.Mismatch> before =

@@ -16,11 +16,11 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.bandeng.community.FileDirectory;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
-import org.bandeng.conversation.DialogRelease;
-import org.bandeng.understanding.Analysis;
+import org.bandeng.community.importer.FileDirectory;
+import org.bandeng.conversation.release.DialogRelease;
+import org.bandeng.nlu.Analysis;
 import org.bandeng.yaml.Nearest;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -5,18 +5,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bandeng.dialog.ChoiceSlot;
 import org.bandeng.dialog.Question;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Step;
 import org.bandeng.dialog.Variable;
+import org.bandeng.dialog.slot.ChoiceSlot;
 
 /**
  * A script as blocks in blocks, the way its author wrote it, in words that its readers know.
  *
  * @param blocks in order
  */
-record Flowchart(Script script, List<Block> blocks) {
+public record Flowchart(Script script, List<Block> blocks) {
 
     private static final Pattern BLANK = Pattern.compile("\\{([^{}\\s]+)}");
     private static final Pattern BARE = Pattern.compile("(?<![\"\\w.])([a-z][a-z0-9_.]*)(?![\"\\w.(])");
@@ -47,7 +47,7 @@ record Flowchart(Script script, List<Block> blocks) {
     /** One of two ways. */
     record Fork(int step, String condition, List<Block> then, List<Block> otherwise) implements Block {}
 
-    static Flowchart of(Script script) {
+    public static Flowchart of(Script script) {
         return new Flowchart(script, new Reader(script).read(0, script.steps().size()));
     }
 

@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.bandeng.understanding.IncrementalClustering;
-import org.bandeng.understanding.TextVector;
-import org.bandeng.understanding.TextVectorizer;
+import org.bandeng.nlu.IncrementalClustering;
+import org.bandeng.nlu.TextVector;
+import org.bandeng.nlu.TextVectorizer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 

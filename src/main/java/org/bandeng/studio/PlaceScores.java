@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.bandeng.community.Place;
-import org.bandeng.understanding.Analysis;
-import org.bandeng.understanding.PlaceReading;
+import org.bandeng.nlu.Analysis;
+import org.bandeng.nlu.place.PlaceReading;
 
 /** How well places were read: what was meant beside what was understood. */
 final class PlaceScores {

@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bandeng.community.PlaceDirectory;
-import org.bandeng.conversation.DialogRelease;
+import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.dialog.Answer;
-import org.bandeng.dialog.ChoiceSlot;
 import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.DialogFrame;
 import org.bandeng.dialog.Engine;
 import org.bandeng.dialog.Input;
-import org.bandeng.dialog.NumberSlot;
 import org.bandeng.dialog.Question;
 import org.bandeng.dialog.Script;
+import org.bandeng.dialog.slot.ChoiceSlot;
+import org.bandeng.dialog.slot.NumberSlot;
 
 /**
  * The repairs that every script must survive, at every question that lies on its straight way: correction, cancelling the inner of
@@ -72,8 +72,8 @@ public final class RecoveryScenarios {
     }
 
     private void play(Script script) {
-        DialogSimulator simulator = new DialogSimulator(
-                release, directory, new Coverage(), script.name(), "", Map.of(), List.of(), NOW);
+        DialogSimulator simulator =
+                new DialogSimulator(release, directory, new Coverage(), script.name(), "", Map.of(), List.of(), NOW);
         Input.Words words =
                 simulator.interpreter().interpret(begins(script).orElseThrow(), "", ConversationState.EMPTY);
         simulator.take(new Input.Event("#" + script.name(), words, Map.of(), List.of()));

@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
-import org.bandeng.conversation.DialogHistory;
-import org.bandeng.conversation.DialogRelease;
 import org.bandeng.conversation.HomeAddress;
 import org.bandeng.conversation.InputInterpreter;
+import org.bandeng.conversation.history.DialogHistory;
+import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.Engine;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Runs a draft over real conversations: the same words at the same moments, with the same outcomes of what was done outside, once
  * with what is published and once with the draft.
  */
-final class Replay {
+public final class Replay {
 
     /** Telephones, rooms, documents, tickets: nothing with three digits or more is needed to judge a script. */
     private static final Pattern NUMBER = Pattern.compile("[0-9０-９](?:[ -]?[0-9０-９]){2,}+");
@@ -36,7 +36,7 @@ final class Replay {
     private final DialogRelease draft;
     private final PlaceDirectory directory;
 
-    Replay(DialogRelease present, DialogRelease draft, PlaceDirectory directory) {
+    public Replay(DialogRelease present, DialogRelease draft, PlaceDirectory directory) {
         this.present = present;
         this.draft = draft;
         this.directory = directory;
@@ -58,10 +58,10 @@ final class Replay {
      * @param conversations how many were run
      * @param differences those that differ, the latest first
      */
-    record Outcome(int conversations, List<Difference> differences) {}
+    public record Outcome(int conversations, List<Difference> differences) {}
 
     /** @param turns each resident's together and in order */
-    Outcome run(List<DialogHistory.Turn> turns) {
+    public Outcome run(List<DialogHistory.Turn> turns) {
         List<Difference> differences = new ArrayList<>();
         List<List<DialogHistory.Turn>> conversations = conversations(turns);
         for (List<DialogHistory.Turn> conversation : conversations) {

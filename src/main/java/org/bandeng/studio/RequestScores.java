@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.bandeng.understanding.Analysis;
-import org.bandeng.understanding.Understanding;
+import org.bandeng.nlu.Analysis;
+import org.bandeng.nlu.Understanding;
 
 /** Whether every request in a message was found, and no other: those of many and those of one. */
 final class RequestScores {

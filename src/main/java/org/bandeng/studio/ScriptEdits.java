@@ -19,13 +19,13 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
 /** Makes the text of a new script, and adds to an existing text without touching its comments. Pure. */
-final class ScriptEdits {
+public final class ScriptEdits {
 
-    static final List<String> TEMPLATES = List.of("repair", "question", "sign-up");
+    public static final List<String> TEMPLATES = List.of("repair", "question", "sign-up");
 
     private ScriptEdits() {}
 
-    static String fromTemplate(String template, String name, String subject) {
+    public static String fromTemplate(String template, String name, String subject) {
         try {
             return new ClassPathResource("script-templates/" + template + ".yaml")
                     .getContentAsString(StandardCharsets.UTF_8)
@@ -37,7 +37,7 @@ final class ScriptEdits {
     }
 
     /** Adds a sentence to the text of an examples file, which may be empty. */
-    static String withExample(String text, String example) {
+    public static String withExample(String text, String example) {
         return text.isBlank()
                 ? "examples:\n  - " + StoryWriter.scalar(example) + "\n"
                 : prepend(
@@ -45,7 +45,7 @@ final class ScriptEdits {
     }
 
     /** Adds a word to an option of a question; the text stays as it is if there is no such option. */
-    static String withWord(String text, String slot, String option, String word) {
+    public static String withWord(String text, String slot, String option, String word) {
         String item = StoryWriter.scalar(word);
         return descendants(parse(text))
                 .filter(step -> children(step, "choose")

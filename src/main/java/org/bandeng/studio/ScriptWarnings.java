@@ -1,15 +1,14 @@
 package org.bandeng.studio;
 
-import org.bandeng.ticket.Routing;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.bandeng.conversation.DialogRelease;
-import org.bandeng.conversation.ShippedDialogs;
+import org.bandeng.conversation.release.DialogRelease;
+import org.bandeng.conversation.release.ShippedDialogs;
 import org.bandeng.dialog.Script;
+import org.bandeng.ticket.routing.Routing;
 import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.YamlLinter;
 

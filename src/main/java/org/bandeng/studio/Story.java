@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param known answers that the script has already, as the resident would give them: the story starts in the middle
  * @param outcome what comes of what the script has done outside, by name
  */
-record Story(
+public record Story(
         String file,
         int line,
         String dialog,

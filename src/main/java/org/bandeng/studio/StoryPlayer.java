@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.bandeng.community.PlaceDirectory;
-import org.bandeng.conversation.DialogRelease;
+import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.Input;
@@ -66,14 +66,7 @@ public final class StoryPlayer {
                     .map(each -> new Candidate(each.getKey(), each.getValue()))
                     .toList();
             this.simulator = new DialogSimulator(
-                    release,
-                    directory,
-                    coverage,
-                    story.dialog(),
-                    story.home(),
-                    story.outcome(),
-                    offered,
-                    story.now());
+                    release, directory, coverage, story.dialog(), story.home(), story.outcome(), offered, story.now());
         }
 
         List<Mismatch> run() {

@@ -7,8 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.bandeng.community.PlaceDirectory;
-import org.bandeng.conversation.DialogHistory;
-import org.bandeng.conversation.DialogRelease;
+import org.bandeng.conversation.history.DialogHistory;
+import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.DialogFrame;
 import org.bandeng.dialog.Input;
@@ -16,7 +16,7 @@ import org.bandeng.dialog.Variables;
 import org.jspecify.annotations.Nullable;
 
 /** Makes a story of a conversation that was held, to be put into a {@code NAME.test.yaml}. */
-final class StoryRecorder {
+public final class StoryRecorder {
 
     private static final Duration REMINDER = Duration.ofMinutes(30);
     private static final Duration PUT_BY = Duration.ofHours(12);
@@ -32,9 +32,9 @@ final class StoryRecorder {
      *
      * @param dialog the script whose stories it belongs to
      */
-    record Recorded(String dialog, String yaml) {}
+    public record Recorded(String dialog, String yaml) {}
 
-    static Recorded record(List<DialogHistory.Turn> turns, DialogRelease release, PlaceDirectory directory) {
+    public static Recorded record(List<DialogHistory.Turn> turns, DialogRelease release, PlaceDirectory directory) {
         DialogHistory.Turn first = turns.get(0);
         Variables variables = first.played().facts();
         String dialog = dialogOf(first);

@@ -12,7 +12,7 @@ import org.bandeng.studio.Flowchart.Look;
  * Draws a flowchart as SVG, with what is known about residents beside each question. Colours are attributes, so that the picture
  * needs no style sheet and fits a strict content security policy.
  */
-final class Svg {
+public final class Svg {
 
     private static final int BOX = 250;
     private static final int LINE = 19;
@@ -44,10 +44,10 @@ final class Svg {
      * @param gaveUp how often residents gave up at it
      * @param person how often they asked for a person at it, or nobody understood each other
      */
-    record Figures(int waiting, int asked, int gaveUp, int person) {}
+    public record Figures(int waiting, int asked, int gaveUp, int person) {}
 
     /** @param figures by step; empty: none are shown */
-    static String of(Flowchart chart, Map<Integer, Figures> figures) {
+    public static String of(Flowchart chart, Map<Integer, Figures> figures) {
         return new Svg(figures).draw(chart);
     }
 

@@ -1,23 +1,6 @@
 /** Where scripts are tried without a server: stories are played, the whole is checked. */
 @ApplicationModule(
-        allowedDependencies = {
-            "chinese",
-            "community",
-            "conversation",
-            "data",
-            "dialog",
-            "dialog :: check",
-            "dialog :: json",
-            "dialog :: yaml",
-            "inbox",
-            "text",
-            "ticket",
-            "ui",
-            "understanding",
-            "web",
-            "wechat",
-            "yaml"
-        })
+        allowedDependencies = {"chinese", "community", "community :: importer", "conversation", "conversation :: *", "data", "dialog", "dialog :: *", "inbox", "nlu", "nlu :: *", "text", "ticket :: routing", "ui", "web", "wechat", "yaml"})
 @NullMarked
 package org.bandeng.studio;
 

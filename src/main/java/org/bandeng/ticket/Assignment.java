@@ -42,7 +42,7 @@ public record Assignment(
         return new Assignment(level, office, assignee, null, dueAt, resolveBy);
     }
 
-    Assignment due(@Nullable Instant remind, @Nullable Instant due, @Nullable Instant resolve) {
+    public Assignment due(@Nullable Instant remind, @Nullable Instant due, @Nullable Instant resolve) {
         return new Assignment(level, office, assignee, remind, due, resolve);
     }
 

@@ -3,6 +3,7 @@ package org.bandeng.ticket;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.bandeng.ticket.routing.Routing;
 
 /**
  * Who deals with a request, from the smallest circle to the largest: 小事不出楼栋、大事不出社区. A ticket that stalls climbs to the
@@ -23,7 +24,7 @@ public enum Level {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    static Optional<Level> of(String code) {
+    public static Optional<Level> of(String code) {
         return Stream.of(values()).filter(level -> level.code().equals(code)).findFirst();
     }
 }

@@ -2,6 +2,7 @@ package org.bandeng.ticket;
 
 import java.time.Instant;
 import java.util.Objects;
+import org.bandeng.ticket.routing.Deadlines;
 
 /** What each action makes of a ticket: pure, so that it can be tried by the million. */
 final class Lifecycle {
@@ -69,8 +70,7 @@ final class Lifecycle {
                         ? ticket.now(next, assignment, ticket.outcome(), null, now)
                         : ticket.now(next, deadlines.closed(assignment, true, now), command.outcome(), null, now);
             case REMIND -> ticket.now(next, assignment.reminded(), ticket.outcome(), ticket.waiting(), now);
-            case DISPATCH, DECLINE, ESCALATE, REOPEN ->
-                ticket.now(next, handedOn(ticket, command), null, null, now);
+            case DISPATCH, DECLINE, ESCALATE, REOPEN -> ticket.now(next, handedOn(ticket, command), null, null, now);
             case RELOCATE, RECATEGORIZE ->
                 command.assignment() == null
                         ? ticket.now(next, assignment, ticket.outcome(), ticket.waiting(), now)
@@ -82,8 +82,8 @@ final class Lifecycle {
     /** Who hands an emergency on before it is due gives nobody more time. */
     private static Assignment handedOn(Ticket ticket, TicketCommand command) {
         Assignment assignment = Objects.requireNonNull(command.assignment());
-        boolean byHand = command.action() == TicketAction.DISPATCH
-                && command.actor().kind() != Actor.Kind.SYSTEM;
+        boolean byHand =
+                command.action() == TicketAction.DISPATCH && command.actor().kind() != Actor.Kind.SYSTEM;
         boolean accepting = ticket.status() == TicketStatus.OPENED || ticket.status() == TicketStatus.DISPATCHED;
         return ticket.urgent() && byHand && accepting ? assignment.noLaterThan(ticket.assignment()) : assignment;
     }
@@ -97,9 +97,7 @@ final class Lifecycle {
         return command.assignee() != null
                 ? command.assignee()
                 : Objects.requireNonNull(
-                        command.actor().staff() != null
-                                ? command.actor().staff()
-                                : assignment.assignee(),
+                        command.actor().staff() != null ? command.actor().staff() : assignment.assignee(),
                         "Somebody must accept it");
     }
 }

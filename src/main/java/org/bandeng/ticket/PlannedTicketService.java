@@ -13,6 +13,7 @@ import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Scope;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.ValidationException;
+import org.bandeng.ticket.mention.MentionException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import reactor.core.publisher.Flux;
@@ -30,7 +31,12 @@ public class PlannedTicketService {
     private final PlaceRepository places;
     private final Clock clock;
 
-    PlannedTicketService(TicketService service, TicketRepository tickets, PhoneContacts contacts, PlaceRepository places, Clock clock) {
+    PlannedTicketService(
+            TicketService service,
+            TicketRepository tickets,
+            PhoneContacts contacts,
+            PlaceRepository places,
+            Clock clock) {
         this.service = service;
         this.tickets = tickets;
         this.contacts = contacts;

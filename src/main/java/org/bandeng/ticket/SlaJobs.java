@@ -8,6 +8,7 @@ import org.bandeng.community.ResidentRepository;
 import org.bandeng.data.DueJob;
 import org.bandeng.data.Rows;
 import org.bandeng.live.ChangeFeed;
+import org.bandeng.ticket.routing.RoutingRules;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,7 +60,8 @@ public class SlaJobs {
     /** Does whatever is due now. */
     @DueJob
     public Mono<Void> run() {
-        return Mono.defer(() -> tickets.withTimeUp(ticketService.now(), failed.asMap().keySet(), AT_ONCE)
+        return Mono.defer(() -> tickets.withTimeUp(
+                                ticketService.now(), failed.asMap().keySet(), AT_ONCE)
                         .transform(Rows::readAll)
                         .concatMap(number -> ring(number).onErrorResume(problem -> {
                             LOG.warn("What is due for ticket {} could not be done, trying again", number, problem);

@@ -3,6 +3,7 @@ package org.bandeng.ticket;
 import java.time.Instant;
 import org.bandeng.community.StaffId;
 import org.bandeng.text.Markup;
+import org.bandeng.ticket.mention.Mentions;
 import org.jspecify.annotations.Nullable;
 
 /**

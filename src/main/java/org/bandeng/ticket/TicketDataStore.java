@@ -1,44 +1,58 @@
 package org.bandeng.ticket;
 
 import org.bandeng.community.PlaceId;
-import org.bandeng.data.Sql;
-import org.bandeng.community.ResidentId;
-import reactor.core.publisher.Mono;
-import reactor.core.publisher.Flux;
-import org.springframework.stereotype.Repository;
-import org.jspecify.annotations.Nullable;
-import org.bandeng.data.PersonalDataStore;
 import org.bandeng.community.PlaceRepository;
+import org.bandeng.community.ResidentId;
+import org.bandeng.data.PersonalDataStore;
+import org.bandeng.data.Sql;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Repository;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 /** Takes the person out of tickets. What, at which stairwell, when and how it went stays. */
 @Repository
 public class TicketDataStore implements PersonalDataStore {
 
-private final Sql sql;
-private final PlaceRepository places;
+    private final Sql sql;
+    private final PlaceRepository places;
 
-TicketDataStore(Sql sql, PlaceRepository places) {
-this.sql = sql;
-this.places = places;
-}
+    TicketDataStore(Sql sql, PlaceRepository places) {
+        this.sql = sql;
+        this.places = places;
+    }
 
+    /** A ticket of an erased resident that nobody works on any more. */
+    public record Ended(
+            long id,
+            long number,
+            ResidentId residentId,
+            @Nullable PlaceId placeId) {}
 
-/** A ticket of an erased resident that nobody works on any more. */
-public record Ended(long id, long number, ResidentId residentId, @Nullable PlaceId placeId) {}
+    @Override
+    public Mono<Void> erase(long resident) {
+        return sql.executeEach(
+                resident,
+                "delete from lesson where ticket_id in (select id from ticket where resident_id = $1)",
+                "delete from ticket_follower where resident_id = $1",
+                "update survey set comment = null where resident_id = $1");
+    }
 
-@Override public Mono<Void> erase(long resident) { return sql.executeEach(resident, "delete from lesson where ticket_id in (select id from ticket where resident_id = $1)", "delete from ticket_follower where resident_id = $1", "update survey set comment = null where resident_id = $1"); }
-
-/** Returns up to 100 that still have their resident's words. An open ticket keeps them, because somebody must still go there. */
-public Flux<Ended> withWordsToErase() { return sql.query(Ended.class, """
+    /** Returns up to 100 that still have their resident's words. An open ticket keeps them, because somebody must still go there. */
+    public Flux<Ended> withWordsToErase() {
+        return sql.query(Ended.class, """
                 select t.id, t.number, t.resident_id, t.place_id from ticket t join resident r on r.id = t.resident_id
-                where r.erased_at is not null and not t.words_forgotten and not t.open limit 100"""); }
+                where r.erased_at is not null and not t.words_forgotten and not t.open limit 100""");
+    }
 
-/** Erases the resident's words and flat number, in the caller's transaction. */
-public Mono<Void> eraseWords(Ended ticket) {
-return sql.execute("select set_config('bandeng.erasing', 'on', true)").then(places.directory()).flatMap(directory -> sql.execute("""
+    /** Erases the resident's words and flat number, in the caller's transaction. */
+    public Mono<Void> eraseWords(Ended ticket) {
+        return sql.execute("select set_config('bandeng.erasing', 'on', true)")
+                .then(places.directory())
+                .flatMap(directory -> sql.execute("""
                 with events as (update ticket_event set place_text = $2,
                         note = case when type in ('open', 'call_back') or actor in ('resident', 'neighbour') and type <> 'rate' then '' else note end where ticket_id = $1),
                     tasks as (update ticket_task set result = '' where ticket_id = $1)
                 update ticket set summary = '', words = '', place_text = $2, words_forgotten = true where id = $1""", ticket.id, directory.nameOf(ticket.placeId)));
-}
+    }
 }

@@ -15,7 +15,11 @@ public class TicketRelations {
     private final TicketRepository tickets;
     private final TransactionalOperator transaction;
 
-    TicketRelations(TicketService ticketService, TicketStore store, TicketRepository tickets, TransactionalOperator transaction) {
+    TicketRelations(
+            TicketService ticketService,
+            TicketStore store,
+            TicketRepository tickets,
+            TransactionalOperator transaction) {
         this.ticketService = ticketService;
         this.store = store;
         this.tickets = tickets;
@@ -36,7 +40,8 @@ public class TicketRelations {
             if (number.equals(into) || !other.allows(TicketAction.JOIN)) {
                 return Mono.error(new IllegalTicketActionException(other, TicketAction.MERGE, who));
             }
-            return ticketService.changed(number, version, ticket -> ticketService.apply(ticket.mergedInto(other.id()), merge))
+            return ticketService
+                    .changed(number, version, ticket -> ticketService.apply(ticket.mergedInto(other.id()), merge))
                     .flatMap(merged -> store.followToo(merged, other, ticketService.now())
                             .then(ticketService.change(into, TicketCommand.of(TicketAction.LINK, who, "← " + number))));
         }));
@@ -49,8 +54,9 @@ public class TicketRelations {
      * @return the second ticket
      */
     public Mono<Ticket> split(TicketNumber number, NewTicket matter, StaffId staff) {
-        return transaction.transactional(ticketService.open(matter, Actor.staff(staff))
-                .flatMap(second -> tie(number, second.number(), staff).thenReturn(second)));
+        return transaction.transactional(
+                ticketService.open(matter, Actor.staff(staff)).flatMap(second -> tie(number, second.number(), staff)
+                        .thenReturn(second)));
     }
 
     /**

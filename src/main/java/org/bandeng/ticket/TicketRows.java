@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.r2dbc.core.DatabaseClient;
 
 /** Tickets and events as rows. */
-final class TicketRows {
+public final class TicketRows {
 
     /** What an event keeps of where the ticket stood after it. */
     static final String STATE =
             " category, title, place_id, place_text, status, level, office, assignee_id, remind_at, due_at, resolve_by, "
                     + "outcome, waiting_for, waiting_since, priority, tags, merged_into ";
 
-    static final String COLUMNS =
+    public static final String COLUMNS =
             " id, number, resident_id, summary, words, urgent, version, opened_at, updated_at," + STATE;
 
     private TicketRows() {}
@@ -64,7 +64,7 @@ final class TicketRows {
         return Parameters.in(R2dbcType.TIMESTAMP_WITH_TIME_ZONE, value == null ? null : value.atOffset(ZoneOffset.UTC));
     }
 
-    static Ticket ticket(Readable row) {
+    public static Ticket ticket(Readable row) {
         return state(
                 row,
                 new TicketId(row.get("id", Long.class)),

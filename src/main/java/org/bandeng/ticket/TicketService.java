@@ -14,7 +14,12 @@ import org.bandeng.community.ResidentId;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
-import org.bandeng.ticket.AssignmentPolicy.Matter;
+import org.bandeng.ticket.mention.MentionException;
+import org.bandeng.ticket.mention.Mentions;
+import org.bandeng.ticket.routing.AssignmentPolicy;
+import org.bandeng.ticket.routing.AssignmentPolicy.Matter;
+import org.bandeng.ticket.routing.Deadlines;
+import org.bandeng.ticket.routing.RoutingRules;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Service;
@@ -309,8 +314,9 @@ public class TicketService {
                     ? assignmentPolicy.next(ticket, both.getT2())
                     : Optional.empty();
             return next.map(assignment -> escalateOrReassign(TicketAction.DISPATCH, assignment))
-                    .or(() ->
-                            assignmentPolicy.above(ticket).map(assignment -> escalateOrReassign(TicketAction.ESCALATE, assignment)))
+                    .or(() -> assignmentPolicy
+                            .above(ticket)
+                            .map(assignment -> escalateOrReassign(TicketAction.ESCALATE, assignment)))
                     .orElseGet(() -> escalateOrReassign(TicketAction.OVERDUE, assignmentPolicy.again(ticket)))
                     .because(changeReason);
         });

@@ -25,7 +25,8 @@ public class TicketTasks implements TicketListener {
     private final TransactionalOperator transaction;
 
     /** @param ticketService looked up late, because the desk in turn tells this listener */
-    TicketTasks(DatabaseClient database, ObjectProvider<TicketService> ticketService, TransactionalOperator transaction) {
+    TicketTasks(
+            DatabaseClient database, ObjectProvider<TicketService> ticketService, TransactionalOperator transaction) {
         this.database = database;
         this.ticketService = ticketService;
         this.transaction = transaction;
@@ -47,7 +48,8 @@ public class TicketTasks implements TicketListener {
      */
     public Mono<Ticket> add(
             TicketNumber number, String title, String office, @Nullable StaffId assignee, StaffId staff) {
-        return transaction.transactional(ticketService.getObject()
+        return transaction.transactional(ticketService
+                .getObject()
                 .change(number, TicketCommand.of(TicketAction.ADD_TASK, Actor.staff(staff), office + "：" + title))
                 .flatMap(ticket -> insert(
                                 ticket,

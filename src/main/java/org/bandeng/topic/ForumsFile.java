@@ -1,7 +1,5 @@
 package org.bandeng.topic;
 
-import java.util.Set;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,10 +7,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.bandeng.conversation.FeatureFile;
+import org.bandeng.conversation.release.FeatureFile;
 import org.bandeng.yaml.Nearest;
 import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.YamlFile;

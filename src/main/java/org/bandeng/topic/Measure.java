@@ -2,10 +2,10 @@ package org.bandeng.topic;
 
 import java.time.LocalDate;
 import org.bandeng.community.StaffMember;
+import org.bandeng.nlu.PersonalData;
 import org.bandeng.ticket.Resolution;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketStatus;
-import org.bandeng.understanding.PersonalData;
 import org.jspecify.annotations.Nullable;
 
 /**

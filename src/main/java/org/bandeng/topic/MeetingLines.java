@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.bandeng.chinese.ChineseDates;
 import org.bandeng.chinese.ChineseNumerals;
 import org.bandeng.community.StaffMember;
-import org.bandeng.understanding.PersonalData;
+import org.bandeng.nlu.PersonalData;
 
 /** Reads what the chair of a meeting writes. Pure. */
 public final class MeetingLines {

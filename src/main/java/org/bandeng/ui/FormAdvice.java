@@ -7,7 +7,7 @@ import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Scopes;
-import org.bandeng.conversation.PublishedDialogs;
+import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.data.ValidationException;
 import org.bandeng.web.StaffUser;
 import org.springframework.core.MethodParameter;

@@ -1,6 +1,6 @@
 /** What the pages of all features share: forms, times and QR codes. */
 @ApplicationModule(
-        allowedDependencies = {"community", "conversation", "data", "text", "ticket", "understanding", "web"})
+        allowedDependencies = {"community", "conversation :: release", "data", "nlu :: place", "text", "ticket", "web"})
 @NullMarked
 package org.bandeng.ui;
 

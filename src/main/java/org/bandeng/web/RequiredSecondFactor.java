@@ -50,7 +50,8 @@ public class RequiredSecondFactor implements WebFilter {
         return StaffUser.current()
                 .filter(this::isMissing)
                 .hasElement()
-                .flatMap(missing ->
-                        missing ? Mono.fromRunnable(() -> LoginController.send(exchange, PAGE)) : chain.filter(exchange));
+                .flatMap(missing -> missing
+                        ? Mono.fromRunnable(() -> LoginController.send(exchange, PAGE))
+                        : chain.filter(exchange));
     }
 }

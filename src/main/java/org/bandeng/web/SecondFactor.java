@@ -10,8 +10,8 @@ import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 import javax.crypto.spec.SecretKeySpec;
-import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffId;
+import org.bandeng.community.StaffRepository;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 

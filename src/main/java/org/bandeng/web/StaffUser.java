@@ -2,9 +2,9 @@ package org.bandeng.web;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
+import org.bandeng.community.StaffRepository;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.GrantedAuthority;
 import org.springframework.security.core.authority.AuthorityUtils;

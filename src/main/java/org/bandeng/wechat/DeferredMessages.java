@@ -1,11 +1,10 @@
 package org.bandeng.wechat;
 
-import org.bandeng.data.PersonalDataStore;
-
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import org.bandeng.conversation.DeferredProcessing;
+import org.bandeng.data.PersonalDataStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.r2dbc.core.DatabaseClient;
@@ -81,5 +80,11 @@ class DeferredMessages implements PersonalDataStore {
                 .all();
     }
 
-@Override public Mono<Void> erase(long resident) { return database.sql("delete from late_message where dedup_key like (select '%|' || open_id || '|%' from resident where id = :id)").bind("id", resident).then(); }
+    @Override
+    public Mono<Void> erase(long resident) {
+        return database.sql(
+                        "delete from late_message where dedup_key like (select '%|' || open_id || '|%' from resident where id = :id)")
+                .bind("id", resident)
+                .then();
+    }
 }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bandeng.conversation.PublishedDialogs;
+import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.Template;
 import org.bandeng.dialog.yaml.NoticeFiles;
@@ -104,9 +104,9 @@ public class MessageTemplates implements NoticeTemplates {
                 .findFirst()
                 .orElseThrow(() -> new TemplateField.UnfitException("is gone: the template is no longer declared"));
         Map<String, String> data = new LinkedHashMap<>();
-        declared.fields.forEach(field -> data.put(
-                field.key(),
-                field.fit(field.value().fill(name -> message.facts().getOrDefault(name, "")))));
+        declared.fields.forEach(
+                field -> data.put(field.key(), field.fit(field.value().fill(name -> message.facts()
+                        .getOrDefault(name, "")))));
         return new TemplateMessage(
                 message.openId(), declared.id, message.facts().getOrDefault("page", ""), data);
     }

@@ -49,8 +49,7 @@ class WeChatDelivery implements Delivery {
     /** The platform's id of the message; empty text if it gives none. */
     private Mono<String> sent(PendingMessage pendingMessage, DeliveryRoute route) {
         return switch (route.channel()) {
-            case TEMPLATE ->
-                api.sendTemplate(templates.fill(pendingMessage, route), "m" + pendingMessage.messageId());
+            case TEMPLATE -> api.sendTemplate(templates.fill(pendingMessage, route), "m" + pendingMessage.messageId());
             case SUBSCRIBE -> api.sendSubscribe(templates.fill(pendingMessage, route));
             case SERVICE ->
                 message(pendingMessage)

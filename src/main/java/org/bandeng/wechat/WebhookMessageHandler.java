@@ -71,8 +71,8 @@ class WebhookMessageHandler {
         Mono<Void> told = Mono.justOrEmpty(InboundMessageMapper.accountEvent(weChatMessage))
                 .flatMap(event -> accountEvents.keep(weChatMessage.key(), event));
         return told.then(Mono.justOrEmpty(InboundMessageMapper.incoming(weChatMessage)))
-                .flatMap(message -> receive(
-                        message, late.mailFor(new DeferredMessages.Late(weChatMessage.key(), body, call))));
+                .flatMap(message ->
+                        receive(message, late.mailFor(new DeferredMessages.Late(weChatMessage.key(), body, call))));
     }
 
     /** Events about somebody's consent come from the platform itself. */
@@ -119,8 +119,7 @@ class WebhookMessageHandler {
     private Mono<Void> again(DeferredMessages.Late left) {
         LOG.warn("A message that was answered but not done is taken up again");
         return Mono.justOrEmpty(InboundMessageMapper.incoming(parser.parse(left.body(), left.call())))
-                .flatMap(
-                        message -> conversationService.receive(message, NOBODY_WAITS, late.mailFor(left)))
+                .flatMap(message -> conversationService.receive(message, NOBODY_WAITS, late.mailFor(left)))
                 .then();
     }
 }

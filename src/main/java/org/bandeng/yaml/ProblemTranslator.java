@@ -49,10 +49,11 @@ public final class ProblemTranslator {
                             pair -> pair[0].startsWith("%s (") ? Integer.MIN_VALUE : -pair[0].length()))
                     .map(pair -> new Translation(
                             Pattern.compile(
-                                    Pattern.quote(pair[0])
-                                            .replace("%s", "\\E(.*?)\\Q")
-                                            .replace("%d", "\\E(-?\\d+)\\Q")
-                                            .replace("%%", "%"),
+                                    "^"
+                                            + Pattern.quote(pair[0])
+                                                    .replace("%s", "\\E(.*?)\\Q")
+                                                    .replace("%d", "\\E(-?\\d+)\\Q")
+                                                    .replace("%%", "%"),
                                     Pattern.DOTALL),
                             pair[1]))
                     .toList();

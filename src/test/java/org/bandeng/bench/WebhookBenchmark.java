@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.bandeng.conversation.PublishedDialogs;
+import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.springframework.r2dbc.core.DatabaseClient;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.LocalDateTime;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.bandeng.community.importer.DemoTown;
+import org.bandeng.community.importer.DirectoryImport;
 import org.bandeng.support.House;
 import org.bandeng.support.TestProgram;
 import org.junit.jupiter.api.Test;
@@ -27,15 +29,15 @@ class TownIT {
                             + " (select id, row_number() over (order by id) as n from staff where role = 'steward') t"
                             + " where t.n = r.n and s.id = t.id");
             program.bean(AreaRoles.class).changed();
-            PlaceDirectory directory = program.bean(PlaceRepository.class).fresh().block();
+            PlaceDirectory directory =
+                    program.bean(PlaceRepository.class).fresh().block();
             RoleAssignments roleAssignments =
                     program.bean(AreaRoles.class).crew().block();
 
             List<Place> units = town(directory, Place.Kind.UNIT);
             assertThat(town(directory, Place.Kind.COMPOUND)).hasSize(DemoTown.COMPOUNDS);
             assertThat(units).hasSize(DemoTown.UNITS);
-            assertThat(directory.grids().stream()
-                            .collect(Collectors.groupingBy(Grid::kind, Collectors.counting())))
+            assertThat(directory.grids().stream().collect(Collectors.groupingBy(Grid::kind, Collectors.counting())))
                     .containsEntry(Grid.Kind.BRANCH, (long) DemoTown.COMPOUNDS)
                     .containsEntry(Grid.Kind.MICRO_GRID, (long) DemoTown.MICRO_GRIDS);
             LocalDateTime now = LocalDateTime.of(2026, 11, 24, 10, 0);

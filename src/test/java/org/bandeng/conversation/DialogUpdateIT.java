@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.bandeng.conversation.release.DialogUpdate;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.support.House;
 import org.bandeng.support.TestProgram;

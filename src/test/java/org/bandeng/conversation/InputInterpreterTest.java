@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.List;
 import org.bandeng.community.PlaceDirectory;
+import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.ConversationState;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.bandeng.inbox.web.QueueController;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.House;
 import org.bandeng.support.Staff;

@@ -17,7 +17,7 @@ import javax.imageio.ImageIO;
 import org.assertj.core.api.Condition;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.ResidentRepository;
-import org.bandeng.conversation.StaffReplies;
+import org.bandeng.inbox.StaffReplies;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.House;
 import org.bandeng.support.Staff;

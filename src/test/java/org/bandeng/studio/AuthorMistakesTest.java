@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bandeng.conversation.DialogRelease;
+import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.dialog.check.Checker;
 import org.bandeng.dialog.check.Report;
 import org.bandeng.dialog.yaml.DialogFiles;

@@ -51,8 +51,7 @@ class DialogCommandsTest {
     @Test
     void toolsReadWhereAMistakeIs() throws IOException {
         Path parking = folder.resolve("parking.yaml");
-        Files.writeString(
-                parking, Files.readString(parking).replace("\nexamples:", "\n  - end:\n  - say: 再见\nexamples:"));
+        Files.writeString(parking, Files.readString(parking) + "  - end:\n  - say: 再见\n");
 
         assertThat(run("dialogs", "check", parking.toString(), "--json")).isEqualTo(1);
         JsonNode problem = JsonMapper.shared().readTree(said()).get("problems").get(0);

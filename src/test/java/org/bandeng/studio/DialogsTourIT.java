@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.bandeng.conversation.PublishedDialogs;
+import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.support.Browser;
 import org.bandeng.support.House;
 import org.bandeng.support.ShippedDialogs;

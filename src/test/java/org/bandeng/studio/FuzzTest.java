@@ -11,10 +11,9 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.bandeng.community.FileDirectory;
-import org.bandeng.conversation.DialogRelease;
+import org.bandeng.community.importer.FileDirectory;
 import org.bandeng.conversation.InputInterpreter;
-import org.bandeng.dialog.ChoiceSlot;
+import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.Engine;
 import org.bandeng.dialog.Input;
@@ -23,6 +22,7 @@ import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Variables;
 import org.bandeng.dialog.check.RandomHouse;
 import org.bandeng.dialog.json.DialogJson;
+import org.bandeng.dialog.slot.ChoiceSlot;
 import org.junit.jupiter.api.Test;
 
 /**

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.assertj.core.api.AbstractDoubleAssert;
 import org.bandeng.community.PlaceDirectory;
-import org.bandeng.conversation.DialogRelease;
-import org.bandeng.understanding.TimeReading;
+import org.bandeng.conversation.release.DialogRelease;
+import org.bandeng.nlu.time.TimeReading;
 import org.junit.jupiter.api.Test;
 
 /** What {@code eval} prints of the messages that other hands wrote for this program stays as good as it is. */

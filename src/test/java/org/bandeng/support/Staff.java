@@ -4,11 +4,11 @@ import java.time.Instant;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.ResidentId;
-import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
-import org.bandeng.conversation.PublishedDialogs;
-import org.bandeng.conversation.StaffReplies;
+import org.bandeng.community.StaffRepository;
+import org.bandeng.conversation.release.PublishedDialogs;
+import org.bandeng.inbox.StaffReplies;
 import org.bandeng.media.Media;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.IllegalTicketActionException;
@@ -19,9 +19,9 @@ import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketCommand;
 import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketService;
 import org.bandeng.ticket.TicketTasks;
-import org.bandeng.ticket.TicketRepository;
 
 /** What 王芳 of the service centre does at her desk. */
 public final class Staff {

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.community.StaffId;
+import org.bandeng.ticket.routing.AssignmentPolicy;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -51,6 +52,7 @@ class LifecycleTest {
             LINK         | OPENED DISPATCHED ACCEPTED IN_PROGRESS WAITING RESOLVED CLOSED | = | STAFF
             TAG          | OPENED DISPATCHED ACCEPTED IN_PROGRESS WAITING RESOLVED CLOSED | = | STAFF
             PRIORITIZE   | OPENED DISPATCHED ACCEPTED IN_PROGRESS WAITING | = | STAFF
+            EDIT         | OPENED DISPATCHED ACCEPTED IN_PROGRESS WAITING | = | STAFF
             RECATEGORIZE | OPENED DISPATCHED ACCEPTED IN_PROGRESS WAITING RESOLVED CLOSED | = | STAFF
             RELOCATE     | OPENED DISPATCHED ACCEPTED IN_PROGRESS WAITING | = | RESIDENT NEIGHBOUR STAFF
             """;
@@ -178,8 +180,7 @@ class LifecycleTest {
         Instant night = SampleTickets.at("2026-11-22T23:50");
         AssignmentPolicy policy = SampleTickets.dispatching(night);
 
-        Assignment assignment = policy
-                .byRule(new AssignmentPolicy.Matter("emergency", null, true))
+        Assignment assignment = policy.byRule(new AssignmentPolicy.Matter("emergency", null, true))
                 .orElseThrow()
                 .promise();
 

@@ -14,12 +14,16 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.bandeng.community.BusinessCalendar;
-import org.bandeng.community.FileDirectory;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.RoleAssignments;
 import org.bandeng.community.StaffId;
+import org.bandeng.community.importer.FileDirectory;
+import org.bandeng.ticket.routing.AssignmentPolicy;
+import org.bandeng.ticket.routing.Deadlines;
+import org.bandeng.ticket.routing.Routing;
+import org.bandeng.ticket.routing.RoutingFile;
 import org.bandeng.yaml.Problem;
 import org.jspecify.annotations.Nullable;
 

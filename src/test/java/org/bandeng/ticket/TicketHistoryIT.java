@@ -36,13 +36,15 @@ class TicketHistoryIT {
         TestResident resident = TestResident.of(program);
         resident.event("subscribe", "");
         StaffId wang = Staff.wangFang(program).id();
-        Ticket ticket = ticketService.open(newTicket(resident, random), Actor.RESIDENT).block();
+        Ticket ticket =
+                ticketService.open(newTicket(resident, random), Actor.RESIDENT).block();
         int done = 0;
         for (int i = 0; i < COMMANDS; i++) {
             TicketCommand command = command(random, wang);
             Ticket before = tickets.byNumber(ticket.number()).block();
             boolean possible = before.allows(command.action(), command.actor());
-            Ticket after = ticketService.change(ticket.number(), command)
+            Ticket after = ticketService
+                    .change(ticket.number(), command)
                     .onErrorResume(IllegalTicketActionException.class, refused -> Mono.empty())
                     .block();
             // An escalation has nowhere to go at the top.

@@ -1,7 +1,5 @@
 package org.bandeng.topic;
 
-import java.util.Set;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -9,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.bandeng.yaml.Problem;
 import org.junit.jupiter.api.Test;
 

@@ -7,7 +7,7 @@ import static org.mockito.Mockito.mock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.bandeng.conversation.DialogProperties;
+import org.bandeng.conversation.release.DialogProperties;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.notification.Channel;
 import org.bandeng.notification.DeliveryRoute;

@@ -1,7 +1,7 @@
 package org.bandeng.account.web;
 
-import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffMember;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.web.FirstAccount;
 import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.stereotype.Component;

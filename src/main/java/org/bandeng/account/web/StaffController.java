@@ -5,8 +5,6 @@ import java.util.List;
 import org.bandeng.community.AreaRole;
 import org.bandeng.community.AreaRoles;
 import org.bandeng.community.BusinessCalendar;
-import org.bandeng.community.DirectoryImport;
-import org.bandeng.community.DirectoryMistakesException;
 import org.bandeng.community.Grid;
 import org.bandeng.community.LinkCodes;
 import org.bandeng.community.Place;
@@ -14,9 +12,11 @@ import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.RoleAssignments;
 import org.bandeng.community.Scopes;
-import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
+import org.bandeng.community.StaffRepository;
+import org.bandeng.community.importer.DirectoryImport;
+import org.bandeng.community.importer.DirectoryMistakesException;
 import org.bandeng.inbox.TicketActions;
 import org.bandeng.ui.Times;
 import org.bandeng.web.StaffUser;
@@ -96,16 +96,26 @@ class StaffController {
 
     Mono<Void> fill(StaffUser user, String text, Model model) {
         model.addAttribute("scopes", scopes.names()).addAttribute("factors", staff.withSecondFactor());
-        model.addAttribute("user", user).addAttribute("text", text).addAttribute("gone", staff.leftSince(times.now().minus(RECENTLY)));
-return Mono.defer(areaRoles::crew).flatMap(roles -> places.directory().flatMap(directory -> staff.present().map(member -> person(member, roles, directory)).filter(person -> person.fits(text)).collectList()))
-.doOnNext(found -> model.addAttribute("people", found.stream().limit(SHOWN).toList()).addAttribute("count", found.size())).then(); }
+        model.addAttribute("user", user)
+                .addAttribute("text", text)
+                .addAttribute("gone", staff.leftSince(times.now().minus(RECENTLY)));
+        return Mono.defer(areaRoles::crew)
+                .flatMap(roles -> places.directory().flatMap(directory -> staff.present()
+                        .map(member -> person(member, roles, directory))
+                        .filter(person -> person.fits(text))
+                        .collectList()))
+                .doOnNext(found -> model.addAttribute(
+                                "people", found.stream().limit(SHOWN).toList())
+                        .addAttribute("count", found.size()))
+                .then();
+    }
 
     private static Person person(StaffMember member, RoleAssignments roleAssignments, PlaceDirectory directory) {
         return new Person(
                 member,
                 roleAssignments.of(member.id()).stream()
-                        .map(areaRole -> new Held(
-                                areaRole.role(), scope(areaRole, directory), areaRole.rank(), duty(areaRole)))
+                        .map(areaRole ->
+                                new Held(areaRole.role(), scope(areaRole, directory), areaRole.rank(), duty(areaRole)))
                         .toList());
     }
 

@@ -1,7 +1,7 @@
 package org.bandeng.activity.chat;
 
-import static org.bandeng.conversation.ChatCommand.Flag.SCANNED;
-import static org.bandeng.conversation.ChatCommand.typed;
+import static org.bandeng.conversation.command.ChatCommand.Flag.SCANNED;
+import static org.bandeng.conversation.command.ChatCommand.typed;
 
 import java.time.Clock;
 import java.time.Duration;
@@ -12,10 +12,10 @@ import org.bandeng.activity.Activity;
 import org.bandeng.activity.ActivityNotices;
 import org.bandeng.activity.ActivityRepository;
 import org.bandeng.activity.ActivityService;
-import org.bandeng.conversation.ChatCommand;
-import org.bandeng.conversation.ChatCommand.Arguments;
-import org.bandeng.conversation.ChatFeature;
 import org.bandeng.conversation.MessageContext;
+import org.bandeng.conversation.command.ChatCommand;
+import org.bandeng.conversation.command.ChatCommand.Arguments;
+import org.bandeng.conversation.command.ChatFeature;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.notification.ChatQuestion;
 import org.bandeng.notification.Notice;

@@ -1,6 +1,6 @@
 package org.bandeng.activity.chat;
 
-import static org.bandeng.conversation.ChatCommand.typed;
+import static org.bandeng.conversation.command.ChatCommand.typed;
 import static org.bandeng.notification.ChatQuestion.Type.TEXT;
 
 import java.time.Clock;
@@ -20,16 +20,16 @@ import org.bandeng.activity.Shift;
 import org.bandeng.activity.SignUp;
 import org.bandeng.chinese.ChineseDates;
 import org.bandeng.community.ResidentId;
-import org.bandeng.conversation.ChatCommand;
-import org.bandeng.conversation.ChatCommand.Arguments;
-import org.bandeng.conversation.ChatFeature;
 import org.bandeng.conversation.MessageContext;
+import org.bandeng.conversation.command.ChatCommand;
+import org.bandeng.conversation.command.ChatCommand.Arguments;
+import org.bandeng.conversation.command.ChatFeature;
 import org.bandeng.data.Rows;
 import org.bandeng.dialog.AnswerPatterns;
+import org.bandeng.nlu.PersonalData;
 import org.bandeng.notification.ChatQuestion;
 import org.bandeng.notification.Notice;
 import org.bandeng.notification.NotificationService;
-import org.bandeng.understanding.PersonalData;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;

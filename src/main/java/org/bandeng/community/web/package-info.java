@@ -1,5 +1,5 @@
 /** The page of the directory of places. */
-@ApplicationModule(allowedDependencies = {"community", "conversation", "ticket", "web"})
+@ApplicationModule(allowedDependencies = {"community", "community :: importer", "conversation :: release", "ticket", "ticket :: routing", "web"})
 @NullMarked
 package org.bandeng.community.web;
 

@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bandeng.dialog.Candidate;
-import org.bandeng.dialog.ChoiceSlot;
 import org.bandeng.dialog.DialogFrame;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.MessageAnalysis;
-import org.bandeng.dialog.NumberSlot;
 import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.dialog.Question;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Step;
 import org.bandeng.dialog.TimeMatch;
+import org.bandeng.dialog.slot.ChoiceSlot;
+import org.bandeng.dialog.slot.NumberSlot;
 
 /** What a resident could do at a waiting step: one of each kind that can lead somewhere else. */
 final class SampleInputs {

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.bandeng.dialog.ChoiceSlot;
 import org.bandeng.dialog.Question;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
 import org.bandeng.dialog.StandardReplies;
 import org.bandeng.dialog.Step;
+import org.bandeng.dialog.slot.ChoiceSlot;
 import org.bandeng.yaml.Problem;
 
 /** The ways between scripts: circles among them, and the ways out that every question relies on. */

@@ -1,6 +1,6 @@
 package org.bandeng.dialog.yaml;
 
-import org.bandeng.dialog.SlotType;
+import org.bandeng.dialog.slot.SlotType;
 import org.bandeng.yaml.YamlMap;
 
 /** Reads what kind of answer a question accepts. */

@@ -1,8 +1,5 @@
 package org.bandeng.ops.web;
 
-import reactor.core.publisher.Flux;
-
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.bandeng.community.AreaRoles;
@@ -11,12 +8,12 @@ import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.RoleAssignments;
-import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffMember;
-import org.bandeng.conversation.PublishedDialogs;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.Transcript;
+import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.ticket.Level;
-import org.bandeng.ticket.Routing;
+import org.bandeng.ticket.routing.Routing;
 import org.bandeng.ui.Times;
 import org.bandeng.web.FirstAccount;
 import org.bandeng.web.PublicAddress;
@@ -29,6 +26,7 @@ import org.springframework.security.core.annotation.AuthenticationPrincipal;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** 开张清单: what an administrator still has to set up before residents come, each looked at when the page is opened. */
@@ -128,15 +126,42 @@ class SetupController {
     }
 
     private Mono<List<Check>> checks(StaffUser user) {
-        Mono<String> published =
-                menu.isPublished().map(same -> same ? "yes" : "no").onErrorReturn("unknown").cache();
-        return Flux.concat(Flux.just(new Check("password", firstAccount.password().isEmpty(), "", "/inbox/account"), new Check("second-factor", user.hasSecondFactor(), "", "/inbox/account/second-factor"), new Check("name", !CommunityProperties.UNNAMED.equals(community.name()), community.name(), ""), new Check("account", !account.appId().isBlank(), account.appId(), ""), address()),
-published.zipWith(gate.problems(), (state, problems) -> new Check("api", !state.equals("unknown") && problems.isEmpty(), "", "/inbox/wechat")),
-transcript.lastHeard().map(times::show).defaultIfEmpty("").map(heard -> new Check("callback", !heard.isEmpty(), heard, "")),
-published.map(state -> new Check("menu", state.equals("yes"), "", "/inbox/wechat")),
-Mono.just(templates.usable().size()).map(count -> new Check("templates", count > 0, String.valueOf(count), "/inbox/wechat")),
-places.directory().map(SetupController::directory), places.directory().zipWith(areaRoles.crew(), this::stewards), areaRoles.crew().zipWith(staff.present().collectList(), SetupController::bound),
-staff.withAccounts().count().map(count -> new Check("staff", count > 1, String.valueOf(count), "/inbox/staff")), Mono.just(new Check("dialogs", dialogs.refused() == null, "", "/inbox/dialogs"))).collectList();
+        Mono<String> published = menu.isPublished()
+                .map(same -> same ? "yes" : "no")
+                .onErrorReturn("unknown")
+                .cache();
+        return Flux.concat(
+                        Flux.just(
+                                new Check("password", firstAccount.password().isEmpty(), "", "/inbox/account"),
+                                new Check("second-factor", user.hasSecondFactor(), "", "/inbox/account/second-factor"),
+                                new Check(
+                                        "name",
+                                        !CommunityProperties.UNNAMED.equals(community.name()),
+                                        community.name(),
+                                        ""),
+                                new Check("account", !account.appId().isBlank(), account.appId(), ""),
+                                address()),
+                        published.zipWith(
+                                gate.problems(),
+                                (state, problems) -> new Check(
+                                        "api", !state.equals("unknown") && problems.isEmpty(), "", "/inbox/wechat")),
+                        transcript
+                                .lastHeard()
+                                .map(times::show)
+                                .defaultIfEmpty("")
+                                .map(heard -> new Check("callback", !heard.isEmpty(), heard, "")),
+                        published.map(state -> new Check("menu", state.equals("yes"), "", "/inbox/wechat")),
+                        Mono.just(templates.usable().size())
+                                .map(count ->
+                                        new Check("templates", count > 0, String.valueOf(count), "/inbox/wechat")),
+                        places.directory().map(SetupController::directory),
+                        places.directory().zipWith(areaRoles.crew(), this::stewards),
+                        areaRoles.crew().zipWith(staff.present().collectList(), SetupController::bound),
+                        staff.withAccounts()
+                                .count()
+                                .map(count -> new Check("staff", count > 1, String.valueOf(count), "/inbox/staff")),
+                        Mono.just(new Check("dialogs", dialogs.refused() == null, "", "/inbox/dialogs")))
+                .collectList();
     }
 
     /** Nobody's phone gets to this very computer. */

@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.community.BusinessCalendar;
-import org.bandeng.conversation.DialogPublisher;
-import org.bandeng.conversation.PublishedDialogs;
+import org.bandeng.conversation.release.DialogPublisher;
+import org.bandeng.conversation.release.PublishedDialogs;
 import org.springframework.stereotype.Component;
 
 /** Office hours, holidays and make-up workdays. */
@@ -48,7 +48,9 @@ class CalendarForm extends SettingsForm {
                                         String.valueOf(day.getValue()),
                                         "hours",
                                         calendar.week().getOrDefault(day, List.of()).stream()
-                                                .map(hours -> hours.toString().replace('–', '-'))
+                                                .map(hours -> hours.toString()
+                                                        .replace('–', '-')
+                                                        .replace("23:59", "24:00"))
                                                 .collect(Collectors.joining(" "))))
                                 .toList(),
                         0),

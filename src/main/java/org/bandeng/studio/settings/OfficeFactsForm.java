@@ -8,9 +8,9 @@ import static org.bandeng.studio.settings.Table.Input.TEXT;
 
 import java.util.List;
 import java.util.Map;
-import org.bandeng.conversation.DialogPublisher;
-import org.bandeng.conversation.DialogRelease;
-import org.bandeng.conversation.PublishedDialogs;
+import org.bandeng.conversation.release.DialogPublisher;
+import org.bandeng.conversation.release.DialogRelease;
+import org.bandeng.conversation.release.PublishedDialogs;
 import org.springframework.stereotype.Component;
 
 /** What only the office knows, as questions with answers: telephone numbers, hours, fees, announced outages. */
@@ -40,6 +40,12 @@ class OfficeFactsForm extends SettingsForm {
                 .map(row -> values(tables.get(0), row, "questions"))
                 .toList();
         entries.forEach(entry -> entry.putIfAbsent("source", "本社区"));
-        return Map.of("faq", entries);
+        return Map.of(
+                "faq",
+                entries,
+                "unanswered",
+                parse(dialogs.release().texts().getOrDefault(file, ""))
+                        .map(top -> top.texts("unanswered"))
+                        .orElse(List.of()));
     }
 }

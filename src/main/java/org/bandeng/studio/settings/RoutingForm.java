@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.bandeng.conversation.DialogPublisher;
-import org.bandeng.conversation.PublishedDialogs;
+import org.bandeng.conversation.release.DialogPublisher;
+import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.yaml.YamlMap;
 import org.springframework.stereotype.Component;
 

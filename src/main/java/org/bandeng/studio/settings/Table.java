@@ -78,6 +78,13 @@ record Table(String name, List<Column> columns, List<Map<String, String>> rows, 
         return row < rows.size() ? rows.get(row).getOrDefault(column, "") : "";
     }
 
+    /** The options of a cell. A value that is no longer offered stays among them, or saving would silently drop it. */
+    public Map<String, String> options(int row, Column column) {
+        Map<String, String> options = new LinkedHashMap<>(column.options);
+        cell(row, column.name).lines().forEach(value -> options.putIfAbsent(value, value));
+        return options;
+    }
+
     public boolean has(int row, String column, String value) {
         return cell(row, column).lines().anyMatch(value::equals);
     }
@@ -90,7 +97,7 @@ record Table(String name, List<Column> columns, List<Map<String, String>> rows, 
                         .map(column -> {
                             Stream<String> values = column.options.isEmpty()
                                     ? cell(row, column.name).lines()
-                                    : column.options.entrySet().stream()
+                                    : options(row, column).entrySet().stream()
                                             .filter(option -> has(row, column.name, option.getKey()))
                                             .map(Map.Entry::getValue)
                                             .map(texts);

@@ -7,23 +7,23 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.inbox.AccessService;
 import org.bandeng.inbox.TicketActions;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.IllegalTicketActionException;
 import org.bandeng.ticket.Labels;
-import org.bandeng.ticket.MentionException;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketChangedException;
 import org.bandeng.ticket.TicketCommand;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRelations;
-import org.bandeng.ticket.TicketStatus;
 import org.bandeng.ticket.TicketRepository;
+import org.bandeng.ticket.TicketStatus;
+import org.bandeng.ticket.mention.MentionException;
 import org.bandeng.web.StaffUser;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -57,7 +57,11 @@ class BulkActionController {
     private final StaffRepository staff;
 
     BulkActionController(
-            TicketRepository tickets, AccessService access, TicketActions ticketActions, TicketRelations ties, StaffRepository staff) {
+            TicketRepository tickets,
+            AccessService access,
+            TicketActions ticketActions,
+            TicketRelations ties,
+            StaffRepository staff) {
         this.tickets = tickets;
         this.access = access;
         this.ticketActions = ticketActions;

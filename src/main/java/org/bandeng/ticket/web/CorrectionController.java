@@ -1,25 +1,22 @@
 package org.bandeng.ticket.web;
 
-import java.util.List;
 import java.util.Optional;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.StaffRepository;
-import org.bandeng.community.StaffId;
-import org.bandeng.community.StaffMember;
 import org.bandeng.inbox.AccessService;
 import org.bandeng.inbox.Corrections;
 import org.bandeng.inbox.TicketActions;
-import org.bandeng.learning.StaffCorrection;
-import org.bandeng.learning.StaffCorrections;
 import org.bandeng.ticket.IllegalTicketActionException;
-import org.bandeng.ticket.MentionException;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketChangedException;
 import org.bandeng.ticket.TicketNumber;
-import org.bandeng.ticket.TicketService;
 import org.bandeng.ticket.TicketRepository;
+import org.bandeng.ticket.TicketService;
+import org.bandeng.ticket.learning.StaffCorrection;
+import org.bandeng.ticket.learning.StaffCorrections;
+import org.bandeng.ticket.mention.MentionException;
 import org.bandeng.ui.Form;
 import org.bandeng.ui.Times;
 import org.bandeng.web.StaffUser;
@@ -188,9 +185,20 @@ class CorrectionController {
 
     @GetMapping("/inbox/lessons")
     String page(@AuthenticationPrincipal StaffUser user, Model model) {
-        model.addAttribute("user", user).addAttribute("lessons", staff.names().flatMapMany(names -> places.directory().flatMapMany(directory -> staffCorrections.latest(LESSONS).filterWhen(lesson -> access.seesTicket(user, lesson.ticket().toString()))
-.map(lesson -> new Learned(lesson, lesson.place() == null ? corrections.categories().getOrDefault(lesson.category(), lesson.category()) : directory.nameOf(lesson.place()), names.getOrDefault(lesson.staff(), ""), times.show(lesson.learnedAt()), names.getOrDefault(lesson.withdrawnBy(), ""))))));
-return "inbox/lessons";
+        model.addAttribute("user", user).addAttribute("lessons", staff.names().flatMapMany(names -> places.directory()
+                .flatMapMany(directory -> staffCorrections
+                        .latest(LESSONS)
+                        .filterWhen(lesson ->
+                                access.seesTicket(user, lesson.ticket().toString()))
+                        .map(lesson -> new Learned(
+                                lesson,
+                                lesson.place() == null
+                                        ? corrections.categories().getOrDefault(lesson.category(), lesson.category())
+                                        : directory.nameOf(lesson.place()),
+                                names.getOrDefault(lesson.staff(), ""),
+                                times.show(lesson.learnedAt()),
+                                names.getOrDefault(lesson.withdrawnBy(), ""))))));
+        return "inbox/lessons";
     }
 
     @PostMapping("/inbox/lessons/{id}/withdraw")

@@ -10,9 +10,9 @@ import org.bandeng.inbox.AccessService;
 import org.bandeng.inbox.Corrections;
 import org.bandeng.inbox.TicketActions;
 import org.bandeng.ticket.Actor;
-import org.bandeng.ticket.Mentions;
 import org.bandeng.ticket.NewTicket;
 import org.bandeng.ticket.TicketService;
+import org.bandeng.ticket.mention.Mentions;
 import org.bandeng.web.StaffUser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.core.annotation.AuthenticationPrincipal;
@@ -154,8 +154,8 @@ class StaffReportController {
             return Mono.just("redirect:/inbox/residents/%d?problem=incomplete".formatted(id));
         }
         return place(user, report)
-                .flatMap(place ->
-                        told.told(ticketService.open(matter(report, title, new ResidentId(id), place), Actor.staff(user.id()))))
+                .flatMap(place -> told.told(
+                        ticketService.open(matter(report, title, new ResidentId(id), place), Actor.staff(user.id()))))
                 .map(ticket -> "redirect:/inbox/tickets/" + ticket.number())
                 .defaultIfEmpty("redirect:/inbox/residents/%d?problem=elsewhere".formatted(id));
     }
@@ -166,9 +166,9 @@ class StaffReportController {
                 .placeSaid(report.where())
                 .map(Optional::of)
                 .defaultIfEmpty(Optional.empty())
-                .filterWhen(place -> access.visibilityOf(user).map(visibility -> visibility
-                        .scope()
-                        .contains(place.map(Place::id).orElse(null))));
+                .filterWhen(place -> access.visibilityOf(user)
+                        .map(visibility ->
+                                visibility.scope().contains(place.map(Place::id).orElse(null))));
     }
 
     private String again(StaffUser user, String problem, Model model) {

@@ -1,43 +1,39 @@
 package org.bandeng.ticket.web;
 
-import org.bandeng.community.PlaceRepository;
-
-import org.bandeng.ticket.Routing;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.bandeng.community.PhoneContacts;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.ResidentRepository;
-import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
-import org.bandeng.conversation.PublishedDialogs;
-import org.bandeng.conversation.TicketFormatter;
-import org.bandeng.conversation.TicketViewers;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.Transcript;
+import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.inbox.AccessService;
-import org.bandeng.inbox.ConversationController;
 import org.bandeng.inbox.Corrections;
 import org.bandeng.inbox.ReadMarks;
-import org.bandeng.inbox.ThreadLine;
 import org.bandeng.inbox.ViewerPrivacy;
-import org.bandeng.issue.IssueRepository;
-import org.bandeng.survey.Survey;
-import org.bandeng.survey.SurveyService;
+import org.bandeng.inbox.web.ConversationController;
+import org.bandeng.inbox.web.ThreadLine;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketEvent;
 import org.bandeng.ticket.TicketNumber;
-import org.bandeng.ticket.TicketQueries;
+import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketService;
 import org.bandeng.ticket.TicketStatus;
 import org.bandeng.ticket.TicketTask;
 import org.bandeng.ticket.TicketTasks;
 import org.bandeng.ticket.TicketVisibility;
-import org.bandeng.ticket.TicketRepository;
+import org.bandeng.ticket.chat.TicketFormatter;
+import org.bandeng.ticket.chat.TicketViewers;
+import org.bandeng.ticket.issue.IssueRepository;
+import org.bandeng.ticket.routing.Routing;
+import org.bandeng.ticket.search.TicketQueries;
+import org.bandeng.ticket.survey.SurveyService;
 import org.bandeng.ui.TicketPanel;
 import org.bandeng.ui.Times;
 import org.bandeng.web.StaffUser;
@@ -100,7 +96,8 @@ class TicketController {
             TicketViewers ticketViewers,
             Times times,
             List<TicketPanel> panels,
-            TicketQueries lists, PlaceRepository places) {
+            TicketQueries lists,
+            PlaceRepository places) {
         this.tickets = tickets;
         this.access = access;
         this.ticketService = ticketService;
@@ -121,7 +118,7 @@ class TicketController {
         this.times = times;
         this.panels = panels;
         this.lists = lists;
-this.places = places;
+        this.places = places;
     }
 
     /**
@@ -168,14 +165,68 @@ this.places = places;
 
     private Mono<Ticket> fill(StaffUser user, TicketVisibility visibility, Ticket ticket, Model model) {
         Routing routing = dialogs.release().config(Routing.class);
-Mono<Map<StaffId, String>> names = staff.names().cache();
-Mono<List<TicketEvent>> history = tickets.history(ticket).map(event -> ViewerPrivacy.shown(event, user)).collectList().cache();
-Mono<TicketService.Outlook> outlook = ticketService.outlook(ticket).cache();
-Mono<Around> around = around(ticket, user, visibility).cache();
-Flux<StaffMember> viewers = ticketViewers.whoMayKnow(ticket).cache();
-Flux<StaffMember> handlers = Mono.justOrEmpty(ticket.assignee()).flatMap(staff::find).concatWith(viewers.filter(member -> member.role() != StaffMember.Role.VIEWER)).cache();
-model.addAttribute("user", user).addAttribute("times", times).addAttribute("ticket", ViewerPrivacy.shown(ticket, user)).addAttribute("details", lists.details(List.of(ticket)).next()).addAttribute("opened", times.show(ticket.openedAt())).addAttribute("due", words.due(ticket)).addAttribute("place", places.directory().map(directory -> directory.nameOf(ticket.place()))).addAttribute("map", user.isHandler() ? ThreadLine.mapOf(ticket.placeText()) : "").addAttribute("names", names).addAttribute("assignee", names.mapNotNull(all -> all.get(ticket.assignee()))).addAttribute("steps", history.zipWith(names, this::steps)).addAttribute("undo", history.map(events -> undo.offered(user, events).map(TicketAction::code).orElse(""))).addAttribute("rated", surveys.ofTicket(ticket.id()).filter(survey -> survey.score() != null)).addAttribute("media", transcript.mediaOf(ticket.id().value())).addAttribute("same", issues.besides(ticket).filter(visibility::covers).map(other -> ViewerPrivacy.shown(other, user))).addAttribute("around", around).addAttribute("phone", around.map(known -> phone(user, ticket, known))).addAttribute("staff", outlook.flatMapIterable(TicketService.Outlook::people).concatWith(handlers).distinct()).addAttribute("callable", viewers.filter(member -> !member.id().equals(user.id())).map(StaffMember::name).distinct()).addAttribute("unheard", handlers.collectList().map(people -> isUnheard(ticket, people))).addAttribute("panels", Flux.fromIterable(panels).filter(panel -> user.isHandler()).concatMap(panel -> panel.of(ticket))).addAttribute("actions", outlook.map(ahead -> actions(user, ticket, ahead))).addAttribute("officeAbove", outlook.map(TicketService.Outlook::officeAbove)).addAttribute("longestWait", routing.longestWait().toDays()).addAttribute("levels", routing.rungs().keySet()).addAttribute("reasons", routing.reasons()).addAttribute("recategorizable", ticket.allows(TicketAction.RECATEGORIZE)).addAttribute("relocatable", ticket.allows(TicketAction.RELOCATE)).addAttribute("categories", corrections.categories()).addAttribute("guesses", corrections.guesses(ticket));
-return Mono.just(ticket); }
+        Mono<Map<StaffId, String>> names = staff.names().cache();
+        Mono<List<TicketEvent>> history = tickets.history(ticket)
+                .map(event -> ViewerPrivacy.shown(event, user))
+                .collectList()
+                .cache();
+        Mono<TicketService.Outlook> outlook = ticketService.outlook(ticket).cache();
+        Mono<Around> around = around(ticket, user, visibility).cache();
+        Flux<StaffMember> viewers = ticketViewers.whoMayKnow(ticket).cache();
+        Flux<StaffMember> handlers = Mono.justOrEmpty(ticket.assignee())
+                .flatMap(staff::find)
+                .concatWith(viewers.filter(member -> member.role() != StaffMember.Role.VIEWER))
+                .cache();
+        model.addAttribute("user", user)
+                .addAttribute("times", times)
+                .addAttribute("ticket", ViewerPrivacy.shown(ticket, user))
+                .addAttribute("details", lists.details(List.of(ticket)).next())
+                .addAttribute("opened", times.show(ticket.openedAt()))
+                .addAttribute("due", words.due(ticket))
+                .addAttribute("place", places.directory().map(directory -> directory.nameOf(ticket.place())))
+                .addAttribute("map", user.isHandler() ? ThreadLine.mapOf(ticket.placeText()) : "")
+                .addAttribute("names", names)
+                .addAttribute("assignee", names.mapNotNull(all -> all.get(ticket.assignee())))
+                .addAttribute("steps", history.zipWith(names, this::steps))
+                .addAttribute("undo", history.map(events -> undo.offered(user, events)
+                        .map(TicketAction::code)
+                        .orElse("")))
+                .addAttribute("rated", surveys.ofTicket(ticket.id()).filter(survey -> survey.score() != null))
+                .addAttribute("media", transcript.mediaOf(ticket.id().value()))
+                .addAttribute(
+                        "same",
+                        issues.besides(ticket)
+                                .filter(visibility::covers)
+                                .map(other -> ViewerPrivacy.shown(other, user)))
+                .addAttribute("around", around)
+                .addAttribute("phone", around.map(known -> phone(user, ticket, known)))
+                .addAttribute(
+                        "staff",
+                        outlook.flatMapIterable(TicketService.Outlook::people)
+                                .concatWith(handlers)
+                                .distinct())
+                .addAttribute(
+                        "callable",
+                        viewers.filter(member -> !member.id().equals(user.id()))
+                                .map(StaffMember::name)
+                                .distinct())
+                .addAttribute("unheard", handlers.collectList().map(people -> isUnheard(ticket, people)))
+                .addAttribute(
+                        "panels",
+                        Flux.fromIterable(panels)
+                                .filter(panel -> user.isHandler())
+                                .concatMap(panel -> panel.of(ticket)))
+                .addAttribute("actions", outlook.map(ahead -> actions(user, ticket, ahead)))
+                .addAttribute("officeAbove", outlook.map(TicketService.Outlook::officeAbove))
+                .addAttribute("longestWait", routing.longestWait().toDays())
+                .addAttribute("levels", routing.rungs().keySet())
+                .addAttribute("reasons", routing.reasons())
+                .addAttribute("recategorizable", ticket.allows(TicketAction.RECATEGORIZE))
+                .addAttribute("relocatable", ticket.allows(TicketAction.RELOCATE))
+                .addAttribute("categories", corrections.categories())
+                .addAttribute("guesses", corrections.guesses(ticket));
+        return Mono.just(ticket);
+    }
 
     /**
      * What stands around a ticket.
@@ -195,7 +246,14 @@ return Mono.just(ticket); }
     }
 
     private Mono<Around> around(Ticket ticket, StaffUser user, TicketVisibility visibility) {
-        return tasks.of(ticket.id()).collectList().flatMap(parts -> tickets.relatedTo(ticket).filter(visibility::covers).map(other -> ViewerPrivacy.shown(other, user)).collectList().flatMap(related -> tickets.recurrence(ticket).zipWith(phoneContacts.find(ticket.resident()).singleOptional(), (recurrence, caller) -> new Around(parts, related, recurrence, caller.orElse(null)))));
+        return tasks.of(ticket.id()).collectList().flatMap(parts -> tickets.relatedTo(ticket)
+                .filter(visibility::covers)
+                .map(other -> ViewerPrivacy.shown(other, user))
+                .collectList()
+                .flatMap(related -> tickets.recurrence(ticket)
+                        .zipWith(
+                                phoneContacts.find(ticket.resident()).singleOptional(),
+                                (recurrence, caller) -> new Around(parts, related, recurrence, caller.orElse(null)))));
     }
 
     private List<Step> steps(List<TicketEvent> history, Map<StaffId, String> names) {

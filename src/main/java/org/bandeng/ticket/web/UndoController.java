@@ -15,8 +15,8 @@ import org.bandeng.ticket.TicketChangedException;
 import org.bandeng.ticket.TicketCommand;
 import org.bandeng.ticket.TicketEvent;
 import org.bandeng.ticket.TicketRelations;
-import org.bandeng.ticket.TicketService;
 import org.bandeng.ticket.TicketRepository;
+import org.bandeng.ticket.TicketService;
 import org.bandeng.ui.Times;
 import org.bandeng.web.StaffUser;
 import org.springframework.http.HttpStatus;
@@ -53,7 +53,11 @@ class UndoController {
     private final TicketService service;
 
     UndoController(
-            TicketRepository tickets, TicketRelations ties, TicketActions ticketActions, Times times, TicketService service) {
+            TicketRepository tickets,
+            TicketRelations ties,
+            TicketActions ticketActions,
+            Times times,
+            TicketService service) {
         this.tickets = tickets;
         this.ties = ties;
         this.ticketActions = ticketActions;

@@ -1,9 +1,9 @@
 package org.bandeng.topic.chat;
 
-import static org.bandeng.conversation.ChatCommand.Flag.CONFIDENTIAL;
-import static org.bandeng.conversation.ChatCommand.Flag.PICTURES;
-import static org.bandeng.conversation.ChatCommand.Flag.SCANNED;
-import static org.bandeng.conversation.ChatCommand.typed;
+import static org.bandeng.conversation.command.ChatCommand.Flag.CONFIDENTIAL;
+import static org.bandeng.conversation.command.ChatCommand.Flag.PICTURES;
+import static org.bandeng.conversation.command.ChatCommand.Flag.SCANNED;
+import static org.bandeng.conversation.command.ChatCommand.typed;
 import static org.bandeng.topic.Participant.Role.ATTENDEE;
 
 import java.time.Clock;
@@ -20,13 +20,13 @@ import java.util.stream.IntStream;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.Responsibility;
-import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffMember;
-import org.bandeng.conversation.AnswerMatcher;
-import org.bandeng.conversation.ChatCommand;
-import org.bandeng.conversation.ChatCommand.Arguments;
-import org.bandeng.conversation.ChatFeature;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.MessageContext;
+import org.bandeng.conversation.command.AnswerMatcher;
+import org.bandeng.conversation.command.ChatCommand;
+import org.bandeng.conversation.command.ChatCommand.Arguments;
+import org.bandeng.conversation.command.ChatFeature;
 import org.bandeng.data.ValidationException;
 import org.bandeng.notification.Notice;
 import org.bandeng.poll.Poll;

@@ -1,9 +1,9 @@
 package org.bandeng.topic.chat;
 
-import static org.bandeng.conversation.ChatCommand.Flag.CONFIDENTIAL;
-import static org.bandeng.conversation.ChatCommand.Flag.PICTURES;
-import static org.bandeng.conversation.ChatCommand.Flag.SCANNED;
-import static org.bandeng.conversation.ChatCommand.typed;
+import static org.bandeng.conversation.command.ChatCommand.Flag.CONFIDENTIAL;
+import static org.bandeng.conversation.command.ChatCommand.Flag.PICTURES;
+import static org.bandeng.conversation.command.ChatCommand.Flag.SCANNED;
+import static org.bandeng.conversation.command.ChatCommand.typed;
 import static org.bandeng.notification.ChatQuestion.Type.TEXT;
 import static org.bandeng.topic.Participant.Role.MEMBER;
 import static org.bandeng.topic.Participant.Role.PARTY;
@@ -12,10 +12,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
-import org.bandeng.conversation.ChatCommand;
-import org.bandeng.conversation.ChatCommand.Arguments;
-import org.bandeng.conversation.ChatFeature;
 import org.bandeng.conversation.MessageContext;
+import org.bandeng.conversation.command.ChatCommand;
+import org.bandeng.conversation.command.ChatCommand.Arguments;
+import org.bandeng.conversation.command.ChatFeature;
 import org.bandeng.notification.ChatQuestion;
 import org.bandeng.notification.Notice;
 import org.bandeng.notification.NotificationService;

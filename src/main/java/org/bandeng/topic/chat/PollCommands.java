@@ -1,7 +1,7 @@
 package org.bandeng.topic.chat;
 
-import static org.bandeng.conversation.ChatCommand.Flag.CONFIDENTIAL;
-import static org.bandeng.conversation.ChatCommand.typed;
+import static org.bandeng.conversation.command.ChatCommand.Flag.CONFIDENTIAL;
+import static org.bandeng.conversation.command.ChatCommand.typed;
 import static org.bandeng.notification.ChatQuestion.Type.TEXT;
 
 import java.util.List;
@@ -9,11 +9,12 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentRepository;
-import org.bandeng.conversation.ChatCommand;
-import org.bandeng.conversation.ChatCommand.Arguments;
-import org.bandeng.conversation.ChatFeature;
 import org.bandeng.conversation.MessageContext;
+import org.bandeng.conversation.command.ChatCommand;
+import org.bandeng.conversation.command.ChatCommand.Arguments;
+import org.bandeng.conversation.command.ChatFeature;
 import org.bandeng.dialog.AnswerPatterns;
+import org.bandeng.nlu.PersonalData;
 import org.bandeng.notification.ChatQuestion;
 import org.bandeng.notification.Notice;
 import org.bandeng.poll.Poll;
@@ -25,7 +26,6 @@ import org.bandeng.topic.TopicEntry;
 import org.bandeng.topic.TopicNotifications;
 import org.bandeng.topic.TopicRepository;
 import org.bandeng.topic.TopicService;
-import org.bandeng.understanding.PersonalData;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 

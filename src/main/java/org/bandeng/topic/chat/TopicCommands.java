@@ -1,17 +1,17 @@
 package org.bandeng.topic.chat;
 
-import static org.bandeng.conversation.ChatCommand.Flag.CONFIDENTIAL;
-import static org.bandeng.conversation.ChatCommand.typed;
+import static org.bandeng.conversation.command.ChatCommand.Flag.CONFIDENTIAL;
+import static org.bandeng.conversation.command.ChatCommand.typed;
 import static org.bandeng.notification.ChatQuestion.Type.TEXT;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.bandeng.community.Place;
-import org.bandeng.conversation.ChatCommand;
-import org.bandeng.conversation.ChatCommand.Arguments;
-import org.bandeng.conversation.ChatFeature;
 import org.bandeng.conversation.MessageContext;
+import org.bandeng.conversation.command.ChatCommand;
+import org.bandeng.conversation.command.ChatCommand.Arguments;
+import org.bandeng.conversation.command.ChatFeature;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.notification.ChatQuestion;
 import org.bandeng.notification.Notice;

@@ -12,13 +12,13 @@ import java.util.stream.IntStream;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.StaffMember;
+import org.bandeng.nlu.PersonalData;
 import org.bandeng.poll.Poll;
 import org.bandeng.topic.Forum;
 import org.bandeng.topic.Measure;
 import org.bandeng.topic.Topic;
 import org.bandeng.topic.TopicNotifications;
 import org.bandeng.ui.Form;
-import org.bandeng.understanding.PersonalData;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -2,6 +2,7 @@ package org.bandeng.topic.web;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import org.bandeng.nlu.PersonalData;
 import org.bandeng.poll.Poll;
 import org.bandeng.poll.PollRepository;
 import org.bandeng.poll.Tally;
@@ -11,7 +12,6 @@ import org.bandeng.topic.ParticipantRepository;
 import org.bandeng.topic.Topic;
 import org.bandeng.topic.TopicEntry;
 import org.bandeng.topic.TopicRepository;
-import org.bandeng.understanding.PersonalData;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 

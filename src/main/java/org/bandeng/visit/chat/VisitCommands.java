@@ -1,18 +1,18 @@
 package org.bandeng.visit.chat;
 
-import static org.bandeng.conversation.ChatCommand.Flag.CONFIDENTIAL;
-import static org.bandeng.conversation.ChatCommand.Flag.URGENT;
-import static org.bandeng.conversation.ChatCommand.typed;
+import static org.bandeng.conversation.command.ChatCommand.Flag.CONFIDENTIAL;
+import static org.bandeng.conversation.command.ChatCommand.Flag.URGENT;
+import static org.bandeng.conversation.command.ChatCommand.typed;
 
 import java.time.Clock;
 import java.util.List;
 import java.util.stream.Stream;
-import org.bandeng.community.StaffRepository;
 import org.bandeng.community.StaffId;
-import org.bandeng.conversation.ChatCommand;
-import org.bandeng.conversation.ChatCommand.Arguments;
-import org.bandeng.conversation.ChatFeature;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.MessageContext;
+import org.bandeng.conversation.command.ChatCommand;
+import org.bandeng.conversation.command.ChatCommand.Arguments;
+import org.bandeng.conversation.command.ChatFeature;
 import org.bandeng.notification.ChatQuestion;
 import org.bandeng.notification.Notice;
 import org.bandeng.visit.Recipient;

@@ -1,7 +1,7 @@
 package org.bandeng.volunteer.chat;
 
-import static org.bandeng.conversation.ChatCommand.Flag.PICTURES;
-import static org.bandeng.conversation.ChatCommand.typed;
+import static org.bandeng.conversation.command.ChatCommand.Flag.PICTURES;
+import static org.bandeng.conversation.command.ChatCommand.typed;
 import static org.bandeng.notification.ChatQuestion.Type.TEXT;
 import static org.bandeng.volunteer.VolunteerAssignment.Status.ASKED;
 import static org.bandeng.volunteer.VolunteerAssignment.Status.DECLINED;
@@ -13,11 +13,11 @@ import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bandeng.chinese.ChineseNumerals;
-import org.bandeng.conversation.ChatCommand;
-import org.bandeng.conversation.ChatCommand.Arguments;
-import org.bandeng.conversation.ChatFeature;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.Transcript;
+import org.bandeng.conversation.command.ChatCommand;
+import org.bandeng.conversation.command.ChatCommand.Arguments;
+import org.bandeng.conversation.command.ChatFeature;
 import org.bandeng.notification.ChatQuestion;
 import org.bandeng.notification.Notice;
 import org.bandeng.ticket.Ticket;

@@ -32,7 +32,11 @@ class VolunteerController implements TicketPanel {
     private final Times times;
 
     VolunteerController(
-            VolunteerService service, VolunteerRepository volunteers, TicketRepository tickets, Scopes scopes, Times times) {
+            VolunteerService service,
+            VolunteerRepository volunteers,
+            TicketRepository tickets,
+            Scopes scopes,
+            Times times) {
         this.service = service;
         this.volunteers = volunteers;
         this.tickets = tickets;

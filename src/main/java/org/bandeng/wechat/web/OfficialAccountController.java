@@ -1,6 +1,5 @@
 package org.bandeng.wechat.web;
 
-import java.util.Map;
 import org.bandeng.notification.Outbox;
 import org.bandeng.ui.Times;
 import org.bandeng.web.PublicAddress;
@@ -59,16 +58,28 @@ class OfficialAccountController {
     record Event(String kind, String detail, String time) {}
 
     @GetMapping("/inbox/wechat")
-    String page(
-            @AuthenticationPrincipal StaffUser user, @RequestParam(defaultValue = "") String said, Model model) {
+    String page(@AuthenticationPrincipal StaffUser user, @RequestParam(defaultValue = "") String said, Model model) {
         Mono<String> published = menu.isPublished()
                 .map(same -> same ? "yes" : "no")
                 .onErrorResume(problem -> {
                     LOG.warn("The menu could not be looked at", problem);
                     return Mono.just("unknown");
                 });
-        model.addAttribute("user", user).addAttribute("said", said).addAttribute("menu", menu.entries()).addAttribute("published", published).addAttribute("calls", gate.callsToday()).addAttribute("problems", gate.problems()).addAttribute("events", events.latest(EVENTS).map(event -> new Event(event.kind(), event.detail(), times.show(event.at())))).addAttribute("templates", templates.usable()).addAttribute("appId", properties.appId()).addAttribute("safe", !properties.encodingAesKey().isBlank()).addAttribute("address", address.get().orElse(""));
-return "inbox/wechat";
+        model.addAttribute("user", user)
+                .addAttribute("said", said)
+                .addAttribute("menu", menu.entries())
+                .addAttribute("published", published)
+                .addAttribute("calls", gate.callsToday())
+                .addAttribute("problems", gate.problems())
+                .addAttribute(
+                        "events",
+                        events.latest(EVENTS)
+                                .map(event -> new Event(event.kind(), event.detail(), times.show(event.at()))))
+                .addAttribute("templates", templates.usable())
+                .addAttribute("appId", properties.appId())
+                .addAttribute("safe", !properties.encodingAesKey().isBlank())
+                .addAttribute("address", address.get().orElse(""));
+        return "inbox/wechat";
     }
 
     @PostMapping("/inbox/wechat/menu")

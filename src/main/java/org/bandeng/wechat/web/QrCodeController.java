@@ -34,7 +34,8 @@ class QrCodeController {
     private final CommunityProperties community;
     private final WeChatProperties weChat;
 
-    QrCodeController(PlaceRepository places, PlaceQrCodes codes, CommunityProperties community, WeChatProperties weChat) {
+    QrCodeController(
+            PlaceRepository places, PlaceQrCodes codes, CommunityProperties community, WeChatProperties weChat) {
         this.places = places;
         this.codes = codes;
         this.community = community;

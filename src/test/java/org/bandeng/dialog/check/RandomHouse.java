@@ -44,8 +44,7 @@ public final class RandomHouse {
     public record Turned(ConversationState state, List<String> replies) {}
 
     public Turned turn(ConversationState state, Input input, Variables variables, SplittableRandom chance) {
-        HouseRules.Turned turned =
-                HouseRules.turn(scripts, state, input, variables, action -> fate(action, chance));
+        HouseRules.Turned turned = HouseRules.turn(scripts, state, input, variables, action -> fate(action, chance));
         return new Turned(turned.state(), turned.replies());
     }
 

@@ -1,0 +1,99 @@
+package org.bandeng.community.importer;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.apache.commons.compress.archivers.zip.ZipFile;
+import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
+import org.apache.commons.csv.CSVFormat;
+import org.dhatim.fastexcel.reader.ExcelReaderException;
+import org.dhatim.fastexcel.reader.ReadableWorkbook;
+import org.dhatim.fastexcel.reader.Row;
+
+/** A workbook of Excel, whose first sheet counts. It is packed: a small file can hold more than fits into memory, so its size is limited. */
+final class WorkbookFile {
+
+    /** Bytes of all its parts; 50,000 places need less. */
+    private static final long MOST_UNPACKED = 10_000_000;
+
+    /** Characters of the sheet. Many cells can share one long text, which is in the file only once. */
+    private static final long MOST_CHARACTERS = 2_000_000;
+
+    private static final int BUFFER = 8_192;
+
+    private WorkbookFile() {}
+
+    /**
+     * The sheet as CSV. Each row keeps its number, so that a mistake is told where Excel shows it.
+     *
+     * @param name for messages
+     * @throws DirectoryMistakesException if it is too large, or no workbook
+     */
+    static String asCsv(String name, byte[] bytes) {
+        try {
+            if (!isSmall(bytes)) {
+                throw tooLarge(name);
+            }
+            return read(name, bytes);
+        } catch (IOException | ExcelReaderException e) {
+            throw new DirectoryMistakesException(List.of(
+                    DirectoryMistake.of(name, DirectoryMistake.Kind.UNREADABLE, String.valueOf(e.getMessage()))));
+        }
+    }
+
+    private static DirectoryMistakesException tooLarge(String name) {
+        return new DirectoryMistakesException(List.of(DirectoryMistake.of(name, DirectoryMistake.Kind.WORKBOOK)));
+    }
+
+    /** Unpacks all parts without keeping them: what a file says about its own size may be wrong. */
+    private static boolean isSmall(byte[] bytes) throws IOException {
+        long left = MOST_UNPACKED;
+        byte[] buffer = new byte[BUFFER];
+        try (ZipFile zip = ZipFile.builder()
+                .setSeekableByteChannel(new SeekableInMemoryByteChannel(bytes))
+                .get()) {
+            for (ZipArchiveEntry part : Collections.list(zip.getEntries())) {
+                try (InputStream unpacked = zip.getInputStream(part)) {
+                    for (int read = unpacked.read(buffer); read >= 0 && left >= 0; read = unpacked.read(buffer)) {
+                        left -= read;
+                    }
+                }
+            }
+        }
+        return left >= 0;
+    }
+
+    private static String read(String name, byte[] bytes) throws IOException {
+        StringBuilder text = new StringBuilder();
+        try (ReadableWorkbook workbook = new ReadableWorkbook(new ByteArrayInputStream(bytes));
+                Stream<Row> rows = workbook.getFirstSheet().openStream()) {
+            int line = 1;
+            int columns = 0;
+            for (Row row : (Iterable<Row>) rows::iterator) {
+                columns = Math.max(columns, line == 1 ? row.getCellCount() : 0);
+                for (; line < row.getRowNum(); line++) {
+                    append(text, Collections.nCopies(columns, ""), name);
+                }
+                List<String> cells = IntStream.range(0, columns)
+                        .mapToObj(column -> column < row.getCellCount() ? row.getCellText(column) : "")
+                        .toList();
+                append(text, cells, name);
+                line++;
+            }
+            return text.toString();
+        }
+    }
+
+    private static void append(StringBuilder text, List<String> cells, String name) {
+        long length = cells.stream().mapToLong(cell -> cell.length() + 1L).sum();
+        if (text.length() + length > MOST_CHARACTERS) {
+            throw tooLarge(name);
+        }
+        text.append(CSVFormat.RFC4180.format(cells.toArray())).append('\n');
+    }
+}

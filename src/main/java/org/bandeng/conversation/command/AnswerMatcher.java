@@ -1,0 +1,325 @@
+package org.bandeng.conversation.command;
+
+import java.text.Normalizer;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.bandeng.dialog.AnswerPatterns;
+import org.bandeng.dialog.Rating;
+import org.bandeng.notification.ChatQuestion;
+
+/**
+ * Reads typed words as the answer to a question with options: a number, or an option in the resident's own words.
+ * Every character must be explained by the option, so 充电桩坏了 is no vote for 改成充电桩. Pure.
+ */
+public record AnswerMatcher(ChatQuestion question, Recency recency) {
+
+    /** How recent the question is. The older it is, the clearer an answer must be. */
+    enum Recency {
+        /** Nothing was said since. 行 and 不用了 answer it. */
+        ADJACENT,
+        /** Nothing was asked since. A number and 同意 answer it. */
+        LAST,
+        /** Only words that name an option answer it. */
+        EARLIER
+    }
+    /**
+     * An answer.
+     *
+     * @param value as in {@link ChatCommand.Arguments}; empty: the words are meant as an answer, but it is not clear which
+     */
+    record Match(String value, String comment) {}
+
+    private static final int LONGEST_ANSWER = 60;
+    private static final String NUMERALS = "一二三四五六七八九";
+    private static final Pattern PAUSE = Pattern.compile("[,，。.!！;；:：~\\s]+");
+    private static final Pattern ASKS = Pattern.compile("[?？吗]|什么|怎么|多少|为啥|哪|几点|(.)不\\1");
+    private static final Pattern NUMBER = Pattern.compile("(?:方案|选项|第){0,2}([1-9一二三四五六七八九])[个项号条种]?(?:方案|选项)?");
+    private static final Pattern ADDRESS_GOES_ON = Pattern.compile("[0-9号栋幢楼层室点]|单元");
+    private static final Pattern STANCE = Pattern.compile("同意|赞成|赞同|支持|反对");
+    private static final Pattern AGREES = Pattern.compile("没有?(?:啥|什么)?意见|不反对|没有?异议");
+    private static final Pattern NEGATION = Pattern.compile("[不别没甭]|反对");
+    private static final Pattern NEGATIVE_OPTION = Pattern.compile("^(?:这次|暂时?|[先都还我也])?(?:[不别没]|反对)|不了$");
+    private static final Pattern SHORT_REPLY =
+            Pattern.compile("(?:不?(?:好|行|可以|要|用|是|对|能)|不|ok|嗯|没问题|没有|算|取消){1,3}[的啊呀吧了嘞]?");
+    private static final Pattern OPINION = Pattern.compile("我.{0,2}(?:选|投(?!诉)|觉得|倾向)|最好|比较好|第[一二三四1-4][个项种]");
+    private static final Pattern FILLER = Pattern.compile(
+            "给我?(?:[爸妈]|老伴)报?个?|有空|有时间|换到|给我报个名|弄个|加上|再加个?|能来|把|换成|我来|^是|我们?家?|俺们?家?|咱们?|觉得|认为|还是|那就|当然|肯定|坚决|完全|非常|举双手|双手|比较|最好|挺好|建议|希望|应该|愿意|可以|方案|合适|方便|一票|改成|改为|改选|改投|选择|投给|[这那]个|报名|参加|预约|[装放建设安]在|谢谢|[选投报要想就也都很早该好行在用的了吧啊呀哈呗嘛哦啦嗯]");
+    private static final Pattern CHOOSES = Pattern.compile("^(?:我?[选就]|还是)|(?:吧|可以|有空)$");
+    private static final Pattern CONDITION = Pattern.compile("如果|要是|只要|的话|除非|说|可以");
+    private static final Pattern HESITATES = Pattern.compile(
+            "都(?:行|可以|不?要)|或者|随[便大]|不一定|想想|算了|撤回|取消|[发选说投]错|再加|前.个|最后一|同[意义]|赞成|反对|票|投的|参加|去不成|算我|报[上名]|没空|不[去装]|我[来去捐]|早该|^[A-Da-d]$|^[1-9]到[1-9]|周[一二三四五六日末]");
+    private static final Pattern ALL = Pattern.compile("其[他它余]|别的|剩下|[两二三四五六七八九2-9][个项条样件](?=都|全)|全部|所有|全");
+    private static final Pattern VERDICT = Pattern.compile("(?:不太?)?(?:同意|赞成|赞同|支持|需?要|可以|行|选)|反对|不用|算了|没必要|免了");
+
+    /** Returns the number of the one option that words name; 0 if they name none. */
+    public static int optionOf(ChatQuestion question, String words) {
+        return new AnswerMatcher(question, Recency.ADJACENT)
+                .single(plain(words))
+                .map(Integer::parseInt)
+                .orElse(0);
+    }
+
+    /** Whether words share a word of two characters with the options or the subject of a question. */
+    static boolean mentions(ChatQuestion question, String text) {
+        String words = plain(text).replaceAll("小区|社区|是否|什么|怎么|我们|[0-9]+号?楼?", " ");
+        String asked = question.context()
+                + question.options().stream().map(ChatQuestion.Option::caption).toList();
+        return !question.context().isEmpty() && has(STANCE, words) && takesStance(question)
+                || !question.options().isEmpty()
+                        && !question.context().isEmpty()
+                        && IntStream.range(1, words.length())
+                                .mapToObj(i -> words.substring(i - 1, i + 1))
+                                .anyMatch(pair -> !pair.contains(" ") && asked.contains(pair));
+    }
+
+    /** Whether words sound like a choice that is open or taken back. */
+    static boolean hesitates(ChatQuestion question, String text) {
+        return !question.options().isEmpty() && has(HESITATES, plain(text));
+    }
+
+    static boolean asks(String text) {
+        return has(ASKS, text);
+    }
+
+    /** Whether 同意 or 反对 is among the options. */
+    static boolean takesStance(ChatQuestion question) {
+        return question.options().stream().anyMatch(option -> has(STANCE, option.caption()));
+    }
+
+    /** Whether words are the number or a wording of the first option, with nothing but courtesy beside it. */
+    static boolean isExactlyFirst(ChatQuestion question, String text) {
+        String words = plain(text).replaceAll("^(?:好的?)?(?:我们?)?也?|谢谢$", "");
+        return words.equals("1")
+                || question.options().get(0).wordings().stream()
+                        .anyMatch(each -> plain(each).equals(words));
+    }
+
+    Optional<Match> match(String text) {
+        if (question.type() == ChatQuestion.Type.RATING) {
+            return Rating.read(text).stream()
+                    .filter(score -> recency != Recency.EARLIER
+                            && (recency == Recency.ADJACENT || text.matches("(?s).*[\\p{Nd}分星意].*")))
+                    .mapToObj(score -> new Match(String.valueOf(score), Rating.remark(text)))
+                    .findFirst();
+        }
+        if (recency == Recency.ADJACENT && !question.context().isEmpty() && !has(ASKS, text)) {
+            if (question.followUp() && text.matches(".{0,4}(?:取消|撤回)[吧了]?(?:[,，].*)?")) {
+                return Optional.of(new Match("0", ""));
+            }
+            if (names("捐") && !has(NEGATION, text) && text.matches(".*(?:捐|[0-9一两三四五六七八九十几有]件(?!事)).*")) {
+                return Optional.of(new Match("1", text));
+            }
+        }
+        return valueOf(text)
+                .map(value -> new Match(value, ""))
+                .or(() -> withComment(text))
+                .or(() -> Optional.of(new Match("", "")).filter(unclear -> isAttempt(plain(text))));
+    }
+    /** 不同意，晚上太吵 and 晚上太黑了，同意装. */
+    private Optional<Match> withComment(String text) {
+        List<MatchResult> pauses = PAUSE.matcher(text).results().limit(8).toList();
+        for (int i = pauses.size() - 1; i >= 0; i--) {
+            String before = text.substring(0, pauses.get(i).start());
+            String after = text.substring(pauses.get(i).end());
+            Optional<Match> match = commented(before, after).or(() -> commented(after, before)
+                    .filter(found -> has(STANCE, after) || has(CHOOSES, after) && !has(CONDITION, before)));
+            if (match.isPresent()) {
+                return match;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Match> commented(String answer, String comment) {
+        // 南门 路灯坏了 and 1 号楼漏水 are reports. In 同意，但是反对收费 the comment may turn the answer round.
+        boolean phrase = only(option ->
+                        option.wordings().size() > 1 && option.wordings().contains(answer))
+                .isPresent();
+        boolean report = !has(STANCE, answer)
+                && !phrase
+                && (AnswerPatterns.namesTrouble(comment)
+                                && !answer.matches("我?选.+")
+                                && !(recency == Recency.ADJACENT && answer.matches("[1-9]") && !question.followUp())
+                        || ADDRESS_GOES_ON.matcher(comment).lookingAt()
+                                && NUMBER.matcher(answer).matches());
+        boolean goesOn = question.type() == ChatQuestion.Type.MULTIPLE_CHOICE && has(NEGATION, comment);
+        return (report || goesOn) && !comment.matches("(?:另外|对了|顺便).*")
+                        || has(STANCE, comment)
+                        || SHORT_REPLY.matcher(plain(answer)).matches()
+                ? Optional.empty()
+                : valueOf(answer).map(value -> new Match(value, comment));
+    }
+
+    private boolean isAttempt(String words) {
+        return !question.followUp()
+                && recency != Recency.EARLIER
+                && !has(ASKS, words)
+                && !AnswerPatterns.namesTrouble(words)
+                && (NUMBER.matcher(words).matches()
+                        || has(STANCE, words) && words.length() <= 4
+                        || recency == Recency.ADJACENT
+                                && (has(STANCE, words)
+                                        || has(OPINION, words)
+                                        || SHORT_REPLY.matcher(words).matches()));
+    }
+
+    private Optional<String> valueOf(String text) {
+        String words = plain(text);
+        if (words.isEmpty()
+                || words.length() > LONGEST_ANSWER
+                || has(ASKS, text)
+                || SHORT_REPLY.matcher(words).matches() && recency != Recency.ADJACENT) {
+            return Optional.empty();
+        }
+        Optional<String> exact = only(option ->
+                option.wordings().stream().anyMatch(each -> plain(each).equals(words)));
+        if (recency == Recency.EARLIER) {
+            return exact.filter(value -> words.length() > 3).or(() -> inOwnWords(words)
+                    .filter(value -> has(STANCE, words) && !core(words).isEmpty()));
+        }
+        if (question.followUp() && SHORT_REPLY.matcher(words).matches()) {
+            return exact;
+        }
+        // The value 0 chooses nothing.
+        return exact.or(() -> Optional.of("0")
+                        .filter(none ->
+                                question.context().length() > 0 && core(words).equals("弃权")))
+                .or(() -> question.type() == ChatQuestion.Type.MULTIPLE_CHOICE ? several(text) : single(words));
+    }
+
+    private Optional<String> single(String words) {
+        Matcher number = NUMBER.matcher(core(words));
+        return number.matches() && !has(NEGATION, words) ? byNumber(number.group(1)) : inOwnWords(words);
+    }
+
+    private Optional<String> byNumber(String digit) {
+        int index = Math.max(NUMERALS.indexOf(digit), "123456789".indexOf(digit));
+        return question.options().stream().skip(index).findFirst().map(ChatQuestion.Option::value);
+    }
+
+    private Optional<String> inOwnWords(String words) {
+        long negations = NEGATION.matcher(words).results().count();
+        String core = core(words);
+        Predicate<ChatQuestion.Option> sameSide = option ->
+                negations == (isNegative(option) ? 1 : 0) && !option.caption().matches("弃权|无所谓|都行");
+        boolean yesOrNo = question.options().stream().anyMatch(AnswerMatcher::isNegative);
+        if (core.isEmpty()) {
+            // 好的 may only say that the message has arrived.
+            boolean decided = has(STANCE, words)
+                    || words.matches(".*(?:报名|参加).*") && names("报名参加")
+                    || recency == Recency.ADJACENT && words.matches(".*(?:可以|行|愿意|要|不).*");
+            return yesOrNo && decided ? only(sameSide) : Optional.empty();
+        }
+        if (core.length() == 1 && !has(STANCE, words) && recency != Recency.ADJACENT) {
+            return Optional.empty();
+        }
+        return only(sameSide.and(option -> option.wordings().stream()
+                        .limit(core.length() == 1 ? 1 : Long.MAX_VALUE)
+                        .anyMatch(each -> covers(each, core))))
+                .or(() -> only(sameSide.and(option ->
+                        yesOrNo && has(STANCE, words) && covers(option.caption() + question.context(), core))));
+    }
+
+    private boolean names(String words) {
+        return question.options().stream().anyMatch(option -> covers(String.join("", option.wordings()), words));
+    }
+    /** 1、2、4; 都同意; 除了补绿都赞成; 3反对，其他同意. */
+    private Optional<String> several(String text) {
+        String narrow = AGREES.matcher(Normalizer.normalize(text, Normalizer.Form.NFKC))
+                .replaceAll("同意")
+                .replace("去掉", "不要");
+        Matcher except = Pattern.compile("除了(.+?)(?:以?外)?[, ]?((?:其|别的|都).*)").matcher(narrow);
+        String clauses = except.matches()
+                ? except.group(1)
+                        + (has(VERDICT, except.group(1))
+                                ? ","
+                                : has(NEGATION, except.group(2).replace("别的", "")) ? "同意," : "反对,")
+                        + except.group(2)
+                : narrow;
+        Map<String, Boolean> verdicts = new TreeMap<>();
+        for (String clause : clauses(clauses)) {
+            String named = ALL.matcher(clause).replaceAll("");
+            boolean approves = !has(NEGATION, named) && !named.matches(".*[算免]了.*");
+            List<String> items = Stream.of(VERDICT.matcher(named)
+                            .replaceAll("")
+                            .split("[、,和跟与只 ]|还有|(?<=[1-9一二三四五六七八九个项])(?=[1-9一二三四五六七八九第])"))
+                    .map(AnswerMatcher::plain)
+                    .filter(item -> !core(item).isEmpty())
+                    .toList();
+            List<String> values =
+                    items.stream().flatMap(item -> single(item).stream()).toList();
+            if (values.size() < items.size() || items.isEmpty() && !has(VERDICT, clause)) {
+                return Optional.empty();
+            }
+            values.forEach(value -> verdicts.put(value, approves));
+            if (items.isEmpty() || clause.contains("只")) {
+                question.options().forEach(option -> verdicts.putIfAbsent(option.value(), items.isEmpty() == approves));
+            }
+        }
+        return Optional.of(verdicts.entrySet().stream()
+                        .map(each -> (each.getValue() ? "" : "-") + each.getKey())
+                        .collect(Collectors.joining(",")))
+                .filter(value -> !value.isEmpty());
+    }
+    /** Splits where a verdict ends, or where it begins if the resident puts verdicts first. */
+    private static List<String> clauses(String text) {
+        return Stream.of(text.split("(?<![1-9]),|,(?![1-9])|[;。!]"))
+                .flatMap(part -> {
+                    Matcher verdict = VERDICT.matcher(part);
+                    boolean leading =
+                            verdict.find() && part.substring(0, verdict.start()).matches("[我们家只就 ]*");
+                    // In 门禁不用换 the verdict stands inside its option.
+                    if (VERDICT.matcher(part).results().count() == 1 && !leading) {
+                        return Stream.of(part);
+                    }
+                    return Stream.of(verdict.replaceAll(leading ? "\n$0" : "$0\n")
+                            .replace("只\n", "只")
+                            .split("\n"));
+                })
+                .filter(clause -> has(VERDICT, clause) || !core(plain(clause)).isEmpty())
+                .toList();
+    }
+
+    private Optional<String> only(Predicate<ChatQuestion.Option> fits) {
+        List<ChatQuestion.Option> found =
+                question.options().stream().filter(fits).toList();
+        return found.size() == 1 ? Optional.of(found.get(0).value()) : Optional.empty();
+    }
+
+    private static boolean isNegative(ChatQuestion.Option option) {
+        return has(NEGATIVE_OPTION, option.caption());
+    }
+
+    private static boolean covers(String text, String words) {
+        String plain = plain(text);
+        return words.chars().allMatch(sign -> plain.indexOf(sign) >= 0);
+    }
+    /** What the words are about, without what the resident thinks of it. */
+    private static String core(String words) {
+        return NEGATION.matcher(
+                        FILLER.matcher(STANCE.matcher(words).replaceAll("")).replaceAll(""))
+                .replaceAll("");
+    }
+
+    private static String plain(String text) {
+        return AGREES.matcher(AnswerPatterns.plain(text))
+                .replaceAll("同意")
+                .replace("去掉", "不要")
+                .replace("星期", "周")
+                .replace("礼拜", "周")
+                .replace("周天", "周日");
+    }
+
+    private static boolean has(Pattern pattern, String words) {
+        return pattern.matcher(words).find();
+    }
+}

@@ -1,0 +1,67 @@
+package org.bandeng.conversation.command;
+
+import java.time.Clock;
+import java.time.Instant;
+import org.bandeng.conversation.MessageContext;
+import org.bandeng.data.Sql;
+import org.bandeng.notification.ChatQuestion;
+import org.springframework.stereotype.Repository;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Stores the questions of features with the message that asked them. A reply's question is stored with the resident's message. */
+@Repository
+class ChatQuestionRepository {
+
+    private final Sql sql;
+    private final JsonMapper json;
+    private final Clock clock;
+
+    ChatQuestionRepository(Sql sql, JsonMapper json, Clock clock) {
+        this.sql = sql;
+        this.json = json;
+        this.clock = clock;
+    }
+
+    /**
+     * A question that has reached the resident.
+     *
+     * @param adjacent whether nothing was said since
+     */
+    record Asked(long messageId, ChatQuestion question, Instant at, boolean adjacent) {}
+
+    private record Row(long id, String question, Instant at, boolean adjacent) {}
+    /** Returns the open questions, latest first. */
+    Flux<Asked> open(MessageContext context) {
+        if (!context.subjects().questionUntil().isAfter(clock.instant())) {
+            return Flux.empty();
+        }
+        return sql.query(Row.class, """
+                select m.id, m.question, coalesce(d.sent_at, m.created_at) as at, not exists (
+                    select 1 from message later where later.resident_id = $1 and later.id > m.id and later.id <> $2
+                        and later.created_at >= coalesce(d.sent_at, m.created_at) and later.kind not in ('report', 'event')
+                        and later.reply_to is distinct from m.id) as adjacent
+                from message m left join delivery d on d.message_id = m.id
+                where m.resident_id = $1 and m.question_until > $3 and (m.direction = 'in'
+                    or d.status in ('sending', 'sent', 'unconfirmed') or m.question ->> 'type' = 'DICTATION')
+                order by at desc, m.id desc""", context.resident().id(), context.messageId(), clock.instant())
+                .map(row -> new Asked(row.id, json.readValue(row.question, ChatQuestion.class), row.at, row.adjacent))
+                .filter(asked -> asked.adjacent || !asked.question.followUp());
+    }
+
+    Mono<Void> add(MessageContext context, ChatQuestion question) {
+        return close(context, question.command(), question.subject())
+                .then(sql.execute(
+                        "update message set question = $2::jsonb, question_until = $3 where id = $1",
+                        context.messageId(),
+                        json.writeValueAsString(question),
+                        clock.instant().plus(question.lifetime())));
+    }
+    /** Closes a question, and all follow-up questions. */
+    Mono<Void> close(MessageContext context, String command, long subject) {
+        return sql.execute("""
+                update message set question = null, question_until = null where resident_id = $1 and question_until is not null and id < $4
+                    and (question ->> 'command' = $2 and (question -> 'subject')::bigint = $3 or (question -> 'followUp')::boolean)""", context.resident().id(), command, subject, context.messageId());
+    }
+}

@@ -1,0 +1,193 @@
+package org.bandeng.conversation.history;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bandeng.data.Sql;
+import org.bandeng.dialog.ConversationState;
+import org.bandeng.dialog.Result;
+import org.bandeng.dialog.json.DialogJson;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.r2dbc.core.DatabaseClient;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Repository;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+import tools.jackson.core.JacksonException;
+
+/** Conversations as they were, turn by turn: for trying out drafts, for stories, and for figures about dialogs. */
+@Repository
+public class DialogHistory {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DialogHistory.class);
+
+    /** For how long they are kept: twice what pages look back. */
+    public static final Duration KEPT = Duration.ofDays(60);
+
+    private final DatabaseClient database;
+    private final Clock clock;
+    private final Sql sql;
+
+    DialogHistory(DatabaseClient database, Clock clock, Sql sql) {
+        this.database = database;
+        this.clock = clock;
+        this.sql = sql;
+    }
+
+    /**
+     * A turn as it was.
+     *
+     * @param first whether nothing was under way before it
+     * @param played what the engine was given
+     * @param deeds what was done outside, by the names of the effects; the outcomes are among the inputs, in the same order
+     * @param dialog the dialog that it was about
+     * @param trace what was understood and why, as JSON
+     */
+    public record Turn(
+            long resident,
+            boolean first,
+            DialogJson.Played played,
+            List<String> deeds,
+            String dialog,
+            String trace,
+            ConversationState state) {}
+
+    /** What is older tells nobody anything any more, and is forgotten. */
+    @Scheduled(fixedDelay = 6 * 60 * 60 * 1_000L, initialDelay = 60_000)
+    Mono<Void> forgetOld() {
+        return database.sql("delete from dialog_turn where at < :until")
+                .bind("until", Instant.now(clock).minus(KEPT))
+                .then()
+                .onErrorResume(problem -> {
+                    LOG.warn("Old turns could not be forgotten yet, trying again", problem);
+                    return Mono.empty();
+                });
+    }
+
+    /** The turns since some moment, each resident's together and in order; the latest residents first, {@code limit} of them. */
+    public Flux<Turn> since(Instant since, int limit) {
+        return database.sql("""
+                        select t.* from dialog_turn t join (
+                            select resident_id, max(id) as latest from dialog_turn where at >= :since
+                            group by resident_id order by latest desc limit :limit) r on r.resident_id = t.resident_id
+                        where t.at >= :since order by r.latest desc, t.id""")
+                .bind("since", since)
+                .bind("limit", limit)
+                .map(DialogHistory::row)
+                .all()
+                .publishOn(Schedulers.boundedElastic())
+                .flatMapSequential(row -> Mono.justOrEmpty(turn(row)));
+    }
+
+    /** The turns of the resident's last conversation, in order. */
+    public Flux<Turn> lastOf(String openId) {
+        return database.sql("""
+                        select t.* from dialog_turn t join resident r on r.id = t.resident_id
+                        where r.open_id = :open_id and t.id >= (
+                            select max(id) from dialog_turn where resident_id = r.id and first) order by t.id""")
+                .bind("open_id", openId)
+                .map(DialogHistory::row)
+                .all()
+                .publishOn(Schedulers.boundedElastic())
+                .flatMapSequential(row -> Mono.justOrEmpty(turn(row)));
+    }
+
+    private record Row(
+            long resident,
+            boolean first,
+            String inputs,
+            List<String> deeds,
+            String dialog,
+            String trace,
+            String state) {}
+
+    private static Row row(io.r2dbc.spi.Readable row) {
+        String[] deeds = row.get("deeds", String[].class);
+        return new Row(
+                row.get("resident_id", Long.class),
+                row.get("first", Boolean.class),
+                row.get("inputs", String.class),
+                deeds == null ? List.of() : List.of(deeds),
+                row.get("dialog", String.class),
+                row.get("trace", String.class),
+                row.get("state", String.class));
+    }
+
+    /** Empty for a turn that was written in a form that is no longer read. */
+    private static Optional<Turn> turn(Row row) {
+        try {
+            return Optional.of(new Turn(
+                    row.resident(),
+                    row.first(),
+                    DialogJson.played(row.inputs()),
+                    row.deeds(),
+                    row.dialog(),
+                    row.trace(),
+                    DialogJson.state(row.state())));
+        } catch (JacksonException outdated) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * To how many residents something happened at a question.
+     *
+     * @param step the slot that is asked for
+     * @param what {@code asked}, {@code answered}, {@code corrected}, {@code waiting} (now), or how it ended there: {@code person}, {@code cancelled}, {@code put-by}
+     */
+    public record Count(String dialog, String step, String what, long times) {}
+
+    /** What happened at the questions of all dialogs since some moment. */
+    public Flux<Count> counts(Instant since) {
+        return sql.query(Count.class, """
+                select dialog, step, what, count(distinct resident_id) as times from (
+                    select resident_id, dialog, step, 'asked' as what from dialog_turn where at >= $1
+                    union all select resident_id, dialog_before, step_before, ending from dialog_turn where at >= $1 and ending in ('person', 'cancelled', 'put-by')
+                    union all select resident_id, dialog_before, slot, case why when $2 then 'corrected' else 'answered' end
+                        from dialog_turn, jsonb_to_recordset(trace) note (what text, why text), split_part(what, ' = ', 1) slot
+                        where at >= $1 and (why = $2 or slot = step_before and why <> $3 and what not like '%∅')
+                    union all select w.resident_id, t.dialog, t.step, 'waiting' from conversation_wait w,
+                        lateral (select dialog, step from dialog_turn where resident_id = w.resident_id order by id desc limit 1) t) events
+                where step <> '' group by dialog, step, what""", since, Result.Note.CORRECTED, Result.Note.MISSED);
+    }
+
+    /** Words that were not understood; {@code dialog} and {@code step} are empty if they began a conversation. */
+    public record Miss(String dialog, String step, String words, long times) {}
+
+    /** Returns missed answers, and first words that only a catch-all script took; the 500 most frequent. */
+    public Flux<Miss> misses(Instant since, List<String> catchAll) {
+        return sql.query(Miss.class, """
+                select dialog_before as dialog, step_before as step, m.content as words, count(*) as times from dialog_turn t join message m on m.id = t.message_id
+                where t.at >= $1 and m.kind in ('text', 'voice') and length(m.content) between 2 and 100 and (t.first and t.dialog = any($2)
+                    or exists (select from jsonb_to_recordset(trace) note (what text, why text) where why = $3 or t.first and substr(what, 3) = any($2)))
+                group by 1, 2, 3 order by times desc, max(t.id) desc limit 500""", since, catchAll, Result.Note.MISSED);
+    }
+
+    /** How many conversations ended in each dialog since some moment, and how: {@code done}, {@code person}, {@code cancelled}, {@code put-by}. */
+    public Mono<Map<String, Map<String, Long>>> endings(Instant since) {
+        return database.sql("""
+                        select case when ending = 'done' or dialog_before = '' then dialog else dialog_before end as dialog, ending,
+                            count(*) as times
+                        from dialog_turn where at >= :since and ending <> '' group by 1, 2""")
+                .bind("since", since)
+                .map(row -> new Count(
+                        row.get("dialog", String.class),
+                        "",
+                        row.get("ending", String.class),
+                        row.get("times", Long.class)))
+                .all()
+                .collectMultimap(Count::dialog)
+                .map(all -> {
+                    Map<String, Map<String, Long>> byDialog = new java.util.HashMap<>();
+                    all.forEach((dialog, counts) ->
+                            counts.forEach(count -> byDialog.computeIfAbsent(dialog, key -> new java.util.HashMap<>())
+                                    .put(count.what(), count.times())));
+                    return byDialog;
+                });
+    }
+}

@@ -1,0 +1,111 @@
+package org.bandeng.conversation.history;
+
+import com.fasterxml.jackson.annotation.JsonRawValue;
+import java.util.List;
+import org.bandeng.conversation.MessageContext;
+import org.bandeng.dialog.ConversationState;
+import org.bandeng.dialog.DialogAction;
+import org.bandeng.dialog.DialogFrame;
+import org.bandeng.dialog.Input;
+import org.bandeng.dialog.Result;
+import org.bandeng.dialog.Step;
+import org.bandeng.dialog.Variables;
+import org.bandeng.dialog.json.DialogJson;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.annotation.JsonNaming;
+
+/**
+ * What the engine was given in a turn and what it made of it: for replay, for pictures of dialogs and for their authors. A row of the table
+ * {@code dialog_turn}, where each part is explained.
+ */
+@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
+public record DialogTurn(
+        boolean first,
+        @JsonRawValue String inputs,
+        String dialog,
+        String revision,
+        String step,
+        String dialogBefore,
+        String stepBefore,
+        String ending,
+        List<String> deeds,
+        @JsonRawValue String trace,
+        @JsonRawValue String state) {
+
+    /**
+     * What the engine ran.
+     *
+     * @param inputs what it was given, with the outcomes of its effects
+     * @param done the effects, in order
+     * @param steps as {@code dialog:index}
+     * @param after where the conversation stands
+     */
+    public record Run(
+            List<Input> inputs,
+            Variables facts,
+            List<DialogAction> done,
+            List<Result.Note> notes,
+            List<String> steps,
+            ConversationState after) {}
+
+    public static DialogTurn of(MessageContext context, Run run) {
+        DialogFrame top = run.after().top();
+        DialogFrame before = context.talk().top();
+        return new DialogTurn(
+                context.talk().stack().isEmpty(),
+                DialogJson.write(new DialogJson.Played(run.inputs(), run.facts())),
+                top == null ? lastOf(run) : top.dialog(),
+                top == null ? "" : top.revision(),
+                waiting(context, top),
+                before == null ? "" : before.dialog(),
+                waiting(context, before),
+                ending(context, run),
+                run.done().stream().map(each -> each.getClass().getSimpleName()).toList(),
+                DialogJson.write(run.notes()),
+                DialogJson.write(run.after()));
+    }
+
+    private static String waiting(MessageContext context, @Nullable DialogFrame top) {
+        return top == null
+                ? ""
+                : context.release()
+                        .scripts()
+                        .of(top)
+                        .map(script -> script.nameOf(top.at()))
+                        .orElse("");
+    }
+
+    private static String lastOf(Run run) {
+        return run.steps().isEmpty() ? "" : dialogOf(run.steps().get(run.steps().size() - 1));
+    }
+
+    private static String dialogOf(String step) {
+        return step.substring(0, step.indexOf(':'));
+    }
+
+    private static String ending(MessageContext context, Run run) {
+        if (run.done().stream().anyMatch(DialogAction.HandOver.class::isInstance)) {
+            return "person";
+        }
+        if (context.isInDialog() && run.steps().stream().anyMatch(step -> isCancel(context, step))) {
+            return "cancelled";
+        }
+        boolean putBy = run.after().drafts().size() > context.talk().drafts().size();
+        if (putBy && run.after().top() == null) {
+            return "put-by";
+        }
+        return run.after().top() == null ? "done" : "";
+    }
+
+    private static boolean isCancel(MessageContext context, String ran) {
+        int at = Integer.parseInt(ran.substring(ran.indexOf(':') + 1));
+        return context.release()
+                .scripts()
+                .named(dialogOf(ran))
+                .filter(script -> at < script.steps().size())
+                .map(script -> script.steps().get(at))
+                .filter(Step.Cancel.class::isInstance)
+                .isPresent();
+    }
+}

@@ -1,0 +1,7 @@
+/** Records what the engine did in each turn, for replay and for the figures of scripts. */
+@NamedInterface("history")
+@NullMarked
+package org.bandeng.conversation.history;
+
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.NamedInterface;

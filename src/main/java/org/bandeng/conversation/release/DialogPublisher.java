@@ -1,0 +1,353 @@
+package org.bandeng.conversation.release;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Semaphore;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bandeng.community.StaffId;
+import org.bandeng.data.DueJob;
+import org.bandeng.dialog.Script;
+import org.bandeng.dialog.check.Checker;
+import org.bandeng.dialog.yaml.DialogFiles;
+import org.bandeng.yaml.Problem;
+import org.bandeng.yaml.ProblemsException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
+import reactor.core.scheduler.Schedulers;
+
+/**
+ * Publishes dialogs: what is saved in the folder, and what is written on a page. Each release is checked first; a bad one is
+ * refused, and residents go on with the last good one.
+ */
+@Component
+public class DialogPublisher {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DialogPublisher.class);
+
+    /** No conversation is older: its state is gone from Redis before that. */
+    private static final Duration CONVERSATIONS_LAST = Duration.ofDays(14);
+
+    private final PublishedDialogs dialogs;
+    private final DialogVersions versions;
+    private final LearnedExamplesSource staffCorrections;
+    private final Clock clock;
+    private static final Pattern MENU_CLICK = Pattern.compile("click: *+[\"']?([^\\n,}#\"']+)");
+
+    /** Drafts are walked and trained one at a time, so that authors leave a core to the residents. */
+    private static final Scheduler DRAFTS = Schedulers.newBoundedElastic(1, 100, "drafts", 60, true);
+
+    /** One release is made of the other, so one at a time. */
+    private final Semaphore turn = new Semaphore(1);
+
+    private volatile Map<String, FileTime> seen = Map.of();
+
+    DialogPublisher(
+            PublishedDialogs dialogs,
+            DialogVersions versions,
+            LearnedExamplesSource staffCorrections,
+            DialogProperties properties,
+            Clock clock) {
+        this.dialogs = dialogs;
+        this.versions = versions;
+        this.staffCorrections = staffCorrections;
+        this.clock = clock;
+    }
+
+    /** Keeps what is published now, and makes known again what conversations from before the start may run in. */
+    @EventListener(ApplicationReadyEvent.class)
+    void begin() {
+        DialogFiles.misnamed(dialogs.folder()).forEach(problem -> LOG.warn("{}", problem));
+        Map<String, FileTime> stamps = stamps();
+        seen = folderIsPublished() ? stamps : Map.of();
+        keep(dialogs.release().texts(), null, "")
+                .flatMap(kept -> versions.since(Instant.now(clock).minus(CONVERSATIONS_LAST))
+                        .publishOn(Schedulers.boundedElastic())
+                        .flatMap(version -> Mono.justOrEmpty(script(version)))
+                        .collectList()
+                        .publishOn(Schedulers.boundedElastic())
+                        .doOnNext(dialogs::remember)
+                        .thenReturn(kept))
+                // What was published before was walked then.
+                .filter(kept ->
+                        kept > 0 && !ShippedDialogs.areAll(dialogs.release().texts()))
+                .flatMap(kept -> Mono.fromRunnable(this::walkWhatRuns).subscribeOn(Schedulers.boundedElastic()))
+                .subscribe(done -> {}, problem -> LOG.error("The versions of the dialogs could not be kept", problem));
+    }
+
+    private boolean folderIsPublished() {
+        try {
+            return dialogs.release().texts().equals(DialogFiles.texts(dialogs.folder()));
+        } catch (ProblemsException broken) {
+            return false;
+        }
+    }
+
+    /** At the very first start there is nothing to go back to: what a walk finds wrong is told, and residents meet it all the same. */
+    private void walkWhatRuns() {
+        List<Problem> problems = Checker.check(dialogs.scripts()).problems();
+        problems.forEach(problem -> LOG.error("Residents meet a script with a mistake: {}", problem));
+    }
+
+    private java.util.Optional<Script> script(DialogVersions.Version version) {
+        boolean present = version.content().equals(dialogs.release().texts().get(version.file()));
+        if (present || !version.content().contains("dialog:")) {
+            return java.util.Optional.empty();
+        }
+        try {
+            return java.util.Optional.of(DialogFiles.script(version.file(), version.content(), dialogs.scripts()));
+        } catch (ProblemsException outdated) {
+            return java.util.Optional.empty();
+        }
+    }
+
+    /** Looks whether anything was saved in the folder. */
+    @DueJob
+    Mono<Void> watch() {
+        return alone(Mono.fromCallable(this::stamps)
+                        .filter(stamps -> !stamps.equals(seen))
+                        .flatMap(stamps -> saved().doOnSuccess(done -> seen = stamps)))
+                .onErrorResume(problem -> {
+                    LOG.warn("The folder of the dialogs could not be read, trying again", problem);
+                    return Mono.empty();
+                })
+                .then();
+    }
+
+    /**
+     * Learns what staff taught, if that is new; residents are understood by it when this completes. Other instances look every few
+     * seconds whether anything is.
+     */
+    @DueJob
+    public Mono<Void> learn() {
+        // In its turn, also if nothing seems new: what is being learned at this moment may have been taken back.
+        return alone(staffCorrections
+                        .taught()
+                        .publishOn(Schedulers.boundedElastic())
+                        .filter(taught -> !taught.equals(dialogs.taught()))
+                        .doOnNext(dialogs::teach))
+                .onErrorResume(problem -> {
+                    LOG.warn("What staff taught could not be learned, trying again", problem);
+                    return Mono.empty();
+                })
+                .then();
+    }
+
+    /**
+     * Checks a text for a file without publishing it.
+     *
+     * @return the release that it would make
+     */
+    public Mono<DialogRelease> tried(String file, String text) {
+        return draft(file, text)
+                .doOnNext(next -> walk(next, dialogs.release()))
+                .map(next -> next.withLearned(dialogs.taught()));
+    }
+
+    /** Reads a text for a file on a worker thread, without walking its script. */
+    public Mono<DialogRelease> draft(String file, String text) {
+        return Mono.fromCallable(() -> DialogRelease.of(dialogs.name(), with(file, text)))
+                .subscribeOn(DRAFTS);
+    }
+
+    /** Throws a {@link ProblemsException} if the present text is not the revision that a change was made from. */
+    public static void requireUnchanged(String file, String base, String present) {
+        if (!base.equals(DialogFiles.revision(present))) {
+            throw new ProblemsException(
+                    List.of(
+                            new Problem(
+                                    file,
+                                    1,
+                                    1,
+                                    "somebody else has changed this meanwhile; open the page in a new window and look at its history")));
+        }
+    }
+
+    /** Removes a script that nothing else needs, with its stories. Its versions stay, so it can be published again. */
+    public Mono<Void> unpublish(String file) {
+        return alone(Mono.fromCallable(() -> {
+                    Map<String, String> texts = new HashMap<>(dialogs.release().texts());
+                    texts.remove(file);
+                    DialogRelease next = checked(texts);
+                    Files.deleteIfExists(dialogs.folder().resolve(file));
+                    Files.deleteIfExists(dialogs.folder().resolve(file.replace(".yaml", ".test.yaml")));
+                    return next;
+                })
+                .onErrorMap(IOException.class, UncheckedIOException::new)
+                .doOnNext(dialogs::publish)
+                .then());
+    }
+
+    /**
+     * Publishes a text for a file and saves it in the folder.
+     *
+     * @param base the revision that the text was made from
+     * @return completes when residents meet it; fails with {@link ProblemsException} if something is wrong with it, and with
+     *     {@link java.io.UncheckedIOException} if the folder cannot be written to
+     */
+    public Mono<Void> publish(String file, String base, String text, StaffId staff, String note) {
+        return publish(
+                file,
+                present -> {
+                    requireUnchanged(file, base, present);
+                    return text;
+                },
+                staff,
+                note);
+    }
+
+    /** The same, with a text that is made of what is published at that moment: of two changes at once, none is lost. */
+    public Mono<Void> publish(String file, UnaryOperator<String> next, StaffId staff, String note) {
+        return alone(Mono.fromCallable(
+                        () -> next.apply(dialogs.release().texts().getOrDefault(file, "")))
+                .flatMap(text -> Mono.fromCallable(() -> checked(with(file, text)))
+                        .flatMap(
+                                release -> keep(Map.of(file, text), staff, note).thenReturn(release))
+                        .flatMap(release -> Mono.fromCallable(() -> DialogFiles.save(dialogs.folder(), file, text))
+                                .thenReturn(release)))
+                .doOnNext(dialogs::publish)
+                .then());
+    }
+
+    /** Off the event loop, and not while another release is being made. */
+    private <T> Mono<T> alone(Mono<T> work) {
+        return Mono.usingWhen(
+                Mono.fromCallable(() -> {
+                            turn.acquire();
+                            return turn;
+                        })
+                        .subscribeOn(Schedulers.boundedElastic()),
+                taken -> work.subscribeOn(Schedulers.boundedElastic()),
+                taken -> Mono.fromRunnable(taken::release));
+    }
+
+    private Map<String, String> with(String file, String text) {
+        Map<String, String> texts = new HashMap<>(dialogs.release().texts());
+        texts.put(file, text);
+        return texts;
+    }
+
+    /** Something was saved in the folder. */
+    private Mono<Void> saved() {
+        DialogFiles.misnamed(dialogs.folder()).forEach(problem -> LOG.warn("{}", problem));
+        Map<String, String> before = dialogs.release().texts();
+        try {
+            Map<String, String> texts = DialogFiles.texts(dialogs.folder());
+            if (texts.equals(before)) {
+                return Mono.fromRunnable(this::folderIsWhatRuns);
+            }
+            DialogRelease next = checked(texts);
+            Map<String, String> changed = new TreeMap<>(texts);
+            changed.entrySet().removeIf(each -> each.getValue().equals(before.get(each.getKey())));
+            return keep(changed, null, "").then(Mono.fromRunnable(() -> {
+                dialogs.publish(next);
+                LOG.info(
+                        "Published: {}",
+                        changed.isEmpty() ? "files were taken away" : String.join(", ", changed.keySet()));
+            }));
+        } catch (ProblemsException e) {
+            dialogs.refuse(new PublishedDialogs.Refused(e.problems(), Instant.now(clock)));
+            return Mono.empty();
+        }
+    }
+
+    /** What was wrong in the folder is as it was before. */
+    private void folderIsWhatRuns() {
+        if (dialogs.refused() != null) {
+            LOG.info("The folder holds what is published again.");
+            dialogs.publish(dialogs.release());
+        }
+    }
+
+    /** Reads and walks. */
+    private DialogRelease checked(Map<String, String> texts) {
+        DialogRelease next = DialogRelease.of(dialogs.name(), texts);
+        walk(next, dialogs.release());
+        return next;
+    }
+
+    /**
+     * Walks what has changed; the rest was walked when it was published.
+     *
+     * @throws ProblemsException if anything is wrong with it
+     */
+    private static void walk(DialogRelease next, DialogRelease before) {
+        // The menu is read at the start, which would fail without the script of one of its entries.
+        MENU_CLICK
+                .matcher(next.texts().getOrDefault("menu.yaml", ""))
+                .results()
+                .map(click -> click.group(1).strip())
+                .filter(word -> next.scripts().startedBy(word).isEmpty())
+                .forEach(word -> before.scripts().startedBy(word).ifPresent(script -> {
+                    throw new ProblemsException(List.of(Problem.at(
+                            script.head().file(),
+                            next.texts().getOrDefault(script.name() + ".yaml", ""),
+                            "start:",
+                            "the account's menu needs \"%s\" under \"start\"".formatted(word))));
+                }));
+        if (ShippedDialogs.areAll(next.texts())) {
+            return;
+        }
+        boolean phrases =
+                !Objects.equals(next.texts().get("phrases.yaml"), before.texts().get("phrases.yaml"));
+        Set<String> changed = next.scripts().all().stream()
+                .filter(script -> phrases
+                        || before.scripts()
+                                .named(script.name())
+                                .filter(old -> old.head().equals(script.head()))
+                                .isEmpty())
+                .map(Script::name)
+                .collect(Collectors.toSet());
+        List<Problem> problems = changed.isEmpty()
+                ? List.of()
+                : Checker.checkChanged(next.scripts(), changed).problems();
+        if (!problems.isEmpty()) {
+            throw new ProblemsException(problems);
+        }
+    }
+
+    /** How many of the texts are new. */
+    private Mono<Long> keep(Map<String, String> texts, @Nullable StaffId staff, String note) {
+        return Flux.fromIterable(new TreeMap<>(texts).entrySet())
+                .concatMap(each -> versions.keep(
+                        each.getKey(), DialogFiles.revision(each.getValue()), each.getValue(), staff, note))
+                .reduce(0L, Long::sum);
+    }
+
+    private Map<String, FileTime> stamps() {
+        Map<String, FileTime> stamps = new HashMap<>();
+        List<Path> files = new ArrayList<>();
+        try (Stream<Path> all = Files.list(dialogs.folder())) {
+            all.filter(file -> DialogFiles.isContent(file) || file.toString().endsWith(".yml"))
+                    .forEach(files::add);
+            for (Path file : files) {
+                stamps.put(file.getFileName() + " " + Files.size(file), Files.getLastModifiedTime(file));
+            }
+        } catch (IOException e) {
+            throw new java.io.UncheckedIOException("Cannot list " + dialogs.folder(), e);
+        }
+        return stamps;
+    }
+}

@@ -1,0 +1,289 @@
+package org.bandeng.conversation.release;
+
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bandeng.community.BusinessCalendar;
+import org.bandeng.community.PlaceDirectory;
+import org.bandeng.dialog.Candidate;
+import org.bandeng.dialog.NotificationTexts;
+import org.bandeng.dialog.Script;
+import org.bandeng.dialog.Scripts;
+import org.bandeng.dialog.Variables;
+import org.bandeng.dialog.yaml.DialogFiles;
+import org.bandeng.nlu.Analysis;
+import org.bandeng.nlu.ExampleUnderstanding;
+import org.bandeng.nlu.Faq;
+import org.bandeng.nlu.LearnedExamples;
+import org.bandeng.nlu.Understanding;
+import org.bandeng.nlu.place.PlaceReading;
+import org.bandeng.yaml.Problem;
+import org.bandeng.yaml.ProblemsException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One state of the folder of dialogs, read whole, free of mistakes, and ready to use.
+ *
+ * @param featureFiles what features keep in the folder, see {@link FeatureFile}
+ * @param understanding taught by the examples of the scripts
+ * @param texts the files as they were read, by name
+ */
+public record DialogRelease(
+        Scripts scripts,
+        NotificationTexts notices,
+        BusinessCalendar calendar,
+
+        Announcements announcements,
+        Faq faq,
+        Map<Class<?>, Object> featureFiles,
+        Understanding understanding,
+        Map<String, String> texts) {
+
+    private static final int ORDINARY = 3;
+
+    private static final String CALENDAR = "calendar.yaml";
+
+    private static final String ANNOUNCEMENTS = "announcements.yaml";
+    private static final String FAQ = "faq.yaml";
+
+    /** What the office answers beside what comes with the program. */
+    public static final String OFFICE_FAQ = "office-faq.yaml";
+
+    /**
+     * Reads the folder.
+     *
+     * @throws ProblemsException with all mistakes of all files, if there is any
+     */
+    public static DialogRelease read(Path folder) {
+        DialogFiles files = DialogFiles.read(folder);
+        return of(String.valueOf(folder.toAbsolutePath().normalize().getFileName()), files);
+    }
+
+    /**
+     * Makes a release of files that are at hand already.
+     *
+     * @param folder the name of their folder, for messages
+     * @param texts by name
+     * @throws ProblemsException with all mistakes of all files, if there is any
+     */
+    public static DialogRelease of(String folder, Map<String, String> texts) {
+        return of(folder, DialogFiles.of(folder, texts));
+    }
+
+    /**
+     * The danger that the scripts have advice for. Those of an office may be older than a danger that is told apart by now: there, everybody
+     * gets the numbers to call.
+     *
+     * @param alarm the kind of danger; empty: there is none
+     */
+    public String advisedFor(String alarm) {
+        String name = "\"" + alarm + "\"";
+        return alarm.isEmpty() || texts.values().stream().anyMatch(text -> text.contains(name)) ? alarm : "help";
+    }
+
+    private static DialogRelease of(String folder, DialogFiles files) {
+        List<Problem> problems = new ArrayList<>();
+        Map<String, String> texts = files.texts();
+        Set<String> names = files.scripts().all().stream().map(Script::name).collect(Collectors.toSet());
+        BusinessCalendar calendar = optional(
+                folder,
+                CALENDAR,
+                texts,
+                BusinessCalendar.always(),
+                (name, text) -> BusinessCalendar.read(name, text, problems));
+        Set<String> matters = files.scripts().all().stream()
+                .filter(Script::isMatter)
+                .map(Script::name)
+                .collect(Collectors.toSet());
+
+        Announcements announcements = optional(
+                folder,
+                ANNOUNCEMENTS,
+                texts,
+                new Announcements(List.of()),
+                (name, text) -> Announcements.read(name, text, names, problems));
+        Faq faq = optional(folder, FAQ, texts, Faq.NONE, (name, text) -> Faq.read(name, text, problems))
+                .with(optional(folder, OFFICE_FAQ, texts, Faq.NONE, (name, text) -> Faq.read(name, text, problems)));
+        Map<Class<?>, Object> featureFiles =
+                ServiceLoader.load(FeatureFile.class, FeatureFile.class.getClassLoader()).stream()
+                        .map(ServiceLoader.Provider::get)
+                        .collect(Collectors.toMap(
+                                FeatureFile::type, file -> read(folder, file, texts, matters, problems)));
+        if (problems.isEmpty() && !calendar.hasHours()) {
+            problems.add(new Problem(
+                    folder + "/" + CALENDAR, 1, 1, "the office is never open; no time limit could be kept"));
+        }
+        if (!problems.isEmpty()) {
+            throw new ProblemsException(problems);
+        }
+        return new DialogRelease(
+                files.scripts(),
+                files.notices(),
+                calendar,
+                announcements,
+                faq,
+                featureFiles,
+                understanding(files.scripts(), faq, LearnedExamples.NOTHING),
+                texts);
+    }
+
+    private static <T> T optional(
+            String folder, String file, Map<String, String> texts, T otherwise, BiFunction<String, String, T> reader) {
+        String text = texts.get(file);
+        return text == null || text.isBlank() ? otherwise : reader.apply(folder + "/" + file, text);
+    }
+
+    private static <T> Object read(
+            String folder,
+            FeatureFile<T> file,
+            Map<String, String> texts,
+            Set<String> matters,
+            List<Problem> problems) {
+        return optional(
+                folder,
+                file.name(),
+                texts,
+                file.defaultValue(),
+                (name, text) -> file.read(name, text, matters, problems));
+    }
+
+    /** What a {@link FeatureFile} of that type had in this state of the folder. */
+    public <T> T config(Class<T> type) {
+        return type.cast(Objects.requireNonNull(featureFiles.get(type), type.getName()));
+    }
+
+    private static Understanding understanding(Scripts scripts, Faq faq, LearnedExamples taught) {
+        Map<String, List<String>> examples = scripts.all().stream()
+                .filter(script -> !script.head().examples().isEmpty())
+                .collect(Collectors.toMap(Script::name, script -> examples(script, faq)));
+        return new ExampleUnderstanding(
+                examples,
+                requests(scripts),
+                answering(scripts).map(Script::name).orElse(""),
+                faq,
+                taught);
+    }
+
+    private static Set<String> requests(Scripts scripts) {
+        return scripts.all().stream()
+                .filter(script -> script.isMatter() && !script.head().inPassing())
+                .map(Script::name)
+                .collect(Collectors.toSet());
+    }
+
+    /** Of a script that answers questions, these are examples, too. */
+    private static List<String> examples(Script script, Faq faq) {
+        return script.answersQuestions()
+                ? Stream.concat(script.head().examples().stream(), faq.all().stream())
+                        .distinct()
+                        .toList()
+                : script.head().examples();
+    }
+
+    /** The answer to a question, its blanks filled; empty if there is none, or it is not clear which. */
+    public Optional<Faq.Entry> answer(String question, Variables variables) {
+        return understanding
+                .answer(question)
+                .filter(entry -> entry.isGoodOn(
+                        LocalDateTime.parse(variables.values().get("now")).toLocalDate()))
+                .map(entry -> entry.filled(name -> variables.values().getOrDefault(name, "")));
+    }
+
+    /** Whether words surely ask for something to be done. */
+    public boolean soundsLikeMatter(String words) {
+        return understanding.categories(words).stream()
+                .limit(1)
+                .filter(Analysis.Guess::isSure)
+                .flatMap(guess -> scripts.named(guess.category()).stream())
+                .anyMatch(Script::isMatter);
+    }
+
+    /** Whether nobody here is sure what words are about. */
+    public boolean isUnsureOf(String words) {
+        return understanding.categories(words).stream().limit(1).noneMatch(Analysis.Guess::isSure)
+                && scripts.startedBy(words).isEmpty()
+                && understanding.answer(words).isEmpty();
+    }
+
+    /** What each matter is for, by its name. */
+    public Map<String, String> matters() {
+        return scripts.all().stream()
+                .filter(Script::isMatter)
+                .collect(Collectors.toMap(
+                        Script::name,
+                        script -> script.title() + "。" + script.head().purpose()));
+    }
+
+    /** The script that answers questions. */
+    public Optional<Script> answering() {
+        return answering(scripts);
+    }
+
+    private static Optional<Script> answering(Scripts scripts) {
+        return scripts.all().stream().filter(Script::answersQuestions).findFirst();
+    }
+
+    /** The same, with what staff taught. */
+    public DialogRelease withLearned(LearnedExamples taught) {
+        return new DialogRelease(
+                scripts,
+                notices,
+                calendar,
+                announcements,
+                faq,
+                featureFiles,
+                understanding(scripts, faq, taught),
+                texts);
+    }
+
+    /** The matters that words could be about, most probable first. */
+    public List<String> categoriesOf(String words) {
+        return understanding.categories(words).stream()
+                .map(Analysis.Guess::category)
+                .toList();
+    }
+
+    /** Whether a word is in several of the examples: 楼下 cannot be the name of a place. */
+    public boolean isOrdinary(String word) {
+        return scripts.all().stream()
+                        .flatMap(script -> script.head().examples().stream())
+                        .filter(example -> example.contains(word))
+                        .limit(ORDINARY)
+                        .count()
+                == ORDINARY;
+    }
+
+    /** The place that words name. */
+    public PlaceReading placeIn(String words, PlaceDirectory directory) {
+        return understanding.place(words, directory);
+    }
+
+    /** The same, with older revisions of scripts for conversations that began with them. */
+    public DialogRelease with(Scripts more) {
+        return new DialogRelease(more, notices, calendar, announcements, faq, featureFiles, understanding, texts);
+    }
+
+    /** What scripts may know at a moment. */
+    public Variables facts(String community, @Nullable Candidate home, LocalDateTime now) {
+        Map<String, String> values = new HashMap<>();
+        values.put("community.name", community);
+        values.put("resident.home", home == null ? "" : home.name());
+        values.put("office.open", String.valueOf(calendar.isOpen(now)));
+        values.put("office.hours", calendar.inWords());
+        values.put("office.next", calendar.opensNextInWords(now));
+        values.put("now", now.withSecond(0).withNano(0).toString());
+        values.put("hour", String.valueOf(now.getHour()));
+        values.put("weekday", String.valueOf(now.getDayOfWeek().getValue()));
+        return new Variables(values, home);
+    }
+}

@@ -1,0 +1,60 @@
+package org.bandeng.conversation.release;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import org.bandeng.dialog.yaml.DialogFiles;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.core.io.Resource;
+import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
+
+/** The scripts that come with the program. They were checked when it was built, and need not be checked again. */
+public final class ShippedDialogs {
+
+    private ShippedDialogs() {}
+
+    /**
+     * Whether all scripts among the files are the shipped ones.
+     *
+     * @param texts by name; files that are no scripts may differ
+     */
+    static boolean areAll(Map<String, String> texts) {
+        return texts.entrySet().stream()
+                .filter(file -> DialogFiles.isChecked(file.getKey()))
+                .allMatch(file -> file.getValue().equals(text(file.getKey())));
+    }
+
+    /** All files by name, but for the stories. */
+    static Map<String, String> texts() {
+        try {
+            Map<String, String> texts = new TreeMap<>();
+            for (Resource resource :
+                    new PathMatchingResourcePatternResolver().getResources("classpath*:dialogs/*.yaml")) {
+                String file = String.valueOf(resource.getFilename());
+                if (DialogFiles.isContent(Path.of(file))) {
+                    texts.put(file, resource.getContentAsString(StandardCharsets.UTF_8));
+                }
+            }
+            return texts;
+        } catch (IOException e) {
+            throw new UncheckedIOException("The packaged scripts cannot be read", e);
+        }
+    }
+
+    private static String text(String file) {
+        ClassPathResource resource = new ClassPathResource("dialogs/" + file);
+        try {
+            return resource.exists() ? resource.getContentAsString(StandardCharsets.UTF_8) : "";
+        } catch (IOException e) {
+            throw new UncheckedIOException("The packaged script " + file + " cannot be read", e);
+        }
+    }
+
+    /** Whether a file comes with the program. */
+    public static boolean contains(String file) {
+        return new ClassPathResource("dialogs/" + file).exists();
+    }
+}

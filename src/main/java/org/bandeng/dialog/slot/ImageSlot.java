@@ -1,0 +1,53 @@
+package org.bandeng.dialog.slot;
+
+import org.bandeng.dialog.Answer;
+import org.bandeng.dialog.AnswerPatterns;
+import org.bandeng.dialog.Input;
+import org.bandeng.dialog.ValueType;
+
+/** Pictures; words instead of one are kept, too. */
+public record ImageSlot() implements SlotType {
+    @Override
+    public String name() {
+        return "image";
+    }
+
+    @Override
+    public ValueType type() {
+        return ValueType.TEXT;
+    }
+
+    @Override
+    public String label() {
+        return "照片";
+    }
+
+    @Override
+    public String again() {
+        return "again-image";
+    }
+
+    @Override
+    public int longest() {
+        return 7;
+    }
+
+    @Override
+    public SlotMatch parse(Input input, Moment moment) {
+        if (input instanceof Input.Picture picture) {
+            return new SlotMatch.Filled(new Answer(picture.media(), "有照片"), "照片");
+        }
+        if (!(input instanceof Input.Words words) || !moment.optional()) {
+            return SlotMatch.NONE;
+        }
+        return AnswerPatterns.isRefusal(words.text())
+                ? SlotMatch.SKIPPED
+                : new SlotMatch.Filled(Answer.NOTHING, words.text(), "用文字代替照片");
+    }
+
+    /** One more picture. */
+    public static Answer more(Answer before, String media) {
+        String all = before.value().isEmpty() ? media : before.value() + "," + media;
+        return new Answer(all, "有照片");
+    }
+}

@@ -1,0 +1,79 @@
+package org.bandeng.dialog.slot;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.bandeng.dialog.Answer;
+import org.bandeng.dialog.AnswerPatterns;
+import org.bandeng.dialog.Candidate;
+import org.bandeng.dialog.Input;
+import org.bandeng.dialog.Offers;
+import org.bandeng.dialog.ValueType;
+
+/**
+ * One of the things that an event or a step offers: the resident's tickets, the matters that their words may be
+ * about.
+ *
+ * @param none what is chosen for none of them, {@link #NONE} being the answer; empty: it must be one of them
+ */
+record OfferSlot(String name, String label, int longest, String none) implements SlotType {
+
+    /** No ticket has this number, and no script this name. */
+    static final String NONE = "#none";
+
+    static OfferSlot ticket() {
+        return new OfferSlot("ticket", "工单", 120, "");
+    }
+
+    static OfferSlot matter() {
+        return new OfferSlot("matter", "哪一件事", 20, "都不是");
+    }
+
+    @Override
+    public ValueType type() {
+        return ValueType.TEXT;
+    }
+
+    @Override
+    public boolean listed() {
+        return true;
+    }
+
+    @Override
+    public String again() {
+        return "again-choice";
+    }
+
+    @Override
+    public Map<String, String> options(Moment moment) {
+        Map<String, String> captions = new LinkedHashMap<>();
+        moment.offered().forEach(each -> captions.put(each.value(), each.name()));
+        if (!none.isEmpty()) {
+            captions.put(NONE, none);
+        }
+        return captions;
+    }
+
+    @Override
+    public SlotMatch parse(Input input, Moment moment) {
+        if (!(input instanceof Input.Words words)) {
+            return SlotMatch.NONE;
+        }
+        Optional<Candidate> one = Offers.chosen(words.text(), moment.offered());
+        if (one.isPresent()) {
+            return new SlotMatch.Filled(one.get().answer(), "选了一个");
+        }
+        if (isNone(words.text(), moment)) {
+            return new SlotMatch.Filled(new Answer(NONE, none), none);
+        }
+        return moment.optional() && AnswerPatterns.isRefusal(words.text()) ? SlotMatch.SKIPPED : SlotMatch.NONE;
+    }
+
+    private boolean isNone(String words, Moment moment) {
+        return !none.isEmpty()
+                && (AnswerPatterns.ordinal(words) == moment.offered().size() + 1
+                        || AnswerPatterns.plain(words).contains(none)
+                        || AnswerPatterns.isRefusal(words)
+                        || AnswerPatterns.isNo(words));
+    }
+}

@@ -1,0 +1,134 @@
+package org.bandeng.dialog.slot;
+
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.bandeng.dialog.Answer;
+import org.bandeng.dialog.AnswerPatterns;
+import org.bandeng.dialog.Candidate;
+import org.bandeng.dialog.Input;
+import org.bandeng.dialog.Offers;
+import org.bandeng.dialog.PlaceMatch;
+import org.bandeng.dialog.ValueType;
+
+/**
+ * A place of the community. One that the directory does not know is kept as it was said after the second miss: better a
+ * rough place than no report.
+ *
+ * @param home whether the matter is at the resident's home where no place is said
+ */
+public record PlaceSlot(boolean home) implements SlotType {
+
+    private static final int TRIES = 2;
+
+    /** Who says twice that they do not know is not asked a third time. */
+    private static final int PATIENCE = 1;
+
+    /** 喷水池旁边, 车棚最里头: a place in somebody's own words. */
+    private static final Pattern SOMEWHERE = Pattern.compile(
+            "[东西南北上下左右前后里外中旁边]+(边|面|头|侧|间|口|角)|旁边|附近|对面|隔壁|楼下|楼上|楼顶|门口|拐角|拐弯|尽头|当中|之间|那儿?$|米$|区[0-9]|[门路街园池亭棚库场站房店桥坡角区楼栋梯室厅台院处口边外旁前后]$");
+
+    /** 三楼到四楼拐角 is in every building. */
+    private static final Pattern FLOOR_ALONE = Pattern.compile("[就在是]{0,2}[0-9一二三四五六七八九十]{1,2}[楼层]");
+
+    private static final int SHORTEST = 2;
+
+    @Override
+    public String name() {
+        return "place";
+    }
+
+    @Override
+    public ValueType type() {
+        return ValueType.TEXT;
+    }
+
+    @Override
+    public String label() {
+        return "地点";
+    }
+
+    @Override
+    public String again() {
+        return "again-place";
+    }
+
+    @Override
+    public int longest() {
+        return 40;
+    }
+
+    @Override
+    public SlotMatch parse(Input input, Moment moment) {
+        if (input instanceof Input.Position position && position.place().isOne()) {
+            return new SlotMatch.Filled(position.place().one().answer(), "位置");
+        }
+        if (input instanceof Input.Position position && position.place().isAmbiguous()) {
+            return new SlotMatch.Several(position.place().places());
+        }
+        if (input instanceof Input.Position position && !position.label().isBlank()) {
+            return new SlotMatch.Filled(new Answer("", position.label()), "位置");
+        }
+        if (!(input instanceof Input.Words words)) {
+            return SlotMatch.NONE;
+        }
+        Optional<Candidate> chosen = Offers.chosen(words.text(), moment.offered());
+        if (chosen.isPresent()) {
+            return new SlotMatch.Filled(chosen.get().answer(), "选了一个");
+        }
+        PlaceMatch match = words.reading().place();
+        if (match.isOne() && (match.complete() || moment.tries() > 0)) {
+            return new SlotMatch.Filled(match.one().answer(), "“" + words.text() + "”");
+        }
+        if (match.isOne()) {
+            return new SlotMatch.Partial(match.one(), match.wide());
+        }
+        return match.isAmbiguous() ? new SlotMatch.Several(match.places()) : unknown(words, moment);
+    }
+
+    private static SlotMatch unknown(Input.Words words, Moment moment) {
+        if (moment.optional() && AnswerPatterns.isRefusal(words.text())) {
+            return SlotMatch.SKIPPED;
+        }
+        boolean coarse = !moment.coarse().equals(Answer.NOTHING);
+        if (!coarse && isNoPlace(words.text())) {
+            return moment.tries() < PATIENCE ? SlotMatch.NONE : SlotMatch.SKIPPED;
+        }
+        if (!coarse
+                && moment.tries() == 0
+                && FLOOR_ALONE.matcher(words.text()).lookingAt()
+                && !words.reading().place().named()) {
+            return SlotMatch.NONE;
+        }
+        return coarse
+                        || moment.tries() + 1 >= TRIES
+                        || SOMEWHERE.matcher(AnswerPatterns.plain(words.text())).find()
+                ? new SlotMatch.Filled(asSaid(moment.coarse(), words.text()), "原话")
+                : SlotMatch.NONE;
+    }
+
+    /** 是, 2 and 我不知道 are kept as no place, however often they are said. */
+    private static boolean isNoPlace(String words) {
+        return AnswerPatterns.isYes(words)
+                || AnswerPatterns.isNo(words)
+                || AnswerPatterns.ordinal(words) > 0
+                || AnswerPatterns.isUnknown(words)
+                || AnswerPatterns.plain(words).length() < SHORTEST;
+    }
+
+    /** The rough place, with what the resident said about where in it. */
+    private static Answer asSaid(Answer coarse, String words) {
+        if (coarse.text().isEmpty()) {
+            return new Answer("", words);
+        }
+        boolean nothing =
+                AnswerPatterns.isUnknown(words) || AnswerPatterns.isRefusal(words) || AnswerPatterns.isNo(words);
+        String text = nothing ? coarse.text() : coarse.text() + "（" + words + "）";
+        return new Answer(coarse.value(), text);
+    }
+
+    @Override
+    public Optional<Answer> volunteered(Input.Words words) {
+        PlaceMatch match = words.reading().place();
+        return match.isClear() ? Optional.of(match.one().answer()) : Optional.empty();
+    }
+}

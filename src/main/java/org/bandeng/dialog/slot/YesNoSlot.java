@@ -1,0 +1,95 @@
+package org.bandeng.dialog.slot;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.bandeng.dialog.Answer;
+import org.bandeng.dialog.AnswerPatterns;
+import org.bandeng.dialog.Input;
+import org.bandeng.dialog.ValueType;
+
+/**
+ * Yes or no.
+ *
+ * @param joins whether it asks if a neighbour has reported the same: 没人被困 does not tell that
+ */
+record YesNoSlot(boolean joins) implements SlotType {
+
+    /** 里头有个老太太, 两个人在里面: said for yes where somebody may be in danger. */
+    private static final Pattern SOMEBODY = Pattern.compile(
+            "(里面|里头|现在|电梯里)*+(还)?有(人|个|一个|两个|几个|老|小孩|孩子|好几).*|(?>.*?(?:个人|老人|老太太|大爷|孩子|小孩)).*(在里|困|关在|出不来).*");
+
+    private static final Pattern NOBODY = Pattern.compile("(里面|里头|现在|电梯里)*+(都)?没(有)?(人|困).{0,6}");
+
+    /** 不同的 我说西门, 两回事. */
+    private static final Pattern NO_IN_OWN_WORDS = Pattern.compile("^(不(?!错)|没(?!错)|别|否|错|两回事|两码事|另外|另一|我说的是)");
+
+    /** 嗯 是同一个灯, 就是那几盏. */
+    private static final Pattern YES_IN_OWN_WORDS =
+            Pattern.compile("^(嗯|对(?!不)|是(?!不)|就是|没错|不错|好(?!像)|可以|行(?!不)|愿意|要(?!不)|一样|一回事|同一|应该是|同意|中|得)");
+
+    @Override
+    public String name() {
+        return "yes-no";
+    }
+
+    @Override
+    public ValueType type() {
+        return ValueType.FLAG;
+    }
+
+    @Override
+    public String label() {
+        return "是不是";
+    }
+
+    @Override
+    public String again() {
+        return joins ? "again-joins" : "again-yes-no";
+    }
+
+    @Override
+    public int longest() {
+        return 1;
+    }
+
+    @Override
+    public Map<String, String> options(Moment moment) {
+        Map<String, String> captions = new LinkedHashMap<>();
+        captions.put("true", "是");
+        captions.put("false", "不是");
+        return captions;
+    }
+
+    @Override
+    public SlotMatch parse(Input input, Moment moment) {
+        if (!(input instanceof Input.Words words)) {
+            return SlotMatch.NONE;
+        }
+        int number = AnswerPatterns.ordinal(words.text());
+        String plain = AnswerPatterns.plain(words.text());
+        boolean tellsWhoIsThere = NOBODY.matcher(plain).matches();
+        if (joins && tellsWhoIsThere) {
+            return SlotMatch.NONE;
+        }
+        if (tellsWhoIsThere) {
+            return new SlotMatch.Filled(Answer.of(false), "没有");
+        }
+        if (SOMEBODY.matcher(plain).matches()) {
+            return new SlotMatch.Filled(Answer.of(true), "有");
+        }
+        if (AnswerPatterns.isYes(words.text()) || number == 1) {
+            return new SlotMatch.Filled(Answer.of(true), "是");
+        }
+        if (AnswerPatterns.isNo(words.text()) || number == 2) {
+            return new SlotMatch.Filled(Answer.of(false), "不是");
+        }
+        if (NO_IN_OWN_WORDS.matcher(plain).find()) {
+            return new SlotMatch.Filled(Answer.of(false), "“" + words.text() + "”");
+        }
+        if (YES_IN_OWN_WORDS.matcher(plain).find()) {
+            return new SlotMatch.Filled(Answer.of(true), "“" + words.text() + "”");
+        }
+        return moment.optional() && AnswerPatterns.isRefusal(words.text()) ? SlotMatch.SKIPPED : SlotMatch.NONE;
+    }
+}

@@ -1,7 +1,0 @@
-/** What the history of tickets yields in numbers. */
-@ApplicationModule(allowedDependencies = {"community", "inbox", "ticket", "ui", "web"})
-@NullMarked
-package org.bandeng.figures;
-
-import org.jspecify.annotations.NullMarked;
-import org.springframework.modulith.ApplicationModule;

@@ -1,0 +1,44 @@
+package org.bandeng.inbox.web;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import org.bandeng.community.PhoneContacts;
+import org.bandeng.nlu.PersonalData;
+
+/**
+ * The head of a conversation.
+ *
+ * @param phone masked unless {@code editable}
+ * @param suggested what the resident has written and the card does not have yet
+ * @param owner the colleague who answers the resident; empty: nobody, or the reader
+ */
+record ContactCard(
+        String name,
+        String phone,
+        String home,
+        String room,
+        boolean editable,
+        PhoneContacts.Caller suggested,
+        String owner) {
+
+    private static final Pattern OWN_NAME = Pattern.compile("(?:我叫|我是|联系人[:：]?)\\s*$");
+
+    /** Finds the latest name and telephone number in a resident's messages. A name counts only if the resident says that it is theirs. */
+    static PhoneContacts.Caller suggest(PhoneContacts.Caller known, List<String> messages) {
+        String name = "";
+        String phone = "";
+        for (String message : messages) {
+            for (PersonalData.Found found : PersonalData.in(message)) {
+                String words = message.substring(found.from(), found.to());
+                if (found.kind() == PersonalData.Kind.PHONE) {
+                    phone = PhoneContacts.digits(words);
+                } else if (found.kind() == PersonalData.Kind.NAME
+                        && OWN_NAME.matcher(message.substring(0, found.from())).find()) {
+                    name = words;
+                }
+            }
+        }
+        return new PhoneContacts.Caller(
+                known.name().isEmpty() ? name : "", known.phone().isEmpty() ? phone : "");
+    }
+}

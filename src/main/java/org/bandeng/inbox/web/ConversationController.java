@@ -1,0 +1,338 @@
+package org.bandeng.inbox.web;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.bandeng.community.PhoneContacts;
+import org.bandeng.community.PlaceRepository;
+import org.bandeng.community.Resident;
+import org.bandeng.community.ResidentId;
+import org.bandeng.community.ResidentRepository;
+import org.bandeng.community.StaffMember;
+import org.bandeng.community.StaffRepository;
+import org.bandeng.conversation.OpenDialogs;
+import org.bandeng.conversation.Transcript;
+import org.bandeng.inbox.AccessService;
+import org.bandeng.inbox.CannedAnswerRepository;
+import org.bandeng.inbox.Corrections;
+import org.bandeng.inbox.NoteRepository;
+import org.bandeng.inbox.StaffReplies;
+import org.bandeng.media.Media;
+import org.bandeng.media.MediaSource;
+import org.bandeng.notification.Attempts;
+import org.bandeng.notification.HomeVisitTasks;
+import org.bandeng.notification.MessageQuota;
+import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketRepository;
+import org.bandeng.ticket.chat.TicketFormatter;
+import org.bandeng.ticket.mention.Mentions;
+import org.bandeng.ui.Times;
+import org.bandeng.web.StaffUser;
+import org.bandeng.web.Uploads;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.io.buffer.DataBufferLimitException;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.codec.multipart.FilePart;
+import org.springframework.security.core.annotation.AuthenticationPrincipal;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.ModelAttribute;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.server.ResponseStatusException;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** The conversation with a resident: to read, to take part in, to give back to the bot. */
+@Controller
+public class ConversationController {
+
+    private static final int LINES = 200;
+    private static final int TICKETS = 20;
+
+    private final ResidentRepository residents;
+    private final TicketRepository tickets;
+    private final AccessService access;
+    private final Transcript transcript;
+    private final StaffReplies replies;
+    private final MessageQuota messageQuota;
+    private final Attempts attempts;
+    private final Media media;
+    private final Corrections corrections;
+    private final DraftController drafts;
+    private final CannedAnswerRepository answers;
+    private final OpenDialogs openDialogs;
+    private final TicketFormatter words;
+    private final Times times;
+    private final NoteRepository notes;
+    private final PhoneContacts contacts;
+    private final PlaceRepository places;
+    private final StaffRepository staff;
+    private final HomeVisitTasks homeVisits;
+
+    ConversationController(
+            ResidentRepository residents,
+            TicketRepository tickets,
+            AccessService access,
+            Transcript transcript,
+            StaffReplies replies,
+            MessageQuota messageQuota,
+            Attempts attempts,
+            Media media,
+            Corrections corrections,
+            DraftController drafts,
+            CannedAnswerRepository answers,
+            OpenDialogs openDialogs,
+            TicketFormatter words,
+            Times times,
+            NoteRepository notes,
+            PhoneContacts contacts,
+            PlaceRepository places,
+            StaffRepository staff,
+            HomeVisitTasks homeVisits) {
+        this.messageQuota = messageQuota;
+        this.attempts = attempts;
+        this.media = media;
+        this.corrections = corrections;
+        this.drafts = drafts;
+        this.answers = answers;
+        this.openDialogs = openDialogs;
+        this.words = words;
+        this.residents = residents;
+        this.tickets = tickets;
+        this.access = access;
+        this.transcript = transcript;
+        this.replies = replies;
+        this.times = times;
+        this.notes = notes;
+        this.contacts = contacts;
+        this.places = places;
+        this.staff = staff;
+        this.homeVisits = homeVisits;
+    }
+
+    /** What the reply form sends; {@code ticket} is the page that it was written on. */
+    record Written(
+            @Nullable String text,
+            @Nullable String ticket,
+            @Nullable Long answer,
+            @Nullable Boolean important,
+            @Nullable Boolean keepDraft,
+            @Nullable FilePart picture) {}
+
+    @GetMapping("/inbox/residents/{id}")
+    Mono<String> page(
+            @AuthenticationPrincipal StaffUser user,
+            @PathVariable long id,
+            @RequestParam(defaultValue = "") String problem,
+            Model model) {
+        model.addAttribute("problem", problem);
+        model.addAttribute("categories", corrections.categories());
+        model.addAttribute(
+                "callable",
+                staff.withAccounts()
+                        .filter(member -> !member.id().equals(user.id()) && member.role() != StaffMember.Role.VIEWER)
+                        .map(StaffMember::name));
+        return Mono.zip(resident(id), access.visibilityOf(user))
+                .flatMap(both -> Mono.zip(
+                        fill(user, both.getT1(), null, model),
+                        tickets.of(both.getT1().id(), TICKETS)
+                                .filter(both.getT2()::covers)
+                                .collectList()))
+                .map(both -> {
+                    model.addAttribute("user", user);
+                    model.addAttribute("tickets", both.getT2());
+                    return "inbox/resident";
+                });
+    }
+
+    /** The changing part of the page, here and on the page of a ticket. */
+    @GetMapping("/inbox/residents/{id}/thread")
+    Mono<String> thread(
+            @AuthenticationPrincipal StaffUser user,
+            @PathVariable long id,
+            @RequestParam(defaultValue = "") String ticket,
+            Model model) {
+        model.addAttribute("beside", ticket);
+        return resident(id)
+                .flatMap(resident -> lines(user, resident, model))
+                .thenReturn("inbox/conversation :: update");
+    }
+
+    /**
+     * Puts the conversation into the model, with what somebody needs to answer.
+     *
+     * @param ticket beside which it stands; null: beside none
+     */
+    public Mono<Resident> fill(StaffUser user, Resident resident, @Nullable Ticket ticket, Model model) {
+        Map<String, String> facts = ticket == null ? new HashMap<>() : words.facts(ticket);
+        facts.put("staff.name", user.displayName());
+        model.addAttribute("beside", ticket == null ? "" : ticket.number().toString())
+                .addAttribute("maxLength", StaffReplies.MAX_LENGTH)
+                .addAttribute("draft", drafts.of(user.id(), resident.id()))
+                .addAttribute(
+                        "answers",
+                        answers.of(ticket == null ? "" : ticket.category())
+                                .filter(answer ->
+                                        ticket != null || !answer.content().matches("(?s).*\\{(?:ticket|due).*"))
+                                .map(answer -> answer.filled(facts)));
+        return notes.markRead(resident.id(), user.id()).then(lines(user, resident, model));
+    }
+
+    /** What a colleague is told of their work is shown only to those who see all tickets. */
+    private Mono<Resident> lines(StaffUser user, Resident resident, Model model) {
+        model.addAttribute("resident", resident)
+                .addAttribute("times", times)
+                .addAttribute("doorstep", homeVisits.open(resident.id()))
+                .addAttribute(
+                        "reach", messageQuota.of(resident.id()).map(quota -> QuotaView.of(resident, quota, times)))
+                .addAttribute("underWay", resident.openId().isCaller() ? List.of() : openDialogs.of(resident.openId()));
+        return access.visibilityOf(user)
+                .flatMap(visibility -> transcript
+                        .last(resident.id(), visibility.scope().isEverywhere(), LINES)
+                        .collectList()
+                        .doOnNext(lines -> model.addAttribute("card", card(user, resident, lines))
+                                .addAttribute(
+                                        "items",
+                                        Flux.fromIterable(lines)
+                                                .map(line -> new Item(line.at(), ThreadLine.of(line, times), null))
+                                                .concatWith(notes.of(resident.id(), visibility)
+                                                        .map(note -> new Item(note.at(), null, note)))
+                                                .sort(Comparator.comparing(Item::at)))))
+                .thenReturn(resident);
+    }
+
+    /** A message or a note. */
+    record Item(Instant at, @Nullable ThreadLine message, NoteRepository.@Nullable Note note) {}
+
+    private Mono<ContactCard> card(StaffUser user, Resident resident, List<Transcript.Line> lines) {
+        Instant since = Objects.requireNonNullElse(resident.withStaffSince(), Instant.MAX);
+        Mono<String> owner = Flux.fromIterable(lines)
+                .filter(line -> !line.at().isBefore(since))
+                .mapNotNull(Transcript.Line::staff)
+                .takeLast(1)
+                .next()
+                .filter(id -> !id.equals(user.id()))
+                .flatMap(staff::find)
+                .map(StaffMember::name)
+                .defaultIfEmpty("");
+        List<String> said = lines.stream()
+                .filter(Transcript.Line::inbound)
+                .map(Transcript.Line::text)
+                .toList();
+        return contacts.contact(resident.id())
+                .flatMap(known -> access.mayCall(user, resident.id()).flatMap(mayCall -> places.directory()
+                        .zipWith(
+                                owner,
+                                (directory, name) -> new ContactCard(
+                                        known.name(),
+                                        mayCall ? known.phone() : known.masked(),
+                                        directory.nameOf(resident.home()),
+                                        resident.homeRoom(),
+                                        mayCall
+                                                && !resident.isErased()
+                                                && !resident.openId().isOffice(),
+                                        ContactCard.suggest(known, said),
+                                        name))));
+    }
+
+    /** What was tried to bring one message to the resident. */
+    @GetMapping("/inbox/residents/{id}/messages/{message}/attempts")
+    Mono<String> attempts(@PathVariable long id, @PathVariable long message, Model model) {
+        return attempts.of(new ResidentId(id), message)
+                .map(attempt -> new Tried(attempt, times.show(attempt.startedAt())))
+                .collectList()
+                .map(tried -> {
+                    model.addAttribute("tried", tried);
+                    return "inbox/conversation :: attempts";
+                });
+    }
+
+    /** One try, in one line. */
+    record Tried(Attempts.Attempt attempt, String time) {}
+
+    @PostMapping("/inbox/residents/{id}/messages")
+    Mono<String> write(
+            @AuthenticationPrincipal StaffUser user, @PathVariable long id, @ModelAttribute Written written) {
+        // Browsers send every new line as two signs.
+        String text = written.text() == null
+                ? ""
+                : written.text().replace("\r\n", "\n").strip();
+        FilePart chosen = written.picture();
+        // A browser sends an empty part when no file was chosen.
+        FilePart picture = chosen == null || chosen.filename().isEmpty() ? null : chosen;
+        boolean unfit = text.length() > StaffReplies.MAX_LENGTH || (text.isEmpty() && picture == null);
+        if (unfit || Mentions.isIn(text)) {
+            return drafts.keep(user, id, new DraftController.Typed(text))
+                    .thenReturn(back(id, written.ticket(), unfit ? "reply-length" : "mention"));
+        }
+        return resident(id)
+                .flatMap(resident -> ticketId(written.ticket(), resident).flatMap(ticket -> {
+                    Long about = ticket == 0 ? null : ticket;
+                    Mono<Void> words = text.isEmpty()
+                            ? Mono.empty()
+                            : replies.write(
+                                    resident.id(),
+                                    user.id(),
+                                    user.displayName(),
+                                    text,
+                                    about,
+                                    Boolean.TRUE.equals(written.important()));
+                    return picture == null
+                            ? words
+                            : show(resident, user, picture, about).then(words);
+                }))
+                .then(written.keepDraft() != null ? Mono.empty() : drafts.drop(user.id(), new ResidentId(id)))
+                .then(written.answer() == null ? Mono.empty() : answers.used(written.answer()))
+                .thenReturn(back(id, written.ticket(), ""))
+                .onErrorReturn(Media.UnfitMediaException.class, back(id, written.ticket(), "no-picture"))
+                .onErrorReturn(DataBufferLimitException.class, back(id, written.ticket(), "no-picture"));
+    }
+
+    private Mono<Void> show(Resident resident, StaffUser user, FilePart picture, @Nullable Long ticket) {
+        return Uploads.read(picture, MediaSource.MAX_BYTES)
+                .flatMap(bytes -> media.keepPicture(resident.id(), bytes))
+                .flatMap(kept -> replies.show(resident.id(), user.id(), kept, ticket));
+    }
+
+    @PostMapping("/inbox/residents/{id}/hand-back")
+    Mono<String> handBack(
+            @AuthenticationPrincipal StaffUser user, @PathVariable long id, @ModelAttribute Written written) {
+        return resident(id)
+                .flatMap(resident -> replies.handBack(resident.id()))
+                .thenReturn(back(id, written.ticket(), ""));
+    }
+
+    @PostMapping("/inbox/residents/{id}/messages/{message}/again")
+    Mono<String> again(@PathVariable long id, @PathVariable long message, @ModelAttribute Written written) {
+        return resident(id)
+                .flatMap(resident -> replies.sendAgain(resident, message))
+                .thenReturn(back(id, written.ticket(), ""));
+    }
+
+    /** Our id of the ticket, if it is the resident's own; else 0. */
+    private Mono<Long> ticketId(@Nullable String number, Resident resident) {
+        return Mono.justOrEmpty(org.bandeng.ticket.TicketNumber.parse(number == null ? "" : number))
+                .flatMap(tickets::byNumber)
+                .filter(ticket -> ticket.resident().equals(resident.id()))
+                .map(Ticket::id)
+                .map(each -> each.value())
+                .defaultIfEmpty(0L);
+    }
+
+    private Mono<Resident> resident(long id) {
+        return residents
+                .find(new ResidentId(id))
+                .switchIfEmpty(Mono.error(() -> new ResponseStatusException(HttpStatus.NOT_FOUND)));
+    }
+
+    static String back(long resident, @Nullable String ticket, String problem) {
+        String page = ticket != null && ticket.matches("[0-9]+") ? "tickets/" + ticket : "residents/" + resident;
+        return "redirect:/inbox/" + page + (problem.isEmpty() ? "" : "?problem=" + problem);
+    }
+}

@@ -1,0 +1,56 @@
+package org.bandeng.inbox.web;
+
+import java.time.Duration;
+import org.bandeng.community.StaffMember;
+import org.bandeng.community.StaffRepository;
+import org.bandeng.data.Rows;
+import org.bandeng.ui.Times;
+import org.bandeng.web.AuditLog;
+import org.bandeng.web.StaffUser;
+import org.springframework.stereotype.Component;
+import org.springframework.ui.Model;
+import reactor.core.publisher.Mono;
+
+/** Tells somebody above the list that their password was changed or their second factor ended: it may not have been their wish. */
+@Component
+class CredentialNotices {
+
+    private static final Duration SHOWN = Duration.ofDays(3);
+    private static final int MOST = 3;
+
+    private final AuditLog audit;
+    private final StaffRepository accounts;
+    private final Times times;
+
+    CredentialNotices(AuditLog audit, StaffRepository accounts, Times times) {
+        this.audit = audit;
+        this.accounts = accounts;
+        this.times = times;
+    }
+
+    /**
+     * One change.
+     *
+     * @param factor whether their second factor was ended; else their password was changed
+     * @param who did it
+     */
+    record Notice(boolean factor, String at, String who) {}
+
+    Mono<Void> fill(StaffUser user, Model model) {
+        return audit.credentialChanges(user.id(), times.now().minus(SHOWN))
+                .take(MOST)
+                .transform(Rows::readAll)
+                .concatMap(entry ->
+                        who(entry).map(who -> new Notice(entry.subject().endsWith("end"), times.show(entry.at()), who)))
+                .collectList()
+                .doOnNext(notices -> model.addAttribute("credentialNotices", notices))
+                .then();
+    }
+
+    private Mono<String> who(AuditLog.Entry entry) {
+        return Mono.justOrEmpty(entry.staff())
+                .flatMap(accounts::find)
+                .map(StaffMember::name)
+                .defaultIfEmpty("");
+    }
+}

@@ -1,0 +1,89 @@
+package org.bandeng.inbox.web;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.bandeng.community.Place;
+import org.bandeng.community.PlaceDirectory;
+import org.bandeng.community.PlaceRepository;
+import org.bandeng.nlu.PersonalData;
+import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketVisibility;
+import org.bandeng.ticket.issue.Issue;
+import org.bandeng.ticket.issue.IssueRepository;
+import org.bandeng.ui.Times;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+
+/** The problems that several people reported, the hottest first. */
+@Component
+class HotIssues {
+
+    private static final int SHOWN = 50;
+    private static final int WORDS = 60;
+    private static final double FULL = 100.0;
+
+    private final IssueRepository issues;
+    private final PlaceRepository places;
+    private final Times times;
+
+    HotIssues(IssueRepository issues, PlaceRepository places, Times times) {
+        this.issues = issues;
+        this.places = places;
+        this.times = times;
+    }
+
+    /**
+     * A problem, for people.
+     *
+     * @param where the smallest place that all reports are in; empty: there is none
+     * @param words one report's, without names and numbers of people
+     * @param percent its heat, the hottest having 100
+     */
+    record Hot(Issue issue, String title, String where, String words, String from, String to, long percent) {}
+
+    /** Whoever sees a part of the community sees the problems that lie wholly in it. */
+    Mono<List<Hot>> of(TicketVisibility visibility) {
+        return issues.hottest(SHOWN)
+                .filter(issue -> issue.tickets().stream().allMatch(visibility::covers))
+                .collectList()
+                .zipWith(places.directory(), this::hot);
+    }
+
+    private List<Hot> hot(List<Issue> found, PlaceDirectory directory) {
+        double hottest = found.stream().mapToDouble(Issue::heat).max().orElse(1);
+        return found.stream()
+                .map(issue -> new Hot(
+                        issue,
+                        issue.latest().title(),
+                        where(issue, directory),
+                        words(issue.latest()),
+                        times.show(issue.from()),
+                        times.show(issue.to()),
+                        Math.round(issue.heat() / hottest * FULL)))
+                .toList();
+    }
+
+    private static String words(Ticket ticket) {
+        String words = PersonalData.masked(ticket.words().isEmpty() ? ticket.summary() : ticket.words());
+        return words.length() <= WORDS ? words : words.substring(0, WORDS) + "…";
+    }
+
+    /** 3号楼 for its second and third door, 幸福里 for its third and fifth house. */
+    private static String where(Issue issue, PlaceDirectory directory) {
+        List<Place> at = issue.tickets().stream()
+                .map(Ticket::place)
+                .filter(Objects::nonNull)
+                .flatMap(place -> directory.place(place).stream())
+                .toList();
+        Optional<Place> around = at.stream().findFirst();
+        while (around.isPresent()) {
+            Place place = around.get();
+            if (at.stream().allMatch(each -> directory.isWithin(each, place))) {
+                return place.fullName();
+            }
+            around = Optional.ofNullable(place.parent()).flatMap(directory::place);
+        }
+        return "";
+    }
+}

@@ -1,0 +1,41 @@
+package org.bandeng.inbox.web;
+
+import java.time.Duration;
+import org.bandeng.community.ResidentId;
+import org.bandeng.inbox.AccessService;
+import org.bandeng.live.ChangeFeed;
+import org.bandeng.web.ChangedEvents;
+import org.bandeng.web.StaffUser;
+import org.springframework.http.MediaType;
+import org.springframework.http.codec.ServerSentEvent;
+import org.springframework.security.core.annotation.AuthenticationPrincipal;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+import reactor.core.publisher.BufferOverflowStrategy;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Tells an open page that it is out of date; what is new it fetches itself, with the rights that it has then. */
+@RestController
+class LiveUpdateController {
+
+    private final ChangeFeed live;
+    private final AccessService access;
+
+    LiveUpdateController(ChangeFeed live, AccessService access) {
+        this.live = live;
+        this.access = access;
+    }
+
+    /** Sends the id of each resident who changes. It begins with 0, anybody, if something changed in the {@code age} milliseconds since the page was requested. */
+    @GetMapping(path = "/inbox/live", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
+    Flux<ServerSentEvent<String>> live(
+            @AuthenticationPrincipal StaffUser user, @RequestParam(defaultValue = "0") int age) {
+        return ChangedEvents.of(live.changes()
+                .onBackpressureBuffer(1_000, BufferOverflowStrategy.DROP_OLDEST)
+                .filterWhen(changed -> access.seesResident(user, changed))
+                .map(ResidentId::value)
+                .mergeWith(Mono.just(0L).filter(anybody -> live.changedWithin(Duration.ofMillis(age)))));
+    }
+}

@@ -1,0 +1,181 @@
+package org.bandeng.inbox.web;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Function;
+import org.bandeng.community.PhoneContacts;
+import org.bandeng.community.Place;
+import org.bandeng.community.PlaceRepository;
+import org.bandeng.community.StaffRepository;
+import org.bandeng.inbox.AccessService;
+import org.bandeng.inbox.Alert;
+import org.bandeng.inbox.Corrections;
+import org.bandeng.inbox.QueueEntry;
+import org.bandeng.inbox.QueueRepository;
+import org.bandeng.ticket.Level;
+import org.bandeng.ticket.TicketStatus;
+import org.bandeng.ticket.search.TicketQueries;
+import org.bandeng.ui.Times;
+import org.bandeng.web.StaffUser;
+import org.springframework.security.core.annotation.AuthenticationPrincipal;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.ModelAttribute;
+import org.springframework.web.bind.annotation.ResponseBody;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** The left column of the workbench: the queue, its filters and the search. */
+@Controller
+public class QueueController {
+
+    public static final int ROWS = 30;
+
+    private static final int MOST_ROWS = 1_000;
+    private static final int FOUND_RESIDENTS = 10;
+
+    private final QueueRepository queue;
+    private final TicketQueries lists;
+    private final HotIssues hotIssues;
+    private final CredentialNotices credentials;
+    private final AccessService access;
+    private final PlaceRepository places;
+    private final Corrections corrections;
+    private final PhoneContacts contacts;
+    private final StaffRepository staff;
+    private final SavedViewController views;
+    private final Times times;
+
+    QueueController(
+            QueueRepository queue,
+            TicketQueries lists,
+            HotIssues hotIssues,
+            CredentialNotices credentials,
+            AccessService access,
+            PlaceRepository places,
+            Corrections corrections,
+            PhoneContacts contacts,
+            StaffRepository staff,
+            SavedViewController views,
+            Times times) {
+        this.queue = queue;
+        this.lists = lists;
+        this.hotIssues = hotIssues;
+        this.credentials = credentials;
+        this.access = access;
+        this.places = places;
+        this.corrections = corrections;
+        this.contacts = contacts;
+        this.staff = staff;
+        this.views = views;
+        this.times = times;
+    }
+
+    @GetMapping("/inbox")
+    Mono<String> page(
+            @AuthenticationPrincipal StaffUser user, @ModelAttribute("filter") ListFilter filter, Model model) {
+        return credentials.fill(user, model).then(column(user, filter, model)).thenReturn("inbox/workbench");
+    }
+
+    /** The column alone, for a page that was opened at a ticket or a conversation. */
+    @GetMapping("/inbox/queue")
+    Mono<String> column(
+            @AuthenticationPrincipal StaffUser user, @ModelAttribute("filter") ListFilter filter, Model model) {
+        model.addAttribute("categories", corrections.categories())
+                .addAttribute("people", staff.present())
+                .addAttribute("statuses", TicketStatus.values())
+                .addAttribute("levels", Level.values());
+        return rows(user, filter, model).thenReturn("inbox/queue :: column");
+    }
+
+    /** The part of the column that live updates and the search change. */
+    @GetMapping("/inbox/rows")
+    Mono<String> rows(
+            @AuthenticationPrincipal StaffUser user, @ModelAttribute("filter") ListFilter filter, Model model) {
+        return access.reader(user).map(reader -> {
+            Mono<Page> page = page(user, reader, filter);
+            model.addAttribute("user", user)
+                    .addAttribute("times", times)
+                    .addAttribute("counts", queue.counts(reader))
+                    .addAttribute("savedViews", views.of(user.id()))
+                    .addAttribute("issues", filter.isHot() ? hotIssues.of(reader.visibility()) : List.of())
+                    .addAttribute(
+                            "page",
+                            user.isHandler()
+                                    ? page
+                                    : page.map(all -> new Page(
+                                            all.rows.stream()
+                                                    .map(QueueEntry::masked)
+                                                    .toList(),
+                                            all.more)));
+            return "inbox/queue :: rows";
+        });
+    }
+
+    /**
+     * Rows of the queue.
+     *
+     * @param more the query that shows more; empty: there are no more
+     */
+    record Page(List<QueueEntry> rows, String more) {}
+
+    private Mono<Page> page(StaffUser user, QueueRepository.Reader reader, ListFilter filter) {
+        if (filter.isHot()) {
+            return Mono.just(new Page(List.of(), ""));
+        }
+        int size = Math.max(ROWS, Math.min(Objects.requireNonNullElse(filter.rows(), 0), MOST_ROWS));
+        return Mono.justOrEmpty(filter.queueView())
+                .flatMap(view -> queue.queue(reader, view, size + 1)
+                        .collectList()
+                        .map(rows -> rows.size() <= size
+                                ? new Page(rows, "")
+                                : new Page(
+                                        rows.subList(0, size),
+                                        "?view=" + view.name().toLowerCase(Locale.ROOT)
+                                                + (size < MOST_ROWS ? "&rows=" + 2 * size : "&order=due"))))
+                .switchIfEmpty(Mono.defer(() -> search(user, reader, filter)));
+    }
+
+    private Mono<Page> search(StaffUser user, QueueRepository.Reader reader, ListFilter filter) {
+        String text = filter.searchText();
+        Function<String, Mono<TicketQueries.Page>> find = words -> places.directory()
+                .flatMap(directory -> lists.page(
+                        filter.asTicketFilter(user, reader.visibility(), directory, times.zone())
+                                .text(words)
+                                .build(),
+                        filter.cursor(),
+                        ROWS));
+        Flux<QueueEntry> residents = text.length() < 2 || filter.isNarrowed() || filter.cursor() != null
+                ? Flux.empty()
+                : queue.search(reader, text, contacts.hash(text), FOUND_RESIDENTS);
+        // 三栋二单元 finds the tickets of 3号楼2单元.
+        return find.apply(text)
+                .flatMap(found -> found.tickets().isEmpty() && text.matches("\\S*(?:[楼栋幢]|单元)|\\d+-\\d")
+                        ? corrections
+                                .placeSaid(text)
+                                .map(Place::fullName)
+                                .flatMap(find)
+                                .defaultIfEmpty(found)
+                        : Mono.just(found))
+                .flatMap(found -> queue.of(reader, found.tickets())
+                        .concatWith(residents.filter(row -> found.tickets().stream()
+                                .noneMatch(ticket -> ticket.resident().value() == row.residentId())))
+                        .collectList()
+                        .map(rows -> new Page(rows, found.next() == null ? "" : filter.query(found.next()))));
+    }
+
+    /** What every open page of the inbox sounds for. */
+    @GetMapping("/inbox/alerts")
+    @ResponseBody
+    Flux<Alert> alerts(@AuthenticationPrincipal StaffUser user) {
+        return access.reader(user).flatMapMany(queue::alerts);
+    }
+
+    @GetMapping("/inbox/settings")
+    String settings(@AuthenticationPrincipal StaffUser user, Model model) {
+        model.addAttribute("user", user);
+        return "inbox/settings";
+    }
+}

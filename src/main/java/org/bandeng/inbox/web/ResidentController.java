@@ -1,0 +1,139 @@
+package org.bandeng.inbox.web;
+
+import java.util.List;
+import org.bandeng.community.PhoneContacts;
+import org.bandeng.community.Place;
+import org.bandeng.community.PlaceId;
+import org.bandeng.community.PlaceRepository;
+import org.bandeng.community.ResidentId;
+import org.bandeng.community.ResidentRepository;
+import org.bandeng.community.StaffMember;
+import org.bandeng.community.StaffRepository;
+import org.bandeng.data.ValidationException;
+import org.bandeng.inbox.AccessService;
+import org.bandeng.inbox.NoteRepository;
+import org.bandeng.inbox.QueueRepository;
+import org.bandeng.inbox.SearchText;
+import org.bandeng.live.ChangeFeed;
+import org.bandeng.notification.HomeVisitTasks;
+import org.bandeng.ticket.mention.Mentions;
+import org.bandeng.ui.Form;
+import org.bandeng.ui.Times;
+import org.bandeng.web.StaffUser;
+import org.springframework.http.HttpStatus;
+import org.springframework.security.core.annotation.AuthenticationPrincipal;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.server.ResponseStatusException;
+import reactor.core.publisher.Mono;
+
+/** The list of residents, their contact cards and the notes about them. */
+@Controller
+class ResidentController {
+
+    private static final int SHOWN = 100;
+
+    private final QueueRepository queue;
+    private final NoteRepository notes;
+    private final PhoneContacts contacts;
+    private final ResidentRepository residents;
+    private final PlaceRepository places;
+    private final StaffRepository staff;
+    private final HomeVisitTasks homeVisits;
+    private final AccessService access;
+    private final ChangeFeed live;
+    private final Times times;
+
+    ResidentController(
+            QueueRepository queue,
+            NoteRepository notes,
+            PhoneContacts contacts,
+            ResidentRepository residents,
+            PlaceRepository places,
+            StaffRepository staff,
+            HomeVisitTasks homeVisits,
+            AccessService access,
+            ChangeFeed live,
+            Times times) {
+        this.queue = queue;
+        this.notes = notes;
+        this.contacts = contacts;
+        this.residents = residents;
+        this.places = places;
+        this.staff = staff;
+        this.homeVisits = homeVisits;
+        this.access = access;
+        this.live = live;
+        this.times = times;
+    }
+
+    @GetMapping("/inbox/residents")
+    Mono<String> list(
+            @AuthenticationPrincipal StaffUser user, @RequestParam(defaultValue = "") String text, Model model) {
+        String words = SearchText.normalize(text);
+        return access.reader(user).zipWith(places.directory(), (reader, directory) -> {
+            List<PlaceId> homes = directory.places().stream()
+                    .filter(place -> !words.isEmpty() && place.fullName().contains(words))
+                    .map(Place::id)
+                    .toList();
+            model.addAttribute("user", user)
+                    .addAttribute("text", text)
+                    .addAttribute("times", times)
+                    .addAttribute("directory", directory)
+                    .addAttribute("contacts", queue.contacts(reader, words, contacts.hash(words), homes, SHOWN));
+            return "inbox/residents";
+        });
+    }
+
+    @PostMapping("/inbox/residents/{id}/contact")
+    Mono<String> saveContact(@PathVariable long id, Form form) {
+        ResidentId resident = new ResidentId(id);
+        String name = form.optional("name", 20);
+        String phone = PhoneContacts.digits(form.optional("phone", 24));
+        String room = form.optional("room", 10);
+        ValidationException.require(!form.has("phone") || phone.matches("[0-9]{7,15}"), "phone", "phone");
+        ValidationException.require(!Mentions.isIn(room), "invalid", "room");
+        ValidationException.require(room.isEmpty() || form.has("place"), "place", "place");
+        Place home = form.has("place") ? form.place("place") : null;
+        return access.mayCall(form.user(), resident)
+                .filter(may -> may)
+                .switchIfEmpty(Mono.error(() -> new ResponseStatusException(HttpStatus.FORBIDDEN)))
+                .then(contacts.update(resident, name, phone))
+                .then(home == null ? Mono.empty() : residents.livesAt(resident, home.id(), room))
+                .then(back(resident, form));
+    }
+
+    @PostMapping("/inbox/residents/{id}/notes")
+    Mono<String> addNote(@PathVariable long id, Form form) {
+        ResidentId resident = new ResidentId(id);
+        String note = form.text("note", 300);
+        return staff.withAccounts()
+                .collectList()
+                .flatMap(all -> notes.add(
+                        resident,
+                        form.user().id(),
+                        note,
+                        Mentions.called(note, all).stream().map(StaffMember::id).toList()))
+                .then(back(resident, form));
+    }
+
+    /** Somebody has told a message at the door or by telephone. */
+    @PostMapping("/inbox/residents/{id}/doorstep/{message}")
+    Mono<String> told(@PathVariable long id, @PathVariable long message, Form form) {
+        ResidentId resident = new ResidentId(id);
+        return homeVisits
+                .residentOf(message)
+                .filter(resident::equals)
+                .flatMap(own -> homeVisits.told(message, form.user().id()))
+                .then(back(resident, form));
+    }
+
+    private Mono<String> back(ResidentId resident, Form form) {
+        return live.changed(resident)
+                .thenReturn(ConversationController.back(resident.value(), form.optional("ticket", 18), ""));
+    }
+}

@@ -1,0 +1,225 @@
+package org.bandeng.nlu;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import org.bandeng.community.Place;
+import org.bandeng.community.PlaceDirectory;
+import org.bandeng.community.Position;
+import org.bandeng.nlu.place.PlaceReader;
+import org.bandeng.nlu.place.PlaceReading;
+import org.bandeng.nlu.time.TimeReader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Understands by the scripts' own example sentences and by the names in the directory. It is taught when it is first asked, once
+ * in this program for the same examples.
+ */
+public final class ExampleUnderstanding implements Understanding {
+
+    /** Residents repeat each other; this many recent sentences are remembered. */
+    private static final int REMEMBERED = 1_000;
+
+    /** The request is in the first words; what follows is detail, and no message may be dear to read. */
+    private static final int READ_AT_MOST = 300;
+
+    /** The published release and a draft. */
+    private static final int TAUGHT_AT_ONCE = 2;
+
+    /** 灯是修好了 可是包装盒丢在楼道 is not about the lamp. */
+    private static final Pattern SETTLED =
+            Pattern.compile("^.{0,20}(?:[修换弄]好了|没毛病|没问题).{0,4}(?:可是|但是|不过|就是)(?=[^又]{8})");
+
+    private static final Cache<UUID, Learned> LEARNED =
+            Caffeine.newBuilder().maximumSize(TAUGHT_AT_ONCE).build();
+
+    private record Learned(
+            CharacterModel characters, Categorizer categorizer, TextVectorizer vectorizer, FaqMatcher answers) {}
+
+    private final Map<String, List<String>> examples;
+    private final Set<String> requests;
+
+    /** Drafts may push it out of the cache, and no resident must wait for a training. */
+    private volatile @Nullable Learned learned;
+
+    private final UUID content;
+    private final Cache<String, Categorizer.Guesses> recent =
+            Caffeine.newBuilder().maximumSize(REMEMBERED).build();
+
+    /** One message is looked at several times. */
+    private final Cache<String, String> impersonal =
+            Caffeine.newBuilder().maximumSize(REMEMBERED).build();
+
+    private final String questions;
+    private final Faq faq;
+    private final LearnedExamples taught;
+
+    /** The directory is the same for minutes; with the names that were taught it is made once for each. */
+    private final LoadingCache<PlaceDirectory, PlaceDirectory> directories;
+
+    /**
+     * @param examples example sentences by category
+     * @param requests the categories that are requests of their own wherever they are mentioned
+     * @param questions the category of questions; those of the FAQ are among its examples
+     * @param faq the questions that have an answer
+     * @param taught what staff taught besides
+     */
+    public ExampleUnderstanding(
+            Map<String, List<String>> examples,
+            Set<String> requests,
+            String questions,
+            Faq faq,
+            LearnedExamples taught) {
+        this.questions = questions;
+        this.faq = faq;
+        this.taught = taught;
+        this.directories = Caffeine.newBuilder().weakKeys().build(taught::with);
+        this.examples = Map.copyOf(taught.with(examples));
+        this.requests = Set.copyOf(requests);
+        this.content = UUID.nameUUIDFromBytes(
+                (new TreeMap<>(this.examples) + "" + new TreeSet<>(requests) + faq).getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** The sentences that the categories are learned from. */
+    Map<String, List<String>> examples() {
+        return examples;
+    }
+
+    private Learned learned() {
+        Learned known = learned;
+        if (known == null) {
+            known = LEARNED.get(
+                    content, unread -> learned(TrainedModels.shipped().get(examples, false)));
+            learned = known;
+        }
+        return known;
+    }
+
+    private Learned learned(CharacterModel characters) {
+        CompletableFuture<TextVectorizer> beside =
+                CompletableFuture.supplyAsync(() -> new TextVectorizer(examples.values()));
+        Categorizer categorizer = new Categorizer(examples, characters, requests);
+        TextVectorizer vectorizer = beside.join();
+        return new Learned(
+                characters,
+                categorizer,
+                vectorizer,
+                new FaqMatcher(faq, questions, vectorizer, categorizer.meanings()));
+    }
+
+    private Categorizer categorizer() {
+        return learned().categorizer();
+    }
+
+    @Override
+    public Optional<Faq.Entry> answer(String words) {
+        return learned().answers().find(matter(words));
+    }
+
+    /** What is looked at for what it is about: who says it does not matter. */
+    private String matter(String words) {
+        return impersonal.get(words, each -> PersonalData.without(head(each)));
+    }
+
+    @Override
+    public Prediction<Intent> intent(String words, Set<Intent> possible) {
+        return MessageClassifier.intents().predict(matter(words), possible);
+    }
+
+    @Override
+    public Prediction<EmergencyReply> emergencyReply(String words) {
+        return MessageClassifier.emergencyReplies().predict(matter(words), EnumSet.allOf(EmergencyReply.class));
+    }
+
+    @Override
+    public TextVectorizer vectorizer() {
+        return learned().vectorizer();
+    }
+
+    @Override
+    public String alarm(String words, double certainty) {
+        EmergencyDetector.Danger danger = EmergencyDetector.shipped().in(words);
+        return danger.probability() >= certainty ? danger.kind() : "";
+    }
+
+    private static String head(String words) {
+        return words.length() <= READ_AT_MOST ? words : words.substring(0, READ_AT_MOST);
+    }
+
+    @Override
+    public List<Analysis.Guess> categories(String words) {
+        return guesses(words).guesses();
+    }
+
+    private Categorizer.Guesses guesses(String words) {
+        return recent.get(matter(words), this::guess);
+    }
+
+    private Categorizer.Guesses guess(String words) {
+        String rest = SETTLED.matcher(words).replaceFirst("");
+        Categorizer.Guesses ofRest = categorizer().guess(rest);
+        return rest.equals(words) || ofRest.guesses().get(0).isSure()
+                ? ofRest
+                : categorizer().guess(words);
+    }
+
+    @Override
+    public PlaceReading place(String words, PlaceDirectory directory) {
+        return new PlaceReader(named(directory)).read(head(words), null);
+    }
+
+    @Override
+    public PlaceReading at(Position position, PlaceDirectory directory) {
+        return new PlaceReader(named(directory)).at(position);
+    }
+
+    private PlaceDirectory named(PlaceDirectory directory) {
+        return taught.aliases().isEmpty() ? directory : directories.get(directory);
+    }
+
+    @Override
+    public void prepare(Path trained) {
+        // A start waits for this.
+        CompletableFuture<Void> beside = CompletableFuture.runAsync(() -> {
+            EmergencyDetector.shipped();
+            MessageClassifier.intents();
+            MessageClassifier.emergencyReplies();
+        });
+        if (LEARNED.getIfPresent(content) == null) {
+            LEARNED.put(content, learned(TrainedModels.shipped().get(examples, false, trained)));
+        } else {
+            // It was trained for a draft.
+            TrainedModels.shipped().keep(examples, learned().characters, trained);
+        }
+        learned = learned();
+        beside.join();
+    }
+
+    @Override
+    public Analysis understand(String words, PlaceDirectory directory, @Nullable Place within, LocalDateTime now) {
+        String head = head(words);
+        Categorizer.Guesses guesses = guesses(words);
+        EmergencyDetector.Danger danger = EmergencyDetector.shipped().in(words);
+        return new Analysis(
+                guesses.guesses(),
+                guesses.stage(),
+                new PlaceReader(named(directory)).read(head, within),
+                new TimeReader(now, head).read().orElse(null),
+                danger.kind(),
+                danger.probability(),
+                guesses.requests());
+    }
+}

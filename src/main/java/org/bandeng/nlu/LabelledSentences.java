@@ -1,0 +1,34 @@
+package org.bandeng.nlu;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.springframework.core.io.ClassPathResource;
+
+/** Reads examples that come with the program: a header, then a sentence, a tab and its label in each line. */
+final class LabelledSentences {
+
+    private LabelledSentences() {}
+
+    /** The sentences by label. */
+    static Map<String, List<String>> read(String resource) {
+        try (BufferedReader lines = new BufferedReader(
+                new InputStreamReader(new ClassPathResource(resource).getInputStream(), StandardCharsets.UTF_8))) {
+            return lines.lines()
+                    .skip(1)
+                    .map(line -> line.split("\t"))
+                    .collect(Collectors.groupingBy(
+                            columns -> columns[1],
+                            TreeMap::new,
+                            Collectors.mapping(columns -> columns[0], Collectors.toList())));
+        } catch (IOException e) {
+            throw new UncheckedIOException("The packaged " + resource + " cannot be read", e);
+        }
+    }
+}

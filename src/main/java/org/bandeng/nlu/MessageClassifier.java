@@ -1,0 +1,64 @@
+package org.bandeng.nlu;
+
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Tells which of a few kinds a message is, learned from examples that come with the program.
+ *
+ * @param <K> the kinds; their names in small letters are the labels of the examples
+ */
+final class MessageClassifier<K extends Enum<K>> {
+
+    static final String INTENTS = "understanding/intents.tsv";
+    static final String EMERGENCY_REPLIES = "understanding/emergency-replies.tsv";
+
+    /** Several parts of the program ask about one message. */
+    private static final int REMEMBERED = 1_000;
+
+    private final Class<K> kinds;
+    private final Categorizer categorizer;
+    private final LoadingCache<String, List<Prediction<K>>> recent =
+            Caffeine.newBuilder().maximumSize(REMEMBERED).build(this::read);
+
+    private MessageClassifier(Class<K> kinds, String examples) {
+        this.kinds = kinds;
+        Map<String, List<String>> byLabel = LabelledSentences.read(examples);
+        categorizer = new Categorizer(byLabel, TrainedModels.shipped().get(byLabel, false), Set.of());
+    }
+
+    static MessageClassifier<Intent> intents() {
+        return Shipped.INTENTS;
+    }
+
+    static MessageClassifier<EmergencyReply> emergencyReplies() {
+        return Shipped.EMERGENCY_REPLIES;
+    }
+
+    private static final class Shipped {
+        static final MessageClassifier<Intent> INTENTS =
+                new MessageClassifier<>(Intent.class, MessageClassifier.INTENTS);
+        static final MessageClassifier<EmergencyReply> EMERGENCY_REPLIES =
+                new MessageClassifier<>(EmergencyReply.class, MessageClassifier.EMERGENCY_REPLIES);
+    }
+
+    /** The most probable kind among those that are possible. */
+    Prediction<K> predict(String words, Set<K> possible) {
+        List<Prediction<K>> left = recent.get(words).stream()
+                .filter(each -> possible.contains(each.kind()))
+                .toList();
+        double all = left.stream().mapToDouble(Prediction::probability).sum();
+        return new Prediction<>(left.get(0).kind(), all == 0 ? 0 : left.get(0).probability() / all);
+    }
+
+    private List<Prediction<K>> read(String words) {
+        return categorizer.guess(words).guesses().stream()
+                .map(each -> new Prediction<>(
+                        Enum.valueOf(kinds, each.category().toUpperCase(Locale.ROOT)), each.probability()))
+                .toList();
+    }
+}

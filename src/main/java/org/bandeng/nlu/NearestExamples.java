@@ -1,0 +1,157 @@
+package org.bandeng.nlu;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Tells a label by the examples that are nearest in meaning. Finds what is said in other words, which characters do not.
+ */
+final class NearestExamples {
+
+    /** So many of the nearest have a say; chosen among 8, 10, 12 and 16. */
+    private static final int NEAREST = 12;
+
+    /** How fast the say of an example falls with its distance; chosen among 0.02, 0.04, 0.05 and 0.06. */
+    private static final double REACH = 0.05;
+
+    /** Said for every label before any example is: eight examples are no proof. */
+    private static final double DOUBT = 0.05;
+
+    /** As in {@link CharacterModel}: 0: examples count alike; 1: labels count alike. */
+    private static final double BALANCE = 0.5;
+
+    /**
+     * Of so many groups of similar examples the members are compared with a sentence. That finds nearly all that are nearest, in a
+     * fraction of the time.
+     */
+    private static final int GROUPS = 32;
+
+    /** So many numbers of a vector choose its group. */
+    private static final int ROUGH = 32;
+
+    private final List<Group> groups;
+    private final Map<String, Double> weights = new HashMap<>();
+
+    private record Example(String label, String plain, SentenceEmbedding vector) {
+        Example copy() {
+            return new Example(label, plain, vector.copy());
+        }
+    }
+
+    /** @param middle a vector that each member is nearer to than to those of the other groups */
+    private record Group(SentenceEmbedding middle, List<Example> members) {}
+
+    private record Near(String label, float similarity) {}
+
+    /** @param sentences by label */
+    NearestExamples(Map<String, List<String>> sentences) {
+        List<Example> examples = new ArrayList<>();
+        // The groups must not depend on the order of a map.
+        new TreeMap<>(sentences).forEach((label, each) -> each.stream()
+                .map(PlainText::withoutAddress)
+                .map(plain ->
+                        new Example(label, plain, SentenceEncoder.shipped().encode(plain)))
+                .forEach(examples::add));
+        sentences.forEach((label, each) -> {
+            double share = (double) examples.size() / (sentences.size() * Math.max(1, each.size()));
+            weights.put(label, Math.pow(share, BALANCE));
+        });
+        groups = grouped(examples);
+    }
+
+    /** Around examples at equal distances those that are most like them. */
+    private static List<Group> grouped(List<Example> examples) {
+        int size = (int) Math.ceil(Math.sqrt(examples.size()));
+        List<Group> groups = new ArrayList<>();
+        for (int i = 0; i < examples.size(); i += size) {
+            groups.add(new Group(examples.get(i).vector().leading(ROUGH), new ArrayList<>()));
+        }
+        for (Example example : examples) {
+            SentenceEmbedding rough = example.vector().leading(ROUGH);
+            Group nearest = groups.get(0);
+            float closest = -1;
+            for (Group group : groups) {
+                float similarity = rough.similarity(group.middle());
+                if (similarity > closest) {
+                    closest = similarity;
+                    nearest = group;
+                }
+            }
+            nearest.members().add(example);
+        }
+        // What is read one after the other must lie side by side in memory.
+        groups.forEach(group -> group.members().replaceAll(Example::copy));
+        return groups;
+    }
+
+    /** How probable each label is; together 1. */
+    Map<String, Double> probabilities(String sentence) {
+        PriorityQueue<Near> nearest = nearest(SentenceEncoder.shipped().encode(PlainText.withoutAddress(sentence)));
+        double best = nearest.stream().mapToDouble(Near::similarity).max().orElse(0);
+        Map<String, Double> says = new HashMap<>();
+        weights.keySet().forEach(label -> says.put(label, DOUBT));
+        nearest.forEach(each -> says.merge(
+                each.label(),
+                weights.getOrDefault(each.label(), 1.0) * Math.exp((each.similarity() - best) / REACH),
+                Double::sum));
+        double sum = says.values().stream().mapToDouble(Double::doubleValue).sum();
+        says.replaceAll((label, say) -> say / sum);
+        return says;
+    }
+
+    /**
+     * How near the nearest sentence is that is not about a category.
+     *
+     * @param besides sentences of the category that are looked at nevertheless, without addresses
+     */
+    double closestOutside(String category, Set<String> besides, SentenceEmbedding vector) {
+        double closest = -1;
+        for (Group group : groups) {
+            for (Example example : group.members()) {
+                float similarity = vector.similarity(example.vector());
+                boolean outside = !example.label().equals(category) || besides.contains(example.plain());
+                if (similarity > closest && outside) {
+                    closest = similarity;
+                }
+            }
+        }
+        return closest;
+    }
+
+    /** The farthest of them first. */
+    private PriorityQueue<Near> nearest(SentenceEmbedding vector) {
+        PriorityQueue<Near> nearest = new PriorityQueue<>((a, b) -> Float.compare(a.similarity(), b.similarity()));
+        groupsNear(vector.leading(ROUGH))
+                .flatMap(group -> group.members().stream())
+                .forEach(example -> {
+                    float similarity = vector.similarity(example.vector());
+                    Near farthest = nearest.peek();
+                    if (farthest == null || nearest.size() < NEAREST) {
+                        nearest.add(new Near(example.label(), similarity));
+                    } else if (similarity > farthest.similarity()) {
+                        nearest.poll();
+                        nearest.add(new Near(example.label(), similarity));
+                    }
+                });
+        return nearest;
+    }
+
+    private Stream<Group> groupsNear(SentenceEmbedding vector) {
+        float[] similarities = new float[groups.size()];
+        for (int i = 0; i < similarities.length; i++) {
+            similarities[i] = vector.similarity(groups.get(i).middle());
+        }
+        return IntStream.range(0, similarities.length)
+                .boxed()
+                .sorted((a, b) -> Float.compare(similarities[b], similarities[a]))
+                .limit(GROUPS)
+                .map(groups::get);
+    }
+}

@@ -1,0 +1,53 @@
+package org.bandeng.nlu;
+
+import java.text.Normalizer;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** What residents write without what differs from hand to hand and tells nothing. */
+public final class PlainText {
+
+    /** A larger place written with a letter in its stead, as in published petitions: A市B3县. */
+    private static final Pattern ANONYMOUS = Pattern.compile("[A-Za-z][0-9]*(市|县|省|镇|区(?!域))");
+
+    private static final Pattern ADDRESS =
+            Pattern.compile("(?:[0-9a-z一二三四五六七八九十]{1,3}(?:号楼|栋|幢|座|单元|号院))+(?:[0-9]{3,4}室?)?");
+
+    private PlainText() {}
+
+    /** Letters and digits alone, narrow, in lower case. */
+    static String of(String text) {
+        // A start reads 70,000 examples, so patterns run only where they can match.
+        String narrow = narrow(text).toLowerCase(Locale.ROOT);
+        String named = hasAny(narrow, "市县省镇区") ? ANONYMOUS.matcher(narrow).replaceAll("") : narrow;
+        StringBuilder plain = new StringBuilder(named.length());
+        for (int i = 0; i < named.length(); ) {
+            int sign = named.codePointAt(i);
+            if (Character.isLetterOrDigit(sign) || Character.getType(sign) == Character.LETTER_NUMBER) {
+                plain.appendCodePoint(sign);
+            }
+            i += Character.charCount(sign);
+        }
+        return plain.toString();
+    }
+
+    /** The same without the numbers of houses and doors: what is the matter is the same everywhere. */
+    static String withoutAddress(String text) {
+        String plain = of(text);
+        return hasAny(plain, "号栋幢座元") ? ADDRESS.matcher(plain).replaceAll("") : plain;
+    }
+
+    private static boolean hasAny(String text, String characters) {
+        for (int i = 0; i < characters.length(); i++) {
+            if (text.indexOf(characters.charAt(i)) >= 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Full-width signs made narrow. */
+    public static String narrow(String text) {
+        return Normalizer.normalize(text, Normalizer.Form.NFKC);
+    }
+}

@@ -1,0 +1,123 @@
+package org.bandeng.nlu;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Finds several requests in one message: 楼道灯坏了，还有电梯老是抖. Told apart by what their clauses are about; a clause that is
+ * about nothing for itself belongs to the one before it. Two clauses about the same thing are one request.
+ */
+final class RequestSplitter {
+
+    private static final Pattern CLAUSE =
+            Pattern.compile("[，,。！!？?；;\\n]+|(?=(?:还有|另外|顺便|顺嘴|再就是|再一个|再有|对了|第[二三](?![天次层排回])))|\\s+");
+
+    /** Words that open another request; 一是, 2. and the like. */
+    private static final Pattern JOINT = Pattern.compile(
+            "^(?:(?=[^也]{1,5}也(?:不(?:亮|通|热|转|动|走|出水|制冷|能用)|没[水电气]|坏|堵|漏|停|掉|裂|烂|松|破|锈))|还有|另外|顺便|顺带|顺嘴(?:提一句)?|再就是|再一个|再有|再说|对了|首先|其次|第[一二三][件个]?|一个是|[一二三]是|[一二三1-3][、.．]|(?:也|又)还?)");
+
+    /**
+     * A clause without a joint tells how it is (半夜过车咣咣响), unless it names a place of its own and is plainly about something else. At the
+     * beginning it may just be anger (你们死哪去了).
+     */
+    private static final double PLAIN = 0.92;
+
+    private static final Pattern PLACE = Pattern.compile("[0-9一二三四五六七八九十]{1,3}(?:号楼|栋|幢|单元)|[东南西北]门|车库|地库|广场|[棚廊园亭]的");
+
+    /** The resident says that several things follow, or sets them apart. */
+    private static final Pattern SEVERAL =
+            Pattern.compile("[两三俩几23][个件]?(?:事|问题)|[；;]|还有|另外|顺便|再就是|再一个|其次|^[1一][.、．是]");
+
+    /** The 1. of 1.12号楼路灯坏 is no part of the address. */
+    private static final Pattern LIST_NUMBER = Pattern.compile("(?<![^\\s，,；;。：:])[1-9][.．、]");
+
+    private static final double AFTER_A_JOINT = 0.5;
+
+    /** Shorter ones are about nothing. */
+    private static final int SHORTEST = 6;
+
+    /** 电梯坏了 is enough where a second request follows. */
+    private static final int SHORTEST_JOINED = 4;
+
+    private static final int MOST = 3;
+
+    private final CharacterModel characters;
+    private final Set<String> requests;
+
+    /** @param requests the categories that are requests of their own */
+    RequestSplitter(CharacterModel characters, Set<String> requests) {
+        this.characters = characters;
+        this.requests = requests;
+    }
+
+    /** The words of each request; the message itself if it is one. */
+    List<String> in(String words) {
+        Map<String, StringBuilder> byCategory = new LinkedHashMap<>();
+        StringBuilder before = new StringBuilder();
+        StringBuilder at = before;
+        boolean joint = false;
+        boolean announced = SEVERAL.matcher(words).find();
+        boolean listed = LIST_NUMBER.matcher(words).results().count() > 1;
+        for (String clause : clauses(words)) {
+            if (JOINT.matcher(clause).replaceFirst("").isBlank()) {
+                joint = true;
+                continue;
+            }
+            String category = category(
+                    clause,
+                    byCategory.isEmpty(),
+                    joint
+                            || announced
+                                    && (byCategory.isEmpty()
+                                            || PLACE.matcher(clause).find()));
+            joint = false;
+            if (!category.isEmpty()) {
+                at = byCategory.computeIfAbsent(category, key -> new StringBuilder());
+            }
+            at.append(at.length() == 0 ? "" : "，")
+                    .append(listed ? LIST_NUMBER.matcher(clause).replaceFirst("") : clause);
+        }
+        if (byCategory.size() < 2 || byCategory.size() > MOST) {
+            return List.of(words);
+        }
+        List<String> several = new ArrayList<>();
+        byCategory.values().forEach(each -> several.add(each.toString()));
+        if (before.length() > 0) {
+            several.set(0, before + "，" + several.get(0));
+        }
+        return several;
+    }
+
+    private static List<String> clauses(String words) {
+        return CLAUSE.splitAsStream(words)
+                .map(String::strip)
+                .filter(each -> !each.isEmpty())
+                .toList();
+    }
+
+    /** What a clause is about for itself; empty: nothing, or nothing that is clear. */
+    private String category(String clause, boolean first, boolean afterJoint) {
+        Matcher joint = JOINT.matcher(clause);
+        boolean found = joint.find();
+        boolean joined = found || afterJoint;
+        if (!first && !joined && !PLACE.matcher(clause).find()) {
+            return "";
+        }
+        String rest = found ? clause.substring(joint.end()) : clause;
+        if (PlainText.of(rest).length() < (joined || first ? SHORTEST_JOINED : SHORTEST)) {
+            return "";
+        }
+        double needed = joined ? AFTER_A_JOINT : PLAIN;
+        return characters.probabilities(rest).entrySet().stream()
+                .filter(each -> each.getValue() >= needed)
+                .map(Map.Entry::getKey)
+                .filter(requests::contains)
+                .findFirst()
+                .orElse("");
+    }
+}

@@ -1,0 +1,92 @@
+package org.bandeng.nlu;
+
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.LongStream;
+
+/**
+ * Makes texts comparable. How rare words are is learned from what residents say in general, not from the texts that are compared:
+ * a vector is the same whatever else there is, and what a hundred people complain of does not become common by that.
+ */
+public final class TextVectorizer {
+
+    /** The pairs and triples of characters that occur, ascending. */
+    private final long[] grams;
+
+    /** In how many sentences each of them occurs. */
+    private final short[] sentencesWith;
+
+    private final int sentences;
+
+    /** @param sentences of residents about all sorts of things */
+    TextVectorizer(Collection<List<String>> sentences) {
+        long[] all = sentences.stream()
+                .flatMap(List::stream)
+                .flatMapToLong(sentence -> Arrays.stream(distinct(grams(sentence))))
+                .sorted()
+                .toArray();
+        this.grams = distinct(all);
+        this.sentencesWith = new short[grams.length];
+        int gram = 0;
+        for (long each : all) {
+            gram += each == grams[gram] ? 0 : 1;
+            sentencesWith[gram] += sentencesWith[gram] < Short.MAX_VALUE ? 1 : 0;
+        }
+        this.sentences = sentences.stream().mapToInt(List::size).sum();
+    }
+
+    /** The vector of a text; takes some microseconds. */
+    public TextVector vector(String text) {
+        long[] all = grams(text);
+        long[] distinct = distinct(all);
+        float[] weights = new float[distinct.length];
+        double square = 0;
+        int next = 0;
+        for (int i = 0; i < distinct.length; i++) {
+            int first = next;
+            while (next < all.length && all[next] == distinct[i]) {
+                next++;
+            }
+            double weight = (1 + Math.log(next - first)) * rarity(distinct[i]);
+            weights[i] = (float) weight;
+            square += weight * weight;
+        }
+        float length = (float) Math.sqrt(square);
+        for (int i = 0; i < weights.length; i++) {
+            weights[i] /= length;
+        }
+        return new TextVector(distinct, weights, SentenceEncoder.shipped().encode(PlainText.withoutAddress(text)));
+    }
+
+    /** A stream would box each of half a million numbers at every start. */
+    private static long[] distinct(long[] ascending) {
+        long[] distinct = new long[ascending.length];
+        int count = 0;
+        for (long each : ascending) {
+            if (count == 0 || distinct[count - 1] != each) {
+                distinct[count++] = each;
+            }
+        }
+        return Arrays.copyOf(distinct, count);
+    }
+
+    private double rarity(long gram) {
+        int known = Arrays.binarySearch(grams, gram);
+        return Math.log((1.0 + sentences) / (1 + (known < 0 ? 0 : sentencesWith[known]))) + 1;
+    }
+
+    /** Every pair and triple of characters, as often as it occurs, ascending. */
+    private static long[] grams(String text) {
+        String plain = PlainText.withoutAddress(text);
+        LongStream.Builder grams = LongStream.builder();
+        for (int i = 1; i < plain.length(); i++) {
+            long pair = (long) plain.charAt(i - 1) << Character.SIZE | plain.charAt(i);
+            grams.add(pair);
+            if (i > 1) {
+                grams.add((long) plain.charAt(i - 2) << 2 * Character.SIZE | pair);
+            }
+        }
+        return grams.build().sorted().toArray();
+    }
+}

@@ -1,0 +1,182 @@
+package org.bandeng.nlu;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Map;
+import java.util.TreeMap;
+import org.bandeng.chinese.Sounds;
+
+/**
+ * Turns a text into weights of its characters and pairs of characters. Rare ones weigh more (TF-IDF); a weight vector has length one.
+ *
+ * <p>A term is a number: maps of texts would take most of the program's memory.
+ */
+final class TfIdf {
+
+    private static final long PAIR = 1L << 32;
+    private static final long TRIPLE = 1L << 48;
+
+    /** 关在里头 and 关在电梯里 share pairs whose characters stand up to so far apart. */
+    private static final int FARTHEST = 3;
+
+    private static final long GAP = 1L << 33;
+
+    /** 电梯 written 店题 is still recognised. */
+    private static final long SYLLABLES = 1L << 62;
+
+    private static final int SYLLABLE_BITS = 31;
+
+    private final boolean extended;
+
+    /** Ascending. */
+    private final long[] terms;
+
+    /** In the order of the terms. */
+    private final float[] rarity;
+
+    private TfIdf(boolean extended, long[] terms, float[] rarity) {
+        this.extended = extended;
+        this.terms = terms;
+        this.rarity = rarity;
+    }
+
+    /**
+     * The terms that a text has of those that are known.
+     *
+     * @param terms their numbers, from 0, ascending
+     * @param values their weights, in the same order
+     */
+    record Weights(int[] terms, float[] values) {}
+
+    /**
+     * Counts the terms of sentences.
+     *
+     * @param least terms in fewer sentences are left out
+     * @param extended whether triples, pairs with a gap and pairs of syllables are terms, too
+     */
+    static TfIdf of(Collection<String> sentences, int least, boolean extended) {
+        Map<Long, Integer> sentencesWith = new TreeMap<>();
+        sentences.forEach(sentence -> Arrays.stream(terms(sentence, extended))
+                .distinct()
+                .forEach(term -> sentencesWith.merge(term, 1, Integer::sum)));
+        sentencesWith.values().removeIf(count -> count < least);
+        long[] terms =
+                sentencesWith.keySet().stream().mapToLong(Long::longValue).toArray();
+        float[] rarity = new float[terms.length];
+        int i = 0;
+        for (int count : sentencesWith.values()) {
+            rarity[i++] = (float) (Math.log((1.0 + sentences.size()) / (1.0 + count)) + 1);
+        }
+        return new TfIdf(extended, terms, rarity);
+    }
+
+    /** How many terms there are. */
+    int size() {
+        return terms.length;
+    }
+
+    /** @param text without addresses, see {@link PlainText} */
+    Weights weights(String text) {
+        long[] all = terms(text, extended);
+        int[] numbers = new int[all.length];
+        float[] values = new float[all.length];
+        int known = 0;
+        double square = 0;
+        for (int i = 0; i < all.length; ) {
+            int next = i + 1;
+            while (next < all.length && all[next] == all[i]) {
+                next++;
+            }
+            int number = Arrays.binarySearch(terms, all[i]);
+            if (number >= 0) {
+                numbers[known] = number;
+                values[known] = (float) (1 + Math.log(next - i)) * rarity[number];
+                square += values[known] * values[known];
+                known++;
+            }
+            i = next;
+        }
+        float length = (float) Math.sqrt(square);
+        for (int i = 0; i < known; i++) {
+            values[i] /= length;
+        }
+        return new Weights(Arrays.copyOf(numbers, known), Arrays.copyOf(values, known));
+    }
+
+    /** For each term of another vocabulary its number here; negative: it is not known here. */
+    int[] numbersOf(TfIdf other) {
+        return Arrays.stream(other.terms)
+                .mapToInt(term -> Arrays.binarySearch(terms, term))
+                .toArray();
+    }
+
+    /** The part of a text's pairs of characters that are known, from 0 to 1. */
+    double known(String text) {
+        int known = 0;
+        for (int i = 1; i < text.length(); i++) {
+            known += Arrays.binarySearch(terms, pair(text, i)) >= 0 ? 1 : 0;
+        }
+        return text.length() < 2 ? 0 : (double) known / (text.length() - 1);
+    }
+
+    /** Every term of a text as often as it occurs, ascending. */
+    private static long[] terms(String text, boolean extended) {
+        int length = text.length();
+        long[] terms = new long[length * (extended ? 3 + FARTHEST : 2)];
+        int count = 0;
+        long syllable = 0;
+        for (int i = 0; i < length; i++) {
+            terms[count++] = text.charAt(i);
+            if (i > 0) {
+                terms[count++] = pair(text, i);
+            }
+            if (extended) {
+                if (i > 1) {
+                    terms[count++] = TRIPLE | (long) text.charAt(i - 2) << 2 * Character.SIZE | both(text, i - 1, i);
+                }
+                for (int first = Math.max(0, i - FARTHEST); first < i - 1; first++) {
+                    terms[count++] = GAP | both(text, first, i);
+                }
+                long before = syllable;
+                syllable = Sounds.one(text.charAt(i)).hashCode() & Integer.MAX_VALUE;
+                if (i > 0) {
+                    terms[count++] = SYLLABLES | before << SYLLABLE_BITS | syllable;
+                }
+            }
+        }
+        Arrays.sort(terms, 0, count);
+        return Arrays.copyOf(terms, count);
+    }
+
+    /** The term of a character and the one before it. */
+    private static long pair(String text, int second) {
+        return PAIR | both(text, second - 1, second);
+    }
+
+    private static long both(String text, int first, int second) {
+        return (long) text.charAt(first) << Character.SIZE | text.charAt(second);
+    }
+
+    void write(DataOutputStream out) throws IOException {
+        out.writeBoolean(extended);
+        out.writeInt(terms.length);
+        for (int i = 0; i < terms.length; i++) {
+            out.writeLong(terms[i]);
+            out.writeFloat(rarity[i]);
+        }
+    }
+
+    static TfIdf read(DataInputStream in) throws IOException {
+        boolean extended = in.readBoolean();
+        long[] terms = new long[in.readInt()];
+        float[] rarity = new float[terms.length];
+        for (int i = 0; i < terms.length; i++) {
+            terms[i] = in.readLong();
+            rarity[i] = in.readFloat();
+        }
+        return new TfIdf(extended, terms, rarity);
+    }
+}

@@ -1,0 +1,7 @@
+/** Finds the time that a message names. */
+@NamedInterface("time")
+@NullMarked
+package org.bandeng.nlu.time;
+
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.NamedInterface;

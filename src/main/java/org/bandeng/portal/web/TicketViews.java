@@ -1,0 +1,141 @@
+package org.bandeng.portal.web;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.bandeng.community.StaffId;
+import org.bandeng.community.StaffRepository;
+import org.bandeng.conversation.Transcript;
+import org.bandeng.conversation.release.PublishedDialogs;
+import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketAction;
+import org.bandeng.ticket.TicketEvent;
+import org.bandeng.ticket.TicketRepository;
+import org.bandeng.ticket.chat.TicketFormatter;
+import org.bandeng.ticket.survey.Survey;
+import org.bandeng.ticket.survey.SurveyService;
+import org.springframework.context.MessageSource;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+
+/** Puts together what residents see of their tickets. */
+@Component
+class TicketViews {
+
+    private static final DateTimeFormatter THIS_YEAR = DateTimeFormatter.ofPattern("M月d日 HH:mm");
+    private static final DateTimeFormatter EARLIER = DateTimeFormatter.ofPattern("yyyy年M月d日 HH:mm");
+
+    private final TicketRepository tickets;
+    private final SurveyService surveys;
+    private final Transcript transcript;
+    private final StaffRepository staff;
+    private final PublishedDialogs dialogs;
+    private final TicketFormatter ticketFormatter;
+    private final MessageSource words;
+    private final Clock clock;
+
+    TicketViews(
+            TicketRepository tickets,
+            SurveyService surveys,
+            Transcript transcript,
+            StaffRepository staff,
+            PublishedDialogs dialogs,
+            TicketFormatter ticketFormatter,
+            MessageSource words,
+            Clock clock) {
+        this.tickets = tickets;
+        this.surveys = surveys;
+        this.transcript = transcript;
+        this.staff = staff;
+        this.dialogs = dialogs;
+        this.ticketFormatter = ticketFormatter;
+        this.words = words;
+        this.clock = clock;
+    }
+
+    Mono<TicketView> of(Ticket ticket) {
+        return staff.names()
+                .flatMap(names -> tickets.history(ticket).collectList().flatMap(history -> transcript
+                        .mediaOf(ticket.id().value())
+                        .collectList()
+                        .zipWith(
+                                surveys.ofTicket(ticket.id()).collectList(),
+                                (media, asked) -> sheet(ticket, history, media, asked, names))));
+    }
+
+    private TicketView sheet(
+            Ticket ticket,
+            List<TicketEvent> history,
+            List<Transcript.Medium> media,
+            List<Survey> asked,
+            Map<StaffId, String> names) {
+        List<TicketView.Step> steps = new ArrayList<>(history.stream()
+                .filter(TicketViews::isForResidents)
+                .map(event -> step(event, names))
+                .toList());
+        Collections.reverse(steps);
+        Integer mark = asked.stream()
+                .map(Survey::score)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+        String who = ticket.assignee() == null
+                ? ticket.office()
+                : ticket.office() + " " + names.getOrDefault(ticket.assignee(), "");
+        return new TicketView(
+                ticket,
+                status(ticket),
+                who.strip(),
+                time(ticket.openedAt()),
+                steps,
+                media,
+                asked.stream().anyMatch(survey -> survey.score() == null) && ticket.allows(TicketAction.RATE),
+                mark,
+                ticket.allows(TicketAction.WITHDRAW));
+    }
+
+    /** A line of the list of somebody's matters. */
+    record Line(Ticket ticket, String status, String opened, String token) {}
+
+    Line line(Ticket ticket, String token) {
+        return new Line(ticket, status(ticket), time(ticket.openedAt()), token);
+    }
+
+    private String status(Ticket ticket) {
+        return ticketFormatter.standing(ticket, dialogs.notices());
+    }
+
+    private TicketView.Step step(TicketEvent event, Map<StaffId, String> names) {
+        String name = event.actor().staff() == null
+                ? ""
+                : names.getOrDefault(event.actor().staff(), "");
+        String what = words.getMessage("portal.event." + event.type(), new Object[] {name}, "", java.util.Locale.CHINA);
+        return new TicketView.Step(time(event.at()), String.valueOf(what).strip(), note(event));
+    }
+
+    private static boolean isForResidents(TicketEvent event) {
+        return !event.isPrivate() && event.action() != TicketAction.LINK && event.action() != TicketAction.CALL_BACK;
+    }
+
+    /** What colleagues say to each other is theirs. */
+    private String note(TicketEvent event) {
+        if (!event.action().isReadByResidents()) {
+            return "";
+        }
+        return event.action() == TicketAction.RATE
+                ? event.note() + " 分"
+                : event.note().replaceFirst("^居民说：", "");
+    }
+
+    private String time(Instant instant) {
+        ZonedDateTime time = instant.atZone(clock.getZone());
+        return time.format(time.getYear() == LocalDate.now(clock).getYear() ? THIS_YEAR : EARLIER);
+    }
+}

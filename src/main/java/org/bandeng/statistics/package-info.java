@@ -1,0 +1,7 @@
+/** What the history of tickets yields in numbers. */
+@ApplicationModule(allowedDependencies = {"community", "inbox", "ticket", "ui", "web"})
+@NullMarked
+package org.bandeng.statistics;
+
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

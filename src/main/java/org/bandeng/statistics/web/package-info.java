@@ -1,0 +1,5 @@
+/** The figures and the weekly report. */
+@NullMarked
+package org.bandeng.statistics.web;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,328 @@
+package org.bandeng.studio.web;
+
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bandeng.chinese.Sounds;
+import org.bandeng.conversation.history.DialogHistory;
+import org.bandeng.conversation.release.DialogPublisher;
+import org.bandeng.conversation.release.DialogRelease;
+import org.bandeng.conversation.release.DialogVersions;
+import org.bandeng.conversation.release.PublishedDialogs;
+import org.bandeng.conversation.release.ShippedDialogs;
+import org.bandeng.data.ValidationException;
+import org.bandeng.dialog.Question;
+import org.bandeng.dialog.Script;
+import org.bandeng.dialog.Scripts;
+import org.bandeng.dialog.Variable;
+import org.bandeng.dialog.slot.ChoiceSlot;
+import org.bandeng.dialog.yaml.DialogFiles;
+import org.bandeng.dialog.yaml.DialogSchema;
+import org.bandeng.nlu.PersonalData;
+import org.bandeng.studio.DraftService;
+import org.bandeng.studio.Flowchart;
+import org.bandeng.studio.ScriptEdits;
+import org.bandeng.studio.Svg;
+import org.bandeng.ui.Form;
+import org.bandeng.ui.Times;
+import org.bandeng.web.StaffUser;
+import org.bandeng.yaml.ProblemsException;
+import org.springframework.http.HttpStatus;
+import org.springframework.security.core.annotation.AuthenticationPrincipal;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.ModelAttribute;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.server.ResponseStatusException;
+import org.springframework.web.util.UriComponentsBuilder;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+/** The list of scripts, and the page of one file with its figures and versions. */
+@Controller
+class DialogController {
+
+    static final Duration LOOKED_BACK = Duration.ofDays(30);
+
+    private static final int VERSIONS = 20;
+
+    /** These are read when the program starts, and belong to the account. */
+    private static final Set<String> OF_THE_ACCOUNT = Set.of("menu.yaml", "templates.yaml");
+
+    private final PublishedDialogs dialogs;
+    private final DialogPublisher publisher;
+    private final DialogVersions versions;
+    private final DialogHistory history;
+    private final DraftService drafts;
+    private final Times times;
+
+    DialogController(
+            PublishedDialogs dialogs,
+            DialogPublisher publisher,
+            DialogVersions versions,
+            DialogHistory history,
+            DraftService drafts,
+            Times times) {
+        this.dialogs = dialogs;
+        this.publisher = publisher;
+        this.versions = versions;
+        this.history = history;
+        this.drafts = drafts;
+        this.times = times;
+    }
+
+    /** Returns the name of a published file or of a possible script; any other is not found. */
+    static String editable(String file, DialogRelease release) {
+        if (OF_THE_ACCOUNT.contains(file)
+                || !release.texts().containsKey(file)
+                        && !(file.matches("[a-z][a-z0-9-]{0,40}\\.yaml") && DialogFiles.isScript(file))) {
+            throw new ResponseStatusException(HttpStatus.NOT_FOUND);
+        }
+        return file;
+    }
+
+    /** How often something happened in a script or at one of its questions. */
+    record Figures(String name, String title, String description, Map<String, Long> counts) {
+        public int of(String what) {
+            return Math.toIntExact(counts.getOrDefault(what, 0L));
+        }
+
+        public int gaveUp() {
+            return of("put-by") + of("cancelled");
+        }
+    }
+
+    @ModelAttribute
+    void common(@AuthenticationPrincipal StaffUser user, @RequestParam(defaultValue = "") String said, Model model) {
+        model.addAttribute("user", user)
+                .addAttribute("times", times)
+                .addAttribute("said", said)
+                .addAttribute("refused", dialogs.refused())
+                .addAttribute(
+                        "learners",
+                        dialogs.scripts().all().stream()
+                                .filter(script -> !script.head().examples().isEmpty())
+                                .toList());
+    }
+
+    @GetMapping("/inbox/dialogs")
+    String list(Model model) {
+        Set<String> files = dialogs.release().texts().keySet();
+        model.addAttribute("rows", history.endings(since()).map(endings -> dialogs.scripts().all().stream()
+                        .sorted(Comparator.comparing(
+                                        (Script script) -> ShippedDialogs.contains(script.name() + ".yaml"))
+                                .thenComparing(script -> !script.isMatter()))
+                        .map(script -> new Figures(
+                                script.name(),
+                                script.title(),
+                                script.head().purpose(),
+                                endings.getOrDefault(script.name(), Map.of())))
+                        .toList()))
+                .addAttribute(
+                        "others",
+                        files.stream()
+                                .filter(file -> !DialogFiles.isScript(file)
+                                        && !file.endsWith(DialogFiles.EXAMPLES)
+                                        && !OF_THE_ACCOUNT.contains(file))
+                                .sorted()
+                                .toList())
+                .addAttribute(
+                        "unpublished",
+                        versions.writtenByStaff()
+                                .filter(file ->
+                                        file.endsWith(".yaml") && DialogFiles.isScript(file) && !files.contains(file)))
+                .addAttribute(
+                        "warnings",
+                        Mono.fromCallable(() -> DialogFiles.misnamed(dialogs.updatedFolder()))
+                                .subscribeOn(Schedulers.boundedElastic()))
+                .addAttribute("misses", misses(miss -> miss.step().isEmpty()));
+        return "studio/list";
+    }
+
+    /** Opens the editor on a template. The file gets the pinyin of the subject as its name, and exists once it is published. */
+    @PostMapping("/inbox/dialogs")
+    String create(Form form) {
+        String subject = form.text("subject", 12);
+        String pinyin = Sounds.spell(subject).toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
+        String name = pinyin.isEmpty() ? "script" : pinyin.substring(0, Math.min(pinyin.length(), 30));
+        String file = Stream.iterate(1, i -> i + 1)
+                .map(i -> name + (i == 1 ? "" : "-" + i) + ".yaml")
+                .filter(each ->
+                        DialogFiles.isScript(each) && !dialogs.release().texts().containsKey(each))
+                .findFirst()
+                .orElseThrow();
+        return "redirect:"
+                + UriComponentsBuilder.fromUriString("/inbox/dialogs/{file}?template={template}&subject={subject}")
+                        .build(file, form.text("template", 20), subject);
+    }
+
+    @GetMapping("/inbox/dialogs/{file}")
+    Mono<String> page(
+            @PathVariable String file,
+            @RequestParam(defaultValue = "0") long version,
+            @RequestParam(defaultValue = "") String template,
+            @RequestParam(defaultValue = "") String subject,
+            Model model) {
+        DialogRelease release = dialogs.release();
+        String name = DraftService.nameOf(editable(file, release));
+        String present = release.texts().getOrDefault(file, "");
+        String start = present.isEmpty() && ScriptEdits.TEMPLATES.contains(template)
+                ? ScriptEdits.fromTemplate(template, name, subject)
+                : present;
+        Flux<DialogVersions.Version> earlier = versions.of(file, VERSIONS).cache();
+        model.addAttribute("file", file)
+                .addAttribute("title", subject.isEmpty() ? file : subject)
+                .addAttribute("base", DialogFiles.revision(present))
+                .addAttribute("versions", earlier)
+                .addAttribute("isScript", DialogFiles.isScript(file))
+                .addAttribute("schema", DialogSchema.json())
+                .addAttribute("variables", Variable.all().values())
+                .addAttribute(
+                        "stories",
+                        Mono.fromCallable(() -> drafts.stories(file))
+                                .subscribeOn(Schedulers.boundedElastic())
+                                .onErrorReturn(ProblemsException.class, List.of()));
+        release.scripts()
+                .named(name)
+                .filter(script -> DialogFiles.isScript(file))
+                .ifPresent(script -> {
+                    Mono<Map<Integer, Figures>> questions = history.counts(since())
+                            .filter(count -> count.dialog().equals(name))
+                            .collectList()
+                            .map(counts -> questions(script, counts))
+                            .cache();
+                    model.addAttribute("script", script)
+                            .addAttribute("title", script.title())
+                            .addAttribute("own", !ShippedDialogs.contains(file))
+                            .addAttribute("hasExamplesFile", release.texts().containsKey(name + DialogFiles.EXAMPLES))
+                            .addAttribute("questions", questions.map(Map::values))
+                            .addAttribute("misses", misses(miss -> miss.dialog().equals(name)))
+                            .addAttribute(
+                                    "picture",
+                                    questions.map(all -> Svg.of(
+                                            Flowchart.of(script),
+                                            all.entrySet().stream()
+                                                    .filter(each ->
+                                                            each.getValue().of("asked") > 0)
+                                                    .collect(Collectors.toMap(
+                                                            Map.Entry::getKey,
+                                                            each -> new Svg.Figures(
+                                                                    each.getValue()
+                                                                            .of("waiting"),
+                                                                    each.getValue()
+                                                                            .of("asked"),
+                                                                    each.getValue()
+                                                                            .gaveUp(),
+                                                                    each.getValue()
+                                                                            .of("person")))))));
+                });
+        return earlier.filter(each -> each.id() == version || version == 0 && start.isEmpty())
+                .next()
+                .map(DialogVersions.Version::content)
+                .defaultIfEmpty(start)
+                .filter(text -> !text.isEmpty() || release.texts().containsKey(file))
+                .switchIfEmpty(Mono.error(() -> new ResponseStatusException(HttpStatus.NOT_FOUND)))
+                .doOnNext(text -> model.addAttribute("text", text))
+                .thenReturn("studio/dialog");
+    }
+
+    /** The figures of the steps that wait for an answer, by their index. */
+    private static Map<Integer, Figures> questions(Script script, List<DialogHistory.Count> counts) {
+        Map<String, Map<String, Long>> bySlot = counts.stream()
+                .collect(Collectors.groupingBy(
+                        DialogHistory.Count::step,
+                        Collectors.toMap(DialogHistory.Count::what, DialogHistory.Count::times, Long::sum)));
+        Map<Integer, Figures> figures = new TreeMap<>();
+        Set<String> seen = new HashSet<>();
+        for (int i = 0; i < script.steps().size(); i++) {
+            String slot = script.nameOf(i);
+            Optional<Question> question = script.question(slot).filter(Question::isAsked);
+            if ((question.isPresent() || bySlot.containsKey(slot)) && seen.add(slot)) {
+                figures.put(
+                        i,
+                        new Figures(
+                                slot,
+                                question.map(Question::label).orElse(""),
+                                "",
+                                bySlot.getOrDefault(slot, Map.of())));
+            }
+        }
+        return figures;
+    }
+
+    /**
+     * Words that were not understood, without names and numbers of people.
+     *
+     * @param options those of the question at which they were said; none if it has none
+     */
+    record Unknown(String words, String step, long times, Map<String, ChoiceSlot.Option> options) {}
+
+    private Flux<Unknown> misses(Predicate<DialogHistory.Miss> wanted) {
+        Scripts scripts = dialogs.scripts();
+        List<String> catchAll = scripts.all().stream()
+                .filter(script -> script.isFallback() || script.name().equals("other"))
+                .map(Script::name)
+                .toList();
+        return history.misses(since(), catchAll)
+                .filter(wanted)
+                .map(miss -> new Unknown(
+                        PersonalData.without(miss.words()).strip(),
+                        miss.step(),
+                        miss.times(),
+                        scripts.named(miss.dialog())
+                                                .flatMap(script -> script.question(miss.step()))
+                                                .map(Question::kind)
+                                                .orElse(null)
+                                        instanceof ChoiceSlot choice
+                                ? choice.options()
+                                : Map.of()))
+                .filter(each -> !each.words.isEmpty()
+                        && each.options.values().stream()
+                                .flatMap(option -> option.words().stream())
+                                .noneMatch(each.words::contains)
+                        && scripts.all().stream()
+                                .noneMatch(script -> script.head().examples().contains(each.words)))
+                .take(30);
+    }
+
+    /** Makes words an example of a script, or a word of an option. The target is {@code SCRIPT} or {@code SCRIPT SLOT OPTION}. */
+    @PostMapping("/inbox/dialogs/examples")
+    Mono<String> learn(Form form, Model model) {
+        String words = form.text("words", 100);
+        String[] target = form.text("target", 200).split(" ", 3);
+        ValidationException.require(dialogs.scripts().named(target[0]).isPresent(), "invalid", "target");
+        String file = target[0] + (target.length == 3 ? ".yaml" : DialogFiles.EXAMPLES);
+        return publisher
+                .publish(
+                        file,
+                        text -> target.length == 3
+                                ? ScriptEdits.withWord(text, target[1], target[2], words)
+                                : ScriptEdits.withExample(text, words),
+                        form.user().id(),
+                        words)
+                .thenReturn("redirect:/inbox/dialogs" + (target.length == 3 ? "/" + file : "") + "?said=learned")
+                .onErrorReturn(UncheckedIOException.class, "redirect:/inbox/dialogs?said=locked")
+                .onErrorResume(
+                        ProblemsException.class,
+                        broken -> Mono.just(list(model.addAttribute("problems", broken.problems()))));
+    }
+
+    private Instant since() {
+        return times.now().minus(LOOKED_BACK);
+    }
+}

@@ -1,0 +1,178 @@
+package org.bandeng.studio.web;
+
+import java.io.UncheckedIOException;
+import java.time.Clock;
+import java.util.List;
+import java.util.Objects;
+import org.bandeng.community.PlaceRepository;
+import org.bandeng.conversation.history.DialogHistory;
+import org.bandeng.conversation.release.DialogPublisher;
+import org.bandeng.conversation.release.PublishedDialogs;
+import org.bandeng.conversation.release.ShippedDialogs;
+import org.bandeng.dialog.yaml.DialogFiles;
+import org.bandeng.studio.DraftService;
+import org.bandeng.studio.Replay;
+import org.bandeng.web.StaffUser;
+import org.bandeng.yaml.Problem;
+import org.bandeng.yaml.ProblemsException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.HttpStatus;
+import org.springframework.security.core.annotation.AuthenticationPrincipal;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.ModelAttribute;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.server.ResponseStatusException;
+import reactor.core.publisher.Mono;
+
+/** Answers the editor of one file. The page never reloads, so a draft is never lost; each action returns a part of it. */
+@Controller
+@RequestMapping("/inbox/dialogs/{file}")
+class EditorController {
+
+    private static final Logger LOG = LoggerFactory.getLogger(EditorController.class);
+    private static final String REPORT = "studio/parts :: report";
+    private static final int REPLAYED_RESIDENTS = 500;
+    private static final int MOST_MESSAGES = 50;
+
+    private final DraftService drafts;
+    private final DialogPublisher publisher;
+    private final PublishedDialogs dialogs;
+    private final DialogHistory history;
+    private final PlaceRepository places;
+    private final Clock clock;
+
+    EditorController(
+            DraftService drafts,
+            DialogPublisher publisher,
+            PublishedDialogs dialogs,
+            DialogHistory history,
+            PlaceRepository places,
+            Clock clock) {
+        this.drafts = drafts;
+        this.publisher = publisher;
+        this.dialogs = dialogs;
+        this.history = history;
+        this.places = places;
+        this.clock = clock;
+    }
+
+    /**
+     * What the editor sends.
+     *
+     * @param base the revision that the draft was made from
+     * @param said the messages in the simulator, one a line
+     */
+    record Draft(
+            String text,
+            @Nullable String base,
+            @Nullable String note,
+            @Nullable String said) {
+
+        Draft {
+            text = Objects.requireNonNullElse(text, "").replace("\r\n", "\n").stripTrailing() + "\n";
+        }
+
+        List<String> messages() {
+            return Objects.requireNonNullElse(said, "")
+                    .lines()
+                    .filter(line -> !line.isBlank() && line.length() <= 300)
+                    .limit(MOST_MESSAGES)
+                    .toList();
+        }
+    }
+
+    @ModelAttribute("file")
+    String file(@PathVariable String file) {
+        return DialogController.editable(file, dialogs.release());
+    }
+
+    @PostMapping("/check")
+    Mono<String> check(@PathVariable String file, @ModelAttribute Draft draft, Model model) {
+        return drafts.check(file, draft.text)
+                .doOnNext(report -> model.addAttribute("problems", report.problems())
+                        .addAttribute("warnings", report.notes())
+                        .addAttribute("said", report.isFine() ? "checked" : null))
+                .thenReturn(REPORT);
+    }
+
+    @PostMapping("/simulate")
+    Mono<String> simulate(@PathVariable String file, @ModelAttribute Draft draft, Model model) {
+        return drafts.simulate(file, draft.text, draft.messages())
+                .doOnNext(turns -> model.addAttribute("turns", turns))
+                .thenReturn("studio/parts :: turns");
+    }
+
+    @PostMapping("/story")
+    Mono<String> story(@PathVariable String file, @ModelAttribute Draft draft, Model model) {
+        if (draft.messages().isEmpty() || !DialogFiles.isScript(file)) {
+            throw new ResponseStatusException(HttpStatus.BAD_REQUEST);
+        }
+        return drafts.saveStory(file, draft.text, draft.messages())
+                .doOnNext(saved -> model.addAttribute("said", "story"))
+                .thenReturn(REPORT);
+    }
+
+    @PostMapping("/replay")
+    Mono<String> replay(@PathVariable String file, @ModelAttribute Draft draft, Model model) {
+        return history.since(clock.instant().minus(DialogController.LOOKED_BACK), REPLAYED_RESIDENTS)
+                .collectList()
+                .flatMap(turns -> places.directory().flatMap(directory -> publisher
+                        .tried(file, draft.text)
+                        .map(release -> new Replay(dialogs.release(), release, directory).run(turns))))
+                .doOnNext(outcome -> model.addAttribute("replayed", outcome))
+                .then(drafts.brokenStories(file, draft.text))
+                .doOnNext(broken -> model.addAttribute("warnings", broken))
+                .thenReturn(REPORT);
+    }
+
+    @PostMapping
+    Mono<String> publish(
+            @AuthenticationPrincipal StaffUser user,
+            @PathVariable String file,
+            @ModelAttribute Draft draft,
+            Model model) {
+        String present = dialogs.release().texts().getOrDefault(file, "");
+        if (!DialogFiles.revision(present).equals(draft.base)) {
+            model.addAttribute("newer", present).addAttribute("base", DialogFiles.revision(present));
+            return Mono.just(REPORT);
+        }
+        List<Problem> placeholders = DraftService.placeholders(file, draft.text);
+        return !placeholders.isEmpty()
+                ? Mono.error(new ProblemsException(placeholders))
+                : publisher
+                        .publish(
+                                file,
+                                String.valueOf(draft.base),
+                                draft.text,
+                                user.id(),
+                                Objects.requireNonNullElse(draft.note, "").strip())
+                        .thenReturn("redirect:/inbox/dialogs/" + file + "?said=published");
+    }
+
+    @PostMapping("/unpublish")
+    Mono<String> unpublish(@PathVariable String file) {
+        if (!DialogFiles.isScript(file) || ShippedDialogs.contains(file)) {
+            throw new ResponseStatusException(HttpStatus.FORBIDDEN);
+        }
+        return publisher.unpublish(file).thenReturn("redirect:/inbox/dialogs/" + file + "?said=unpublished");
+    }
+
+    @ExceptionHandler
+    String refused(ProblemsException broken, Model model) {
+        model.addAttribute("problems", broken.problems());
+        return REPORT;
+    }
+
+    @ExceptionHandler
+    String locked(UncheckedIOException locked, Model model) {
+        LOG.warn("A dialog could not be saved", locked);
+        model.addAttribute("said", "locked");
+        return REPORT;
+    }
+}

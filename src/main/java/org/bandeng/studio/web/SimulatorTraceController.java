@@ -1,0 +1,168 @@
+package org.bandeng.studio.web;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import org.bandeng.community.PlaceDirectory;
+import org.bandeng.community.PlaceRepository;
+import org.bandeng.conversation.history.DialogHistory;
+import org.bandeng.conversation.release.PublishedDialogs;
+import org.bandeng.dialog.Answer;
+import org.bandeng.dialog.ConversationState;
+import org.bandeng.dialog.DialogFrame;
+import org.bandeng.dialog.Input;
+import org.bandeng.dialog.Question;
+import org.bandeng.dialog.Result;
+import org.bandeng.dialog.Script;
+import org.bandeng.nlu.Analysis;
+import org.bandeng.nlu.Intent;
+import org.bandeng.nlu.Prediction;
+import org.bandeng.nlu.Understanding;
+import org.bandeng.studio.StoryRecorder;
+import org.bandeng.wechat.SandboxMode;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.CookieValue;
+import org.springframework.web.bind.annotation.GetMapping;
+import reactor.core.publisher.Mono;
+import tools.jackson.databind.json.JsonMapper;
+
+/** What goes on behind the simulator's phone: where the conversation stands, what is known, what was understood and why. */
+@Controller
+@Conditional(SandboxMode.class)
+class SimulatorTraceController {
+
+    private static final String COOKIE = "bandeng-phone";
+    private static final int SHOWN = 3;
+
+    private final DialogHistory dialogHistory;
+    private final PublishedDialogs dialogs;
+    private final PlaceRepository places;
+    private final JsonMapper json;
+    private final Clock clock;
+
+    SimulatorTraceController(
+            DialogHistory dialogHistory,
+            PublishedDialogs dialogs,
+            PlaceRepository places,
+            JsonMapper json,
+            Clock clock) {
+        this.dialogHistory = dialogHistory;
+        this.dialogs = dialogs;
+        this.places = places;
+        this.json = json;
+        this.clock = clock;
+    }
+
+    /** An answer that is known. */
+    record Slot(String name, String label, String value, String text) {}
+
+    /** A script under way. */
+    record Under(String title, String name, String step, String file, int line, List<Slot> slots) {}
+
+    /** What the last words can mean. */
+    record Meaning(String kind, String meaning, long percent) {}
+
+    @GetMapping("/simulator/mind")
+    Mono<String> mind(@CookieValue(name = COOKIE, defaultValue = "") String openId, Model model) {
+        return Mono.zip(dialogHistory.lastOf(openId).collectList(), places.directory())
+                .map(both -> {
+                    List<DialogHistory.Turn> turns = both.getT1();
+                    DialogHistory.Turn last = turns.isEmpty() ? null : turns.get(turns.size() - 1);
+                    ConversationState state = last == null ? ConversationState.EMPTY : last.state();
+                    List<Under> stack = new ArrayList<>();
+                    state.stack().forEach(each -> stack.add(0, under(each)));
+                    model.addAttribute("stack", stack);
+                    model.addAttribute(
+                            "asides",
+                            state.asides().stream().map(Input.Words::text).toList());
+                    model.addAttribute(
+                            "drafts",
+                            state.drafts().stream()
+                                    .map(each -> titleOf(each.dialog()))
+                                    .toList());
+                    model.addAttribute(
+                            "notes",
+                            last == null ? List.of() : List.of(json.readValue(last.trace(), Result.Note[].class)));
+                    model.addAttribute("meanings", last == null ? List.of() : meanings(last, both.getT2()));
+                    model.addAttribute("turns", turns.size());
+                    return "studio/mind";
+                });
+    }
+
+    private List<Meaning> meanings(DialogHistory.Turn turn, PlaceDirectory directory) {
+        String words = turn.played().inputs().stream()
+                .filter(Input.Words.class::isInstance)
+                .map(input -> ((Input.Words) input).text())
+                .reduce("", (before, latest) -> latest);
+        if (words.isBlank()) {
+            return List.of();
+        }
+        Understanding understanding = dialogs.release().understanding();
+        Prediction<Intent> intent = understanding.intent(words, EnumSet.allOf(Intent.class));
+        Analysis analysis = understanding.understand(words, directory, null, LocalDateTime.now(clock));
+        List<Meaning> meanings = new ArrayList<>();
+        meanings.add(meaning("想做什么", intent.kind().title(), intent.probability()));
+        analysis.guesses().stream()
+                .limit(SHOWN)
+                .map(guess -> meaning("说的是", titleOf(guess.category()), guess.probability()))
+                .forEach(meanings::add);
+        meanings.add(meaning("危险", analysis.alarm(), analysis.alarmProbability()));
+        return meanings;
+    }
+
+    private static Meaning meaning(String kind, String meaning, double probability) {
+        return new Meaning(kind, meaning, Math.round(probability * 100));
+    }
+
+    private Under under(DialogFrame state) {
+        Script script = dialogs.scripts().named(state.dialog()).orElse(null);
+        if (script == null) {
+            return new Under(state.dialog(), state.dialog(), "", "", 0, List.of());
+        }
+        List<Slot> slots = state.answers().entrySet().stream()
+                .filter(each -> !each.getKey().startsWith("#"))
+                .map(each -> slot(each.getKey(), each.getValue(), script))
+                .toList();
+        int line = state.at() < script.lines().size()
+                ? script.lines().get(state.at()).line()
+                : 0;
+        return new Under(
+                script.title(),
+                script.name(),
+                script.nameOf(state.at()),
+                script.head().file(),
+                line,
+                slots);
+    }
+
+    private static Slot slot(String name, Answer answer, Script script) {
+        String label = script.question(name).map(Question::label).orElse("");
+        return new Slot(name, label, answer.value(), answer.text());
+    }
+
+    private String titleOf(String dialog) {
+        return dialogs.scripts().named(dialog).map(Script::title).orElse(dialog);
+    }
+
+    /** The conversation on the phone as a story, to be saved beside its script. */
+    @GetMapping("/simulator/story")
+    Mono<ResponseEntity<byte[]>> story(@CookieValue(name = COOKIE, defaultValue = "") String openId) {
+        return Mono.zip(dialogHistory.lastOf(openId).collectList(), places.directory())
+                .filter(both -> !both.getT1().isEmpty())
+                .map(both -> StoryRecorder.record(both.getT1(), dialogs.release(), both.getT2()))
+                .map(recorded -> ResponseEntity.ok()
+                        .contentType(new MediaType("application", "yaml", StandardCharsets.UTF_8))
+                        .header(
+                                "Content-Disposition",
+                                "attachment; filename=\"%s.test.yaml\"".formatted(recorded.dialog()))
+                        .body(recorded.yaml().getBytes(StandardCharsets.UTF_8)))
+                .defaultIfEmpty(ResponseEntity.notFound().build());
+    }
+}

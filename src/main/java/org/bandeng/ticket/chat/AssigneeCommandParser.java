@@ -1,0 +1,248 @@
+package org.bandeng.ticket.chat;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.bandeng.community.LinkCodes;
+import org.bandeng.community.StaffMember;
+import org.bandeng.community.StaffRepository;
+import org.bandeng.conversation.MessageContext;
+import org.bandeng.dialog.AnswerPatterns;
+import org.bandeng.dialog.Candidate;
+import org.bandeng.dialog.Input;
+import org.bandeng.dialog.NotificationTexts;
+import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketAction;
+import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.TicketRepository;
+import org.bandeng.ticket.routing.Routing;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+
+/**
+ * Reads what those who work on tickets say in WeChat: short words such as 接单 or 办结 1013 换了灯泡, and what they tap. For
+ * everybody else these are words like any other.
+ */
+@Component
+class AssigneeCommandParser {
+
+    /** What tapped choices of work are called: work:DEED:TICKET. */
+    private static final Pattern TAPPED = Pattern.compile("work:([a-z-]{4,10}):([0-9]{2,15})");
+
+    private static final Map<String, String> WORDS = new LinkedHashMap<>();
+
+    /** Words that no resident says for anything else. */
+    private static final Set<String> CERTAIN =
+            Set.of("我的任务", "待办", "我的单", "接单", "退回", "退单", "转派", "转单", "写进展", "等居民", "等配件", "等别的单位", "办结");
+
+    private static final Pattern INVITED = Pattern.compile("(?:绑定|邀请码)[:：\\s]*([A-Za-z2-9]{4}[-— ]?[A-Za-z2-9]{4})");
+
+    static {
+        of("list", "我的任务", "任务", "待办", "我的单");
+        of("accept", "接单", "我接", "我来");
+        of("decline", "退回", "退单");
+        of("hand-over", "转派", "转给别人", "转单");
+        of("start", "开始", "出发", "开始办", "接着办");
+        of("note", "进展", "写进展");
+        of("wait-resident", "等居民");
+        of("wait-parts", "等配件");
+        of("wait-office", "等别的单位", "等单位");
+        of("resolve", "办结", "办好了", "完成", "修好了");
+        of("explain", "办不了", "不能办");
+    }
+
+    /** 办结; 办结 1013 换了灯泡; 办结，换了灯泡. A number with 楼, 天 or the like behind it is
+     * no ticket. */
+    private static final Pattern COMMAND =
+            Pattern.compile("""
+            (?<word>%s)了?(?:
+                [\\s:：,，]*(?:编号|工单)?[\\s:：]*(?<number>[0-9]{2,15})(?![-0-9.号楼栋幢层单室年月日点天个米分小元块户件])[\\s:：,，]*(?<told>.{0,300})
+                |[\\s:：,，。]+(?<words>\\S.{0,299}))?""".formatted(String.join("|", WORDS.keySet())), Pattern.DOTALL | Pattern.COMMENTS);
+
+    /** By which each deed is known to the ticket. */
+    private static final Map<String, Set<TicketAction>> ACTIONS = Map.of(
+            "accept", Set.of(TicketAction.ACCEPT),
+            "decline", Set.of(TicketAction.DECLINE),
+            "hand-over", Set.of(TicketAction.DISPATCH),
+            "start", Set.of(TicketAction.START, TicketAction.RESUME),
+            "note", Set.of(TicketAction.NOTE),
+            "wait-resident", Set.of(TicketAction.WAIT),
+            "wait-parts", Set.of(TicketAction.WAIT),
+            "wait-office", Set.of(TicketAction.WAIT),
+            "resolve", Set.of(TicketAction.RESOLVE),
+            "explain", Set.of(TicketAction.RESOLVE));
+
+    /** Deeds that are done by tapping what was sent. */
+    private static final Set<String> TAPPABLE = Set.of("accept", "decline", "start", "resolve", "explain", "hand-over");
+
+    /** So long after they did something somebody still means that with a picture. */
+    private static final Duration AT_WORK = Duration.ofHours(1);
+
+    private final StaffRepository staff;
+    private final LinkCodes linkCodes;
+    private final TicketRepository tickets;
+    private final TicketFormatter words;
+    private final Clock clock;
+
+    AssigneeCommandParser(
+            StaffRepository staff, LinkCodes linkCodes, TicketRepository tickets, TicketFormatter words, Clock clock) {
+        this.staff = staff;
+        this.linkCodes = linkCodes;
+        this.tickets = tickets;
+        this.words = words;
+        this.clock = clock;
+    }
+
+    private static void of(String deed, String... words) {
+        for (String word : words) {
+            WORDS.put(word, deed);
+        }
+    }
+
+    /** What is to be done about words or a tap; empty: they are nothing for those who work here. */
+    Mono<Input.Event> parse(MessageContext context, String said, String choice) {
+        Matcher invited = INVITED.matcher(said.strip());
+        if (invited.matches()) {
+            return context.change(() -> linkCodes.accept(
+                            context.resident().id(), invited.group(1).replaceAll("[— ]", "-")))
+                    .map(StaffMember::name)
+                    .map(name -> Input.Event.of("invited", Map.of("staff.name", name, "bound", "false")))
+                    .switchIfEmpty(Mono.defer(() -> notInvited(context)));
+        }
+        if (Set.of("绑定", "邀请码").contains(said.strip())) {
+            return notInvited(context);
+        }
+        Matcher tapped = TAPPED.matcher(choice);
+        if (tapped.matches() && TAPPABLE.contains(tapped.group(1))) {
+            return staff.inWeChat(context.resident().id())
+                    .flatMap(member -> about(context, member, tapped.group(1), tapped.group(2), ""));
+        }
+        Matcher command = COMMAND.matcher(said.strip());
+        if (!command.matches()) {
+            return Mono.empty();
+        }
+        return event(context, command);
+    }
+
+    private Mono<Input.Event> event(MessageContext context, Matcher command) {
+        String word = command.group("word");
+        String deed = String.valueOf(WORDS.get(word));
+        String number = command.group("number");
+        if (number != null) {
+            String told = told(deed, command.group("told").strip(), context);
+            return staff.inWeChat(context.resident().id())
+                    .flatMap(member -> about(context, member, deed, number, told));
+        }
+        boolean certain = CERTAIN.contains(word);
+        String words =
+                command.group("words") == null ? "" : command.group("words").strip();
+        // 修好了 is also the answer to how it went, and 修好了，谢谢 what a resident says.
+        if (words.isEmpty() ? context.isAtWork() : !certain) {
+            return Mono.empty();
+        }
+        return staff.inWeChat(context.resident().id())
+                .flatMap(member -> fitting(context, member, deed, certain, told(deed, words, context)));
+    }
+
+    private Mono<Input.Event> notInvited(MessageContext context) {
+        return staff.inWeChat(context.resident().id())
+                .hasElement()
+                .map(bound -> Input.Event.of("invited", Map.of("staff.name", "", "bound", String.valueOf(bound))));
+    }
+
+    private static boolean mustBeAcceptedFirst(Ticket ticket, String deed) {
+        return ticket.allows(TicketAction.ACCEPT)
+                && ACTIONS.getOrDefault(deed, Set.of(TicketAction.ACCEPT)).stream()
+                        .noneMatch(ticket::allows);
+    }
+
+    /** What was said with the number; empty if it tells nobody anything, so that they are asked. */
+    private static String told(String deed, String said, MessageContext context) {
+        String told = deed.equals("explain")
+                ? Reasons.said(said, context.release().config(Routing.class).reasons())
+                : said;
+        return AnswerPatterns.isSentence(told) ? said : "";
+    }
+
+    /** A new order takes the place of the question that the one before had left open. */
+    MessageContext withoutWork(MessageContext context) {
+        return context.isAtWork() ? context.with(context.before().withoutTop()) : context;
+    }
+
+    /** Whoever has no desk knows of those tickets only that they were given. */
+    private Mono<Input.Event> about(
+            MessageContext context, StaffMember member, String deed, String number, String said) {
+        Map<String, String> known = known(context, deed, said);
+        boolean all = member.role() != StaffMember.Role.STEWARD;
+        return Mono.justOrEmpty(TicketNumber.parse(number))
+                .flatMap(tickets::byNumber)
+                .filterWhen(ticket -> all ? Mono.just(true) : tickets.wasGivenTo(ticket, member.id()))
+                .map(ticket -> {
+                    known.putAll(words.known(ticket, context.release().notices()));
+                    if (mustBeAcceptedFirst(ticket, deed)) {
+                        known.put("deed", "accept-first");
+                    }
+                    return event(known, List.of());
+                })
+                .switchIfEmpty(Mono.fromSupplier(() -> event(known(context, "list", number), List.of())));
+    }
+
+    /** Of what they have, what the deed is possible for: if it is one, that; if there are several, they are asked which. */
+    private Mono<Input.Event> fitting(
+            MessageContext context, StaffMember member, String deed, boolean certain, String said) {
+        return tickets.heldBy(member.id())
+                .filter(ticket ->
+                        !ACTIONS.containsKey(deed) || ACTIONS.get(deed).stream().anyMatch(ticket::allows))
+                .collectList()
+                // Whoever has nothing to do says 修好了 as a resident.
+                .filter(fit -> certain || !fit.isEmpty())
+                .map(fit -> {
+                    if (fit.isEmpty() || deed.equals("list")) {
+                        return event(known(context, "list", ""), List.of());
+                    }
+                    return oneOf(fit, deed, said, context);
+                });
+    }
+
+    /** Whoever sends a picture by itself shows what they are working on; empty: they are working on nothing. */
+    Mono<Input.Event> see(MessageContext context) {
+        return staff.inWeChat(context.resident().id())
+                .flatMapMany(
+                        member -> tickets.workedOn(member.id(), clock.instant().minus(AT_WORK)))
+                .collectList()
+                .filter(fit -> !fit.isEmpty())
+                .map(fit -> oneOf(fit, "photo", "", context));
+    }
+
+    /** If there are several they are asked which. */
+    private Input.Event oneOf(List<Ticket> fit, String deed, String said, MessageContext context) {
+        NotificationTexts texts = context.release().notices();
+        Map<String, String> known = known(context, deed, said);
+        if (fit.size() > 1) {
+            return event(known, words.listed(fit, texts));
+        }
+        known.putAll(words.known(fit.get(0), texts));
+        return event(known, List.of());
+    }
+
+    private static Map<String, String> known(MessageContext context, String deed, String said) {
+        Map<String, String> known = new HashMap<>();
+        known.put("deed", deed);
+        known.put("said", said);
+        known.put("picture", context.media() == null ? "" : String.valueOf(context.media()));
+        known.put(
+                "reasons",
+                Reasons.numbered(context.release().config(Routing.class).reasons()));
+        return known;
+    }
+
+    private static Input.Event event(Map<String, String> known, List<Candidate> offered) {
+        return new Input.Event("work", Input.Words.of(""), known, offered);
+    }
+}

@@ -1,0 +1,186 @@
+package org.bandeng.ticket.chat;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bandeng.community.StaffId;
+import org.bandeng.community.StaffMember;
+import org.bandeng.community.StaffRepository;
+import org.bandeng.conversation.MessageContext;
+import org.bandeng.conversation.Transcript;
+import org.bandeng.dialog.AnswerPatterns;
+import org.bandeng.dialog.Candidate;
+import org.bandeng.dialog.DialogAction;
+import org.bandeng.dialog.Input;
+import org.bandeng.ticket.Actor;
+import org.bandeng.ticket.IllegalTicketActionException;
+import org.bandeng.ticket.OnHold;
+import org.bandeng.ticket.PhotoMissingException;
+import org.bandeng.ticket.TasksOpenException;
+import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketAction;
+import org.bandeng.ticket.TicketCommand;
+import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.TicketRepository;
+import org.bandeng.ticket.TicketService;
+import org.bandeng.ticket.mention.MentionException;
+import org.bandeng.ticket.routing.Routing;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+
+/** Carries out what those who work on tickets do in WeChat, in the turn's transaction. */
+@Component
+class AssigneeCommands {
+
+    /** Whose words a resident or a colleague gets to read. */
+    private static final Set<String> READ_BY_OTHERS =
+            Set.of("note", "wait-resident", "wait-parts", "wait-office", "decline", "hand-over", "resolve", "explain");
+
+    private final StaffRepository staff;
+    private final TicketRepository tickets;
+    private final TicketService ticketService;
+    private final Transcript transcript;
+    private final TicketFormatter words;
+    private final Clock clock;
+
+    AssigneeCommands(
+            StaffRepository staff,
+            TicketRepository tickets,
+            TicketService ticketService,
+            Transcript transcript,
+            TicketFormatter words,
+            Clock clock) {
+        this.staff = staff;
+        this.tickets = tickets;
+        this.ticketService = ticketService;
+        this.transcript = transcript;
+        this.words = words;
+        this.clock = clock;
+    }
+
+    /** Does it; the outcome says whether it could be done, and where the ticket stands. */
+    Mono<Input.Outcome> carryOut(DialogAction.Work work, MessageContext context) {
+        return staff.inWeChat(context.resident().id())
+                .flatMap(member -> work.deed().equals("list") ? list(member, context) : one(work, member, context))
+                .defaultIfEmpty(
+                        Input.Outcome.of(Map.of("done", "false", "lacks", "", "tickets.count", "0", "tickets", "")));
+    }
+
+    private Mono<Input.Outcome> list(StaffMember member, MessageContext context) {
+        return tickets.heldBy(member.id()).collectList().map(held -> {
+            List<Candidate> lines = words.listed(held, context.release().notices());
+            Map<String, String> values = Map.of(
+                    "tickets.count", String.valueOf(held.size()),
+                    "tickets.open", String.valueOf(held.size()),
+                    "tickets", lines.stream().map(Candidate::name).collect(Collectors.joining("\n")));
+            return new Input.Outcome(values, lines);
+        });
+    }
+
+    private Mono<Input.Outcome> one(DialogAction.Work work, StaffMember member, MessageContext context) {
+        return Mono.justOrEmpty(TicketNumber.parse(work.ticket()))
+                .flatMap(tickets::byNumber)
+                .flatMap(ticket -> saysTooLittle(work, context)
+                        ? Mono.just(outcome(ticket, false, "words", context))
+                        : attempt(work, ticket, member, context));
+    }
+
+    private Mono<Input.Outcome> attempt(
+            DialogAction.Work work, Ticket ticket, StaffMember member, MessageContext context) {
+        // What was shown before it was resolved counts.
+        return Mono.just(ticket)
+                .filter(each -> each.allows(TicketAction.NOTE, Actor.of(member)))
+                .flatMap(each -> shown(work, each, context))
+                .then(Mono.defer(() -> done(work, ticket, member, context)))
+                .map(changed -> outcome(changed, true, "", context))
+                .onErrorResume(IllegalTicketActionException.class, no -> Mono.just(outcome(ticket, false, "", context)))
+                .onErrorResume(PhotoMissingException.class, no -> Mono.just(outcome(ticket, false, "photo", context)))
+                .onErrorResume(TasksOpenException.class, no -> Mono.just(outcome(ticket, false, "part", context)))
+                .onErrorResume(MentionException.class, no -> Mono.just(outcome(ticket, false, "mention", context)))
+                .defaultIfEmpty(outcome(ticket, false, "", context));
+    }
+
+    /** A number or a sign tells nobody anything. */
+    private static boolean saysTooLittle(DialogAction.Work work, MessageContext context) {
+        return READ_BY_OTHERS.contains(work.deed()) && !AnswerPatterns.isSentence(told(work, context));
+    }
+
+    private static String told(DialogAction.Work work, MessageContext context) {
+        return work.deed().equals("explain")
+                ? Reasons.said(
+                        work.note(), context.release().config(Routing.class).reasons())
+                : work.note();
+    }
+
+    /** The ticket after it; empty if whoever it is to go to is not known. */
+    private Mono<Ticket> done(DialogAction.Work work, Ticket ticket, StaffMember member, MessageContext context) {
+        Actor who = Actor.of(member);
+        return switch (work.deed()) {
+            case "accept" ->
+                change(ticket, TicketCommand.of(TicketAction.ACCEPT, who, "").to(member.id()));
+            case "decline" -> change(ticket, TicketCommand.of(TicketAction.DECLINE, who, work.note()));
+            case "start" ->
+                change(
+                        ticket,
+                        TicketCommand.of(
+                                ticket.allows(TicketAction.RESUME) ? TicketAction.RESUME : TicketAction.START,
+                                who,
+                                ""));
+            case "wait-resident" -> change(ticket, waits(work, who, OnHold.For.RESIDENT, context));
+            case "wait-parts" -> change(ticket, waits(work, who, OnHold.For.PARTS, context));
+            case "wait-office" -> change(ticket, waits(work, who, OnHold.For.OFFICE, context));
+            case "note" -> change(ticket, TicketCommand.of(TicketAction.NOTE, who, work.note()));
+            case "resolve" -> change(ticket, TicketCommand.fixed(who, work.note()));
+            case "explain" -> change(ticket, TicketCommand.explained(who, told(work, context)));
+            case "photo" ->
+                ticket.allows(TicketAction.NOTE, who)
+                        ? shown(work, ticket, context)
+                                .filter(pictures -> pictures > 0)
+                                .thenReturn(ticket)
+                        : Mono.empty();
+            case "hand-over" ->
+                colleague(work.to())
+                        .flatMap(to -> change(
+                                ticket,
+                                TicketCommand.of(TicketAction.DISPATCH, who, work.note())
+                                        .to(to)));
+            default -> Mono.just(ticket);
+        };
+    }
+
+    private Mono<Long> shown(DialogAction.Work work, Ticket ticket, MessageContext context) {
+        List<Long> media = Transcript.media(work.pictures());
+        return transcript.show(context.resident().id(), media, ticket.id().value());
+    }
+
+    /** Until the evening of that day, as at the desk; no longer than the rules allow. */
+    private TicketCommand waits(DialogAction.Work work, Actor who, OnHold.For what, MessageContext context) {
+        Duration longest = context.release().config(Routing.class).longestWait();
+        return TicketCommand.waits(who, what, OnHold.untilEvening(work.days(), longest, clock), work.note());
+    }
+
+    private Mono<Ticket> change(Ticket ticket, TicketCommand command) {
+        return ticketService.change(ticket.number(), command);
+    }
+
+    /** Somebody by name; empty if there is nobody, or several. */
+    private Mono<StaffId> colleague(String name) {
+        return staff.named(name.strip(), 2)
+                .collectList()
+                .filter(all -> all.size() == 1)
+                .map(all -> all.get(0).id());
+    }
+
+    /** @param lacks what must come first: a photo, another party's part, words that say something, or words without a mention */
+    private Input.Outcome outcome(Ticket ticket, boolean done, String lacks, MessageContext context) {
+        Map<String, String> values =
+                new HashMap<>(words.known(ticket, context.release().notices()));
+        values.put("done", String.valueOf(done));
+        values.put("lacks", lacks);
+        return Input.Outcome.of(values);
+    }
+}

@@ -1,0 +1,157 @@
+package org.bandeng.ticket.chat;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.bandeng.conversation.MessageContext;
+import org.bandeng.conversation.StoredConversation;
+import org.bandeng.conversation.release.DialogRelease;
+import org.bandeng.dialog.Engine;
+import org.bandeng.dialog.Input;
+import org.bandeng.dialog.Script;
+import org.bandeng.nlu.EmergencyReply;
+import org.bandeng.nlu.Intent;
+import org.bandeng.nlu.Prediction;
+import org.bandeng.ticket.Ticket;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+
+/** While a danger that a resident reported is not over, what they write belongs to it. */
+@Component
+class EmergencyFollowUp {
+
+    /** The event for a resident who says that the danger is over, or was none. */
+    static final String OVER = "called-off";
+
+    private static final String REPLY = "emergency-reply";
+
+    private static final String MORE = "more";
+
+    private static final Pattern RESCUERS = Pattern.compile("消防[车员队]|救护车|急救|救援|警车|警察|(?<![0-9])1(?:19|20|10)(?![0-9])");
+
+    private static final String LIFT = "lift";
+    private static final Pattern TRAPPED = Pattern.compile("(?<!没人|没有人)被困|困在|[出下]不[来去]");
+
+    /** A cry for help alone. */
+    private static final String ANY = "help";
+
+    /** Whoever writes later than that speaks of something else. */
+    private static final Duration LASTS = Duration.ofHours(3);
+
+    /** Less is not enough to stop answering somebody in danger. */
+    private static final double SURE = 0.75;
+
+    /** 他手还在抖 is no second danger; whoever speaks of one plainly needs other advice. */
+    private static final double PLAIN = 0.95;
+
+    private final TicketActionExecutor actions;
+    private final Clock clock;
+
+    EmergencyFollowUp(TicketActionExecutor actions, Clock clock) {
+        this.actions = actions;
+        this.clock = clock;
+    }
+
+    /** What words are to the danger that the resident reported; empty: there is none, or they are about something else. */
+    Mono<Input.Event> reply(MessageContext context, Input.Words words) {
+        StoredConversation.Emergency emergency = context.before().emergency();
+        Optional<Script> command = context.release().scripts().startedBy(words.text());
+        if (emergency == null
+                || emergency.since().plus(LASTS).isBefore(Instant.now(clock))
+                || command.filter(EmergencyFollowUp::answersByItself).isPresent()
+                || corrects(context, words)
+                || context.isInDialog() && words.reading().place().named()) {
+            return Mono.empty();
+        }
+        String alarm = words.reading().alarm();
+        // 喂 and 救命 ask whether anybody is coming.
+        Prediction<EmergencyReply> reply = command.isPresent()
+                ? new Prediction<>(EmergencyReply.HURRY, 1)
+                : context.release().understanding().emergencyReply(words.text());
+        boolean sure = reply.probability() >= SURE;
+        Prediction<Intent> intent = context.interpreter().intent(words.text(), false);
+        boolean relapse = emergency.calledOffAt() != null;
+        if (relapse
+                && (alarm.isEmpty() && intent.kind() != Intent.UNDONE
+                        || words.reading().place().named())) {
+            return Mono.empty();
+        }
+        boolean over = !relapse && sure && reply.kind() == EmergencyReply.OVER && alarm.isEmpty();
+        // 喷水池旁边 answers the question where it is; 没人被困 does not.
+        boolean answers = !over
+                && context.isInDialog()
+                && wants(reply.kind()).equals(MORE)
+                && Engine.answers(context.release().scripts(), context.talk(), words);
+        if (answers || sure && reply.kind() == EmergencyReply.OTHER && alarm.isEmpty()) {
+            return Mono.empty();
+        }
+        // 里面老人喘不上气 needs other advice than the lift.
+        DialogRelease release = context.release();
+        String plain = release.advisedFor(release.understanding().alarm(words.text(), PLAIN));
+        // 被困 sounds like a lift. In a fire its advice, to stay inside, could kill.
+        boolean trapped = TRAPPED.matcher(words.text()).find();
+        boolean another = !plain.isEmpty()
+                && (!plain.equals(LIFT)
+                        || words.text().contains("电梯") && !emergency.alarm().equals("fire"))
+                && !plain.equals(ANY)
+                && !plain.equals(emergency.alarm());
+        // 南门的杆子快抬起来让消防车进 names another place and is part of the rescue.
+        boolean reports = alarm.isEmpty()
+                && !RESCUERS.matcher(words.text()).find()
+                && new FollowingWords(release, words, intent, null, Set.of()).areNew();
+        return actions.own(emergency.ticket(), context)
+                .filter(ticket -> ticket.status().isOpen() && !(reports && isElsewhere(words, ticket)))
+                .map(ticket -> {
+                    Map<String, String> known = new HashMap<>(actions.facts(ticket, context));
+                    if (over) {
+                        known.put("asking", String.valueOf(context.isInDialog()));
+                    } else {
+                        known.put("alarm", another ? plain : emergency.alarm());
+                        // 2单元 asks for nothing.
+                        boolean asksForNothing = words.reading().place().named();
+                        known.put(
+                                "wants",
+                                another
+                                                || relapse
+                                                || trapped && !emergency.alarm().equals(LIFT)
+                                        ? "advice"
+                                        : asksForNothing ? MORE : wants(reply.kind()));
+                    }
+                    return new Input.Event(over ? OVER : REPLY, words, known, List.of());
+                });
+    }
+
+    /** 停水, 人工, 查进度 and 谢谢 mean the same as always; another 救命 must not open a second ticket. */
+    private static boolean answersByItself(Script script) {
+        var events = script.head().events();
+        return !events.contains("emergency")
+                && (script.isMatter() || script.head().interrupts() || events.contains("thanks"));
+    }
+
+    /** 3号楼的灯坏了, an hour after a fire in 5号楼. */
+    private static boolean isElsewhere(Input.Words words, Ticket ticket) {
+        return words.reading().place().named()
+                && ticket.place() != null
+                && words.reading().place().places().stream().noneMatch(place -> place.value()
+                        .equals(String.valueOf(ticket.place().value())));
+    }
+
+    /** Where it is must be put right in the ticket at once. */
+    private static boolean corrects(MessageContext context, Input.Words words) {
+        return words.reading().place().named()
+                && context.interpreter().intent(words.text(), false).kind() == Intent.CORRECT;
+    }
+
+    private static String wants(EmergencyReply reply) {
+        return reply == EmergencyReply.HURRY || reply == EmergencyReply.ADVICE
+                ? reply.name().toLowerCase(Locale.ROOT)
+                : MORE;
+    }
+}

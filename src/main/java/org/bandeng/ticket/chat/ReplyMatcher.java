@@ -1,0 +1,343 @@
+package org.bandeng.ticket.chat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.bandeng.chinese.SharedCharacters;
+import org.bandeng.conversation.ReplyIntent;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds which of a resident's matters a reply belongs to: any reply, any day. Where two come into question it asks, and where
+ * none does it lets the words pass for what they are; it never decides in silence between two.
+ */
+public final class ReplyMatcher {
+
+    /** How long a resident is likely to answer just what they were told. */
+    private static final Duration FRESH = Duration.ofHours(48);
+
+    /** A survey older than that is not what a bare number answers any more. */
+    private static final Duration SURVEY_LIFE = Duration.ofDays(14);
+
+    /** How long after its end a matter is still spoken of. */
+    private static final Duration REMEMBERED = Duration.ofDays(30);
+
+    /** Told about one matter so much later than about any other, residents mean the later one. */
+    private static final Duration CLEARLY_LATER = Duration.ofHours(12);
+
+    /** 又不亮了 is about what was said before; whoever reports something new says more. */
+    private static final int SHORT = 7;
+
+    private static final Duration A_MOMENT = Duration.ofMinutes(15);
+
+    /** What is registered in one turn is told in one answer. */
+    private static final Duration ONE_TURN = Duration.ofSeconds(5);
+
+    /** More than these do not fit into one message to choose from. */
+    private static final int MOST = 6;
+
+    private static final Pattern NUMBER = Pattern.compile("(?<![0-9])([0-9]{4,9})(?![0-9])");
+    private static final Pattern ORDINAL = Pattern.compile("第?([一二三四五六七八九1-9])(?:个|项|条|件|单).*");
+    private static final Pattern PLACE = Pattern.compile("([0-9]{1,3}|[一二三四五六七八九十]{1,3})\\s*(?:号楼|栋|幢)");
+    private static final String NUMERALS = "一二三四五六七八九";
+
+    /** 除了电梯其他的取消, 两个都取消, 最早那个: these need more than one word to be understood. */
+    private static final Pattern SEVERAL = Pattern.compile("除了|都|全部|[两三]个|[两三]件|其他|别的|最早|第[一二三]|别取消");
+
+    private ReplyMatcher() {}
+
+    /**
+     * What is known when a reply comes.
+     *
+     * @param matters the resident's tickets, latest first
+     * @param asked when the dialog under way asked its question; null: none is under way
+     * @param answersDialog whether the words are a plain answer to that question
+     * @param shown the tickets last shown to them as a list, in order, if nothing was said since; else empty
+     * @param newMatter whether the words clearly speak of something to be registered
+     */
+    public record Situation(
+            List<RecentTicket> matters,
+            @Nullable Instant asked,
+            boolean answersDialog,
+            List<String> shown,
+            boolean newMatter,
+            Instant now) {
+        public Situation {
+            matters = List.copyOf(matters);
+            shown = List.copyOf(shown);
+        }
+
+        /** The same, if only some of the tickets can be meant. */
+        Situation about(List<RecentTicket> some) {
+            return new Situation(some, asked, answersDialog, shown, newMatter, now);
+        }
+    }
+
+    /** Where a reply belongs. */
+    public sealed interface Decision {
+
+        /** To this matter. */
+        record To(ReplyIntent kind, RecentTicket matter) implements Decision {}
+
+        /** To one of these; the resident is asked which. */
+        record Which(ReplyIntent kind, List<RecentTicket> matters) implements Decision {}
+
+        /** To the dialog under way, or to none: the words stand for themselves. */
+        record Pass() implements Decision {}
+    }
+
+    private static final Decision PASS = new Decision.Pass();
+
+    /** Decides about words of some kind. */
+    public static Decision decide(String words, ReplyIntent kind, Situation situation) {
+        Optional<RecentTicket> numbered = numbered(words, situation);
+        if (numbered.isPresent() && !isJustNumber(words)) {
+            return new Decision.To(kind, numbered.get());
+        }
+        if (numbered.isPresent() && !situation.answersDialog()) {
+            return new Decision.To(ReplyIntent.CHOICE, numbered.get());
+        }
+        if (situation.answersDialog()) {
+            return answeredInDialog(kind, situation);
+        }
+        if (situation.asked() != null && !isAboutTicket(kind)) {
+            List<RecentTicket> since = surveyedSince(kind, situation);
+            return since.isEmpty() ? PASS : clearly(kind, since, ticket -> Objects.requireNonNull(ticket.surveyAt()));
+        }
+        return switch (kind) {
+            case MARK ->
+                surveyed(situation).isEmpty() && ReplyIntent.isUndone(words)
+                        ? reported(ReplyIntent.UNDONE, words, situation)
+                        : mark(words, situation);
+            case CHOICE -> choice(words, situation);
+            case DONE -> among(kind, words, situation, ticket -> ticket.isOpen() || ticket.surveyAt() != null);
+            case UNDONE ->
+                situation.newMatter() && words.length() > SHORT
+                        ? pastMatter(kind, words, situation)
+                        : reported(kind, words, situation);
+            case URGE -> urge(words, situation);
+            case CANCEL, CORRECT -> takenBack(kind, words, situation);
+            case THANKS -> PASS;
+            default -> situation.newMatter() ? PASS : said(situation);
+        };
+    }
+
+    /** Decides about a picture without words. */
+    public static Decision decidePicture(Situation situation) {
+        return situation.asked() == null ? fresh(ReplyIntent.PICTURE, situation, FRESH, RecentTicket::isOpen) : PASS;
+    }
+
+    private static boolean isAboutTicket(ReplyIntent kind) {
+        return kind == ReplyIntent.UNDONE || kind == ReplyIntent.URGE || kind == ReplyIntent.DONE;
+    }
+
+    /** A number may answer the dialog's question or a survey that came after it. */
+    private static Decision answeredInDialog(ReplyIntent kind, Situation situation) {
+        List<RecentTicket> since = surveyedSince(kind, situation);
+        return since.isEmpty() ? PASS : new Decision.Which(ReplyIntent.MARK, since);
+    }
+
+    /** Of which a mark was asked for after the dialog's question; none unless it is a mark. */
+    private static List<RecentTicket> surveyedSince(ReplyIntent kind, Situation situation) {
+        Instant asked = Objects.requireNonNullElse(situation.asked(), Instant.MIN);
+        List<RecentTicket> surveyed = kind == ReplyIntent.MARK ? surveyed(situation) : List.of();
+        return surveyed.stream()
+                .filter(ticket -> Objects.requireNonNull(ticket.surveyAt()).isAfter(asked))
+                .toList();
+    }
+
+    private static Decision mark(String words, Situation situation) {
+        List<RecentTicket> surveyed = surveyed(situation);
+        boolean digit = words.strip().matches("[1-9１-９]");
+        if (digit && !situation.shown().isEmpty()) {
+            Optional<RecentTicket> shown = shown(words, situation);
+            boolean both = surveyed.stream().anyMatch(ticket -> ticket.surveyAt() != null);
+            if (shown.isPresent()) {
+                return both ? which(ReplyIntent.MARK, surveyed) : new Decision.To(ReplyIntent.CHOICE, shown.get());
+            }
+        }
+        return clearly(ReplyIntent.MARK, surveyed, ticket -> Objects.requireNonNull(ticket.surveyAt()));
+    }
+
+    private static List<RecentTicket> surveyed(Situation situation) {
+        return situation.matters().stream()
+                .filter(ticket -> ticket.surveyAt() != null
+                        && ticket.surveyAt().isAfter(situation.now().minus(SURVEY_LIFE)))
+                .toList();
+    }
+
+    private static Decision choice(String words, Situation situation) {
+        return shown(words, situation)
+                .<Decision>map(ticket -> new Decision.To(ReplyIntent.CHOICE, ticket))
+                .orElse(PASS);
+    }
+
+    private static Optional<RecentTicket> shown(String words, Situation situation) {
+        Matcher ordinal = ORDINAL.matcher(words.strip());
+        String digit = ordinal.matches() ? ordinal.group(1) : words.strip();
+        int index = NUMERALS.indexOf(digit) >= 0
+                ? NUMERALS.indexOf(digit)
+                : digit.isEmpty() ? -1 : Character.getNumericValue(digit.charAt(0)) - 1;
+        return index < 0 || index >= situation.shown().size()
+                ? Optional.empty()
+                : situation.matters().stream()
+                        .filter(ticket -> ticket.number()
+                                .toString()
+                                .equals(situation.shown().get(index)))
+                        .findFirst();
+    }
+
+    /** Somebody who asks how it goes, with nothing to tell which: the list answers that better than a guess. */
+    private static Decision urge(String words, Situation situation) {
+        return among(ReplyIntent.URGE, words, situation, RecentTicket::isOpen);
+    }
+
+    /** It is not done: of what we said to be done, or of what is still open. */
+    private static Decision reported(ReplyIntent kind, String words, Situation situation) {
+        Instant since = situation.now().minus(REMEMBERED);
+        return among(
+                kind,
+                words,
+                situation,
+                ticket -> ticket.isOpen() || ticket.toldAt().isAfter(since));
+    }
+
+    /** 灯又不亮了 names what it is about: if that was reported before it is the same matter, else a new one. */
+    private static Decision pastMatter(ReplyIntent kind, String words, Situation situation) {
+        Instant since = situation.now().minus(REMEMBERED);
+        List<RecentTicket> same = situation.matters().stream()
+                .filter(ticket -> ticket.isOpen() || ticket.toldAt().isAfter(since))
+                .filter(ticket -> speaksOf(words, ticket))
+                .toList();
+        return same.isEmpty() ? PASS : clearly(kind, same, RecentTicket::toldAt);
+    }
+
+    private static Decision said(Situation situation) {
+        return fresh(ReplyIntent.WORDS, situation, FRESH, ticket -> ticket.isOpen() || ticket.surveyAt() != null);
+    }
+
+    private static Decision fresh(ReplyIntent kind, Situation situation, Duration age, Predicate<RecentTicket> fits) {
+        Instant since = situation.now().minus(age);
+        return latest(
+                kind,
+                situation.matters().stream()
+                        .filter(fits)
+                        .filter(ticket -> ticket.toldAt().isAfter(since))
+                        .toList(),
+                situation);
+    }
+
+    /** Who was told of one matter a moment ago speaks of that one. */
+    private static Decision latest(ReplyIntent kind, List<RecentTicket> candidates, Situation situation) {
+        List<RecentTicket> latest = candidates.stream()
+                .filter(ticket -> ticket.toldAt().isAfter(situation.now().minus(A_MOMENT)))
+                .sorted(Comparator.comparing(RecentTicket::toldAt).reversed())
+                .toList();
+        // Both were registered in one answer: more words about them are read by the same people.
+        boolean clear = latest.size() == 1
+                || latest.size() > 1 && kind == ReplyIntent.WORDS && isOneTurn(latest)
+                || latest.size() > 1
+                        && latest.get(0).toldAt().isAfter(latest.get(1).toldAt().plus(ONE_TURN));
+        return clear ? new Decision.To(kind, latest.get(0)) : clearly(kind, candidates, RecentTicket::toldAt);
+    }
+
+    /** The matter that the words speak of; else the one told of last; asked for if that is not clear. */
+    private static Decision among(ReplyIntent kind, String words, Situation situation, Predicate<RecentTicket> fits) {
+        List<RecentTicket> candidates =
+                situation.matters().stream().filter(fits).toList();
+        return latest(kind, named(words, candidates), situation);
+    }
+
+    /** Those that the words speak of; all, if they speak of none. */
+    private static List<RecentTicket> named(String words, List<RecentTicket> candidates) {
+        List<RecentTicket> named =
+                candidates.stream().filter(ticket -> speaksOf(words, ticket)).toList();
+        return named.isEmpty() ? candidates : named;
+    }
+
+    /** A wrong one must not be taken back: if a word points at another than the latest, they are asked. */
+    private static Decision takenBack(ReplyIntent kind, String words, Situation situation) {
+        List<RecentTicket> own = named(
+                words,
+                situation.matters().stream()
+                        .filter(ticket -> ticket.isOpen() && ticket.own())
+                        .toList());
+        if (own.size() > 1 && SEVERAL.matcher(words).find()) {
+            return which(kind, own);
+        }
+        Decision decision = fresh(kind, situation.about(own), FRESH, ticket -> true);
+        OptionalInt pointed = SharedCharacters.only(
+                words, own.stream().map(RecentTicket::words).toList());
+        return decision instanceof Decision.To to
+                        && pointed.isPresent()
+                        && !own.get(pointed.getAsInt()).equals(to.matter())
+                ? which(kind, List.of(to.matter(), own.get(pointed.getAsInt())))
+                : decision;
+    }
+
+    private static boolean isOneTurn(List<RecentTicket> latest) {
+        return latest.get(0)
+                .toldAt()
+                .isBefore(latest.get(latest.size() - 1).toldAt().plus(ONE_TURN));
+    }
+
+    private static Decision clearly(
+            ReplyIntent kind, List<RecentTicket> candidates, java.util.function.Function<RecentTicket, Instant> when) {
+        if (candidates.isEmpty()) {
+            return PASS;
+        }
+        List<RecentTicket> latest = candidates.stream()
+                .sorted(Comparator.comparing(when).reversed())
+                .toList();
+        boolean clear = latest.size() == 1
+                || when.apply(latest.get(0)).isAfter(when.apply(latest.get(1)).plus(CLEARLY_LATER));
+        return clear ? new Decision.To(kind, latest.get(0)) : which(kind, latest);
+    }
+
+    private static Decision which(ReplyIntent kind, List<RecentTicket> matters) {
+        return new Decision.Which(kind, matters.stream().limit(MOST).toList());
+    }
+
+    private static Optional<RecentTicket> numbered(String words, Situation situation) {
+        Matcher number = NUMBER.matcher(words);
+        while (number.find()) {
+            String digits = number.group(1);
+            Optional<RecentTicket> matter = situation.matters().stream()
+                    .filter(each -> each.number().toString().equals(digits))
+                    .findFirst();
+            if (matter.isPresent()) {
+                return matter;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isJustNumber(String words) {
+        return words.strip().matches("(?:查一下|查询|查)?(?:编号|工单号|工单|单号)?[:：\\s]*[0-9]{2,9}(?:号)?[。？?]?");
+    }
+
+    /** Whether words name a matter: by what it is, or by where. */
+    private static boolean speaksOf(String words, RecentTicket ticket) {
+        return ticket.about().stream().anyMatch(words::contains)
+                || placesIn(ticket.place()).stream().anyMatch(placesIn(words)::contains);
+    }
+
+    /** The buildings named. */
+    private static Set<String> placesIn(String words) {
+        Set<String> places = new HashSet<>();
+        Matcher place = PLACE.matcher(words);
+        while (place.find()) {
+            places.add(place.group(1));
+        }
+        return places;
+    }
+}

@@ -1,0 +1,360 @@
+package org.bandeng.ticket.chat;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bandeng.community.CommunityProperties;
+import org.bandeng.community.Place;
+import org.bandeng.community.PlaceId;
+import org.bandeng.community.ResidentRepository;
+import org.bandeng.community.StaffRepository;
+import org.bandeng.conversation.DialogActionExecutor;
+import org.bandeng.conversation.MessageContext;
+import org.bandeng.conversation.Transcript;
+import org.bandeng.dialog.Candidate;
+import org.bandeng.dialog.DialogAction;
+import org.bandeng.dialog.Input;
+import org.bandeng.dialog.NotificationTexts;
+import org.bandeng.notification.OutboxRelay;
+import org.bandeng.ticket.Actor;
+import org.bandeng.ticket.ChangeReason;
+import org.bandeng.ticket.IllegalTicketActionException;
+import org.bandeng.ticket.NewTicket;
+import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketAction;
+import org.bandeng.ticket.TicketCommand;
+import org.bandeng.ticket.TicketId;
+import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.TicketRepository;
+import org.bandeng.ticket.TicketService;
+import org.bandeng.ticket.issue.SimilarTickets;
+import org.bandeng.ticket.survey.SurveyService;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+
+/** Carries out what dialogs want done; whatever changes something, in the turn's transaction. */
+@Component
+class TicketActionExecutor implements DialogActionExecutor {
+
+    private static final int TICKETS_SHOWN = 8;
+
+    private final TicketService ticketService;
+    private final TicketRepository tickets;
+    private final SimilarTickets similarTickets;
+    private final SurveyService surveys;
+    private final ResidentRepository residents;
+    private final Transcript transcript;
+    private final OutboxRelay relay;
+    private final CommunityProperties community;
+    private final StaffRepository staff;
+    private final AssigneeCommands assigneeCommands;
+    private final TicketFormatter words;
+
+    TicketActionExecutor(
+            TicketService ticketService,
+            TicketRepository tickets,
+            SimilarTickets similarTickets,
+            SurveyService surveys,
+            ResidentRepository residents,
+            Transcript transcript,
+            OutboxRelay relay,
+            CommunityProperties community,
+            StaffRepository staff,
+            AssigneeCommands assigneeCommands,
+            TicketFormatter words) {
+        this.ticketService = ticketService;
+        this.tickets = tickets;
+        this.similarTickets = similarTickets;
+        this.surveys = surveys;
+        this.residents = residents;
+        this.transcript = transcript;
+        this.relay = relay;
+        this.community = community;
+        this.staff = staff;
+        this.assigneeCommands = assigneeCommands;
+        this.words = words;
+    }
+
+    @Override
+    public Mono<Input.Outcome> carryOut(DialogAction dialogAction, MessageContext context) {
+        return changesNothing(dialogAction)
+                ? outcome(dialogAction, context)
+                : context.change(() -> outcome(dialogAction, context));
+    }
+
+    /** A search for similar reports would change nothing, either, but a ticket nearly always follows it. */
+    private static boolean changesNothing(DialogAction dialogAction) {
+        return dialogAction instanceof DialogAction.FindTickets
+                || dialogAction instanceof DialogAction.FindTicket
+                || dialogAction instanceof DialogAction.FindAnswer;
+    }
+
+    private Mono<Input.Outcome> outcome(DialogAction dialogAction, MessageContext context) {
+        if (dialogAction instanceof DialogAction.FindTickets) {
+            return find(context);
+        }
+        if (dialogAction instanceof DialogAction.Work work) {
+            return assigneeCommands.carryOut(work, context);
+        }
+
+        return values(dialogAction, context).map(Input.Outcome::of);
+    }
+
+    private Mono<Map<String, String>> values(DialogAction dialogAction, MessageContext context) {
+        if (dialogAction instanceof DialogAction.OpenTicket open) {
+            return open(open, context);
+        }
+        if (dialogAction instanceof DialogAction.FindTicket one) {
+            return own(one.ticket(), context)
+                    .map(ticket -> facts(ticket, context))
+                    .defaultIfEmpty(Map.of());
+        }
+        if (dialogAction instanceof DialogAction.FindSimilar similar) {
+            return similar(similar, context);
+        }
+        if (dialogAction instanceof DialogAction.Join join) {
+            return join(join, context);
+        }
+        if (dialogAction instanceof DialogAction.AddToTicket add) {
+            return noted(add.ticket(), TicketAction.ADD, add.note(), context);
+        }
+        if (dialogAction instanceof DialogAction.LocateTicket locate) {
+            return locate(locate, context).thenReturn(Map.of());
+        }
+        if (dialogAction instanceof DialogAction.Urge urge) {
+            return noted(urge.ticket(), TicketAction.URGE, urge.note(), context);
+        }
+        if (dialogAction instanceof DialogAction.Withdraw withdraw) {
+            return withdraw(withdraw, context);
+        }
+        if (dialogAction instanceof DialogAction.Reopen reopen) {
+            return noted(reopen.ticket(), TicketAction.REOPEN, reopen.note(), context);
+        }
+        if (dialogAction instanceof DialogAction.Rate rate) {
+            return rate(rate, context);
+        }
+        if (dialogAction instanceof DialogAction.Remark remark) {
+            return remark(remark, context).thenReturn(Map.of());
+        }
+        if (dialogAction instanceof DialogAction.FindAnswer find) {
+            return Mono.just(answer(find, context));
+        }
+        return forResident(dialogAction, context).thenReturn(Map.of());
+    }
+
+    private Mono<Void> forResident(DialogAction dialogAction, MessageContext context) {
+        if (dialogAction instanceof DialogAction.HandOver) {
+            return residents.handOver(context.resident().id()).then();
+        }
+        if (dialogAction instanceof DialogAction.HandBack) {
+            return residents.handBack(context.resident().id()).then();
+        }
+        if (dialogAction instanceof DialogAction.BindHome bind) {
+            return bindHome(bind, context);
+        }
+        return Mono.error(new IllegalStateException("Nobody carries out " + dialogAction));
+    }
+
+    private Mono<Map<String, String>> open(DialogAction.OpenTicket open, MessageContext context) {
+        Optional<Place> place = place(open.place(), context);
+        NewTicket ticket = new NewTicket(
+                context.resident().id(),
+                open.category(),
+                open.title(),
+                open.summary().strip(),
+                open.words().strip(),
+                place.map(Place::id).orElse(null),
+                open.placeText(),
+                open.urgent());
+        return reporter(context)
+                .flatMap(actor -> ticketService.open(ticket, actor))
+                .flatMap(opened -> attach(opened, context)
+                        .then(Mono.defer(() -> open.urgent() ? reachesStaff(opened) : Mono.just(false)))
+                        .map(told -> with(facts(opened, context), "ticket.told", String.valueOf(told))));
+    }
+
+    /** A notification that waits until the steward writes again has called nobody. */
+    private Mono<Boolean> reachesStaff(Ticket ticket) {
+        return transcript
+                .notificationsToStaff(ticket.id().value())
+                .concatMap(each -> relay.canReach(each.getKey(), each.getValue()))
+                .reduce(false, Boolean::logicalOr);
+    }
+
+    /** Whoever looks after the community reports what they see on patrol the same way. */
+    private Mono<Actor> reporter(MessageContext context) {
+        return staff.inWeChat(context.resident().id())
+                .map(member -> Actor.steward(member.id()))
+                .defaultIfEmpty(Actor.RESIDENT);
+    }
+
+    private static Optional<Place> place(String id, MessageContext context) {
+        return id.isEmpty() ? Optional.empty() : context.directory().place(new PlaceId(Long.parseLong(id)));
+    }
+
+    private Mono<Void> attach(Ticket ticket, MessageContext context) {
+        return transcript.attach(
+                context.resident().id(), context.messageId(), ticket.id().value());
+    }
+
+    /** What scripts may say of a ticket. */
+    Map<String, String> facts(Ticket ticket, MessageContext context) {
+        return words.known(seen(ticket, context), context.release().notices());
+    }
+
+    private Mono<Map<String, String>> similar(DialogAction.FindSimilar similar, MessageContext context) {
+        return Mono.justOrEmpty(place(similar.place(), context))
+                .flatMap(place -> similarTickets.find(
+                        context.resident().id(), similar.category(), place, context.directory(), similar.words()))
+                .map(ticket -> Map.of(
+                        "similar.number",
+                        ticket.number().toString(),
+                        "similar.line",
+                        // Where, but not at whose door: the room is the neighbour's.
+                        words.line(
+                                ticket,
+                                placeOf(ticket, context).map(Place::fullName).orElse(""),
+                                context.release().notices())))
+                .defaultIfEmpty(Map.of("similar.number", "", "similar.line", ""));
+    }
+
+    private Mono<Map<String, String>> join(DialogAction.Join join, MessageContext context) {
+        return Mono.justOrEmpty(TicketNumber.parse(join.ticket()))
+                .flatMap(number -> ticketService.join(number, context.resident().id(), join.note()))
+                .flatMap(ticket -> attach(ticket, context).thenReturn(facts(ticket, context)))
+                .defaultIfEmpty(Map.of());
+    }
+
+    /** A ticket that the resident reported or follows. */
+    Mono<Ticket> own(String number, MessageContext context) {
+        return Mono.justOrEmpty(TicketNumber.parse(number))
+                .flatMap(tickets::byNumber)
+                .flatMap(this::goingOn)
+                .filterWhen(
+                        ticket -> tickets.concerns(ticket, context.resident().id()));
+    }
+
+    /** The ticket that goes on for one that was merged into it. */
+    private Mono<Ticket> goingOn(Ticket ticket) {
+        TicketId into = ticket.mergedInto();
+        return into == null ? Mono.just(ticket) : tickets.find(into).flatMap(this::goingOn);
+    }
+
+    /** Notes something in a ticket's history; what the ticket no longer takes still stands in the conversation. */
+    private Mono<Map<String, String>> noted(String number, TicketAction action, String note, MessageContext context) {
+        return own(number, context)
+                .flatMap(ticket -> attach(ticket, context)
+                        .then(Mono.defer(
+                                () -> ticketService.change(ticket.number(), command(ticket, action, note, context))))
+                        .map(changed -> with(facts(changed, context), "reopened", "true"))
+                        .onErrorResume(
+                                IllegalTicketActionException.class,
+                                moved -> Mono.just(with(facts(ticket, context), "reopened", "false"))))
+                .defaultIfEmpty(Map.of("reopened", "false"));
+    }
+
+    /** Only who reported it takes it back; a neighbour who follows it does not. */
+    private Mono<Map<String, String>> withdraw(DialogAction.Withdraw withdraw, MessageContext context) {
+        return own(withdraw.ticket(), context)
+                .filter(ticket -> ticket.resident().equals(context.resident().id()))
+                .flatMap(ticket -> attach(ticket, context)
+                        .then(ticketService.change(
+                                ticket.number(),
+                                TicketCommand.of(TicketAction.WITHDRAW, Actor.RESIDENT, withdraw.note())))
+                        .map(changed -> with(facts(changed, context), "withdrawn", "true"))
+                        .onErrorResume(
+                                IllegalTicketActionException.class,
+                                over -> Mono.just(with(facts(ticket, context), "withdrawn", "false"))))
+                .defaultIfEmpty(Map.of("withdrawn", "false"));
+    }
+
+    private Mono<Ticket> locate(DialogAction.LocateTicket locate, MessageContext context) {
+        Optional<Place> place = place(locate.place(), context);
+        return own(locate.ticket(), context)
+                .flatMap(ticket -> ticketService.locate(
+                        ticket.number(), place.map(Place::id).orElse(null), locate.placeText()));
+    }
+
+    private static TicketCommand command(Ticket ticket, TicketAction action, String note, MessageContext context) {
+        boolean reporter = ticket.resident().equals(context.resident().id());
+        return TicketCommand.of(action, reporter ? Actor.RESIDENT : Actor.NEIGHBOUR, note)
+                .because(action == TicketAction.REOPEN ? ChangeReason.NOT_FIXED : null);
+    }
+
+    private static Map<String, String> with(Map<String, String> facts, String name, String value) {
+        Map<String, String> more = new HashMap<>(facts);
+        more.put(name, value);
+        return more;
+    }
+
+    /** A home that is no place of the directory is no use. */
+    private Mono<Void> bindHome(DialogAction.BindHome bind, MessageContext context) {
+        return Mono.justOrEmpty(place(bind.place(), context))
+                .flatMap(place -> residents.livesAt(
+                        context.resident().id(), place.id(), roomIn(bind.placeText(), place.fullName())));
+    }
+
+    private static String roomIn(String placeText, String placeName) {
+        return placeText.startsWith(placeName)
+                ? placeText.substring(placeName.length()).strip()
+                : "";
+    }
+
+    private Mono<Input.Outcome> find(MessageContext context) {
+        return tickets.concerning(context.resident().id(), TICKETS_SHOWN)
+                .map(ticket -> seen(ticket, context))
+                .collectList()
+                .map(found -> outcome(found, context.release().notices()));
+    }
+
+    private Input.Outcome outcome(List<Ticket> found, NotificationTexts texts) {
+        List<Candidate> offered = words.listed(found, texts);
+        long open = found.stream().filter(ticket -> ticket.status().isOpen()).count();
+        Map<String, String> values = Map.of(
+                "tickets.count", String.valueOf(found.size()),
+                "tickets.open", String.valueOf(open),
+                "tickets",
+                        String.join("\n", offered.stream().map(Candidate::name).toList()));
+        return new Input.Outcome(values, offered);
+    }
+
+    /** Who follows a neighbour's ticket is told where, but not at whose door: the room is the neighbour's. */
+    private static Ticket seen(Ticket ticket, MessageContext context) {
+        return ticket.resident().equals(context.resident().id())
+                ? ticket
+                : ticket.withPlaceText(
+                        placeOf(ticket, context).map(Place::fullName).orElse(""));
+    }
+
+    private static Optional<Place> placeOf(Ticket ticket, MessageContext context) {
+        return Optional.ofNullable(ticket.place()).flatMap(context.directory()::place);
+    }
+
+    private Mono<Map<String, String>> rate(DialogAction.Rate rate, MessageContext context) {
+        return Mono.justOrEmpty(TicketNumber.parse(rate.ticket()))
+                .flatMap(number -> surveys.rate(context.resident().id(), number, rate.score()))
+                .defaultIfEmpty(new SurveyService.Rated(false, false))
+                .flatMap(rated -> {
+                    Map<String, String> known =
+                            Map.of("low", String.valueOf(rated.low()), "reopened", String.valueOf(rated.reopened()));
+                    return rated.low()
+                            ? residents.handOver(context.resident().id()).thenReturn(known)
+                            : Mono.just(known);
+                });
+    }
+
+    private Mono<Void> remark(DialogAction.Remark remark, MessageContext context) {
+        return remark.words().isEmpty()
+                ? Mono.empty()
+                : Mono.justOrEmpty(TicketNumber.parse(remark.ticket()))
+                        .flatMap(number -> surveys.remark(context.resident().id(), number, remark.words()));
+    }
+
+    private Map<String, String> answer(DialogAction.FindAnswer find, MessageContext context) {
+        return context.release()
+                .answer(find.question(), context.facts(community.name()))
+                .map(entry -> Map.of("answer", entry.answer(), "answer.source", entry.source()))
+                .orElse(Map.of("answer", "", "answer.source", ""));
+    }
+}

@@ -1,0 +1,155 @@
+package org.bandeng.ticket.chat;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.bandeng.conversation.release.PublishedDialogs;
+import org.bandeng.dialog.Candidate;
+import org.bandeng.dialog.NotificationTexts;
+import org.bandeng.dialog.Variable;
+import org.bandeng.ticket.Resolution;
+import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketStatus;
+import org.bandeng.ticket.routing.Routing;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** How tickets are spoken of to those who reported them: where one stands, who has it and until when. */
+@Component
+public class TicketFormatter {
+
+    private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("yyyy年M月d日 HH:mm");
+    private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("M月d日");
+    private static final DateTimeFormatter DAY_OF_OTHER_YEAR = DateTimeFormatter.ofPattern("yyyy年M月d日");
+
+    private final PublishedDialogs dialogs;
+    private final Clock clock;
+
+    TicketFormatter(PublishedDialogs dialogs, Clock clock) {
+        this.dialogs = dialogs;
+        this.clock = clock;
+    }
+
+    /** Where it stands: 已派单, or, of one that has ended, how. */
+    public static String status(Ticket ticket, NotificationTexts texts) {
+        return texts.say("status-" + statusCode(ticket), Map.of());
+    }
+
+    private static String statusCode(Ticket ticket) {
+        Resolution resolution = ticket.outcome();
+        return ticket.status() == TicketStatus.CLOSED && resolution != null
+                ? resolution.code()
+                : ticket.status().code();
+    }
+
+    /** Where it stands, who has it, and until when: 已派单，等待接单（幸福里物业服务中心，最晚今天17:30）. */
+    public String standing(Ticket ticket, NotificationTexts texts) {
+        String until =
+                switch (ticket.status()) {
+                    case OPENED, DISPATCHED -> "until-accepted";
+                    case ACCEPTED, IN_PROGRESS -> "until-resolved";
+                    case WAITING -> "until-continued";
+                    case RESOLVED, CLOSED, WITHDRAWN, MERGED -> "";
+                };
+        return until.isEmpty()
+                ? status(ticket, texts)
+                : status(ticket, texts) + texts.say(until, with(facts(ticket), "next", next(ticket, texts)));
+    }
+
+    /** To whom it climbs when that time is over; empty: nobody is above. */
+    private String next(Ticket ticket, NotificationTexts texts) {
+        return dialogs.release()
+                .config(Routing.class)
+                .above(ticket.level())
+                .map(level -> texts.say("until-next", Map.of("next", texts.say("level-" + level.code(), Map.of()))))
+                .orElse("");
+    }
+
+    private static Map<String, String> with(Map<String, String> facts, String name, String value) {
+        facts.put(name, value);
+        return facts;
+    }
+
+    /** A ticket in one line, for who may know its number. */
+    String line(Ticket ticket, NotificationTexts texts) {
+        return "编号 %s %s".formatted(ticket.number(), line(ticket, ticket.placeText(), texts));
+    }
+
+    /** A ticket in one line, without its number: that belongs to who reported it. */
+    String line(Ticket ticket, String place, NotificationTexts texts) {
+        String when = day(ticket.openedAt());
+        return "%s（%s）：%s"
+                .formatted(ticket.title(), place.isEmpty() ? when : place + "，" + when, standing(ticket, texts));
+    }
+
+    private String day(Instant instant) {
+        LocalDate day = instant.atZone(clock.getZone()).toLocalDate();
+        boolean thisYear = day.getYear() == LocalDate.now(clock).getYear();
+        return day.format(thisYear ? DAY : DAY_OF_OTHER_YEAR);
+    }
+
+    /** As many as fit into one message of WeChat's, in their order. */
+    List<Candidate> listed(List<Ticket> tickets, NotificationTexts texts) {
+        List<Candidate> listed = new ArrayList<>();
+        int length = 0;
+        for (Ticket ticket : tickets) {
+            Candidate candidate = new Candidate(ticket.number().toString(), line(ticket, texts));
+            length += candidate.name().length() + 1;
+            if (length > Variable.LONGEST_LIST) {
+                break;
+            }
+            listed.add(candidate);
+        }
+        return listed;
+    }
+
+    /** What scripts may know of it. */
+    public Map<String, String> known(Ticket ticket, NotificationTexts texts) {
+        return Map.of(
+                "ticket.number", ticket.number().toString(),
+                "ticket.office", ticket.office(),
+                "ticket.title", ticket.title(),
+                "ticket.status", ticket.status().code(),
+                "ticket.due", due(ticket),
+                "ticket.line", line(ticket, texts));
+    }
+
+    /** What notices may say of it without knowing what happened. */
+    public Map<String, String> facts(Ticket ticket) {
+        Map<String, String> facts = new HashMap<>();
+        facts.put("ticket.number", ticket.number().toString());
+        facts.put("ticket.title", ticket.title());
+        facts.put("ticket.place", ticket.placeText());
+        facts.put("ticket.office", ticket.office());
+        facts.put("due", due(ticket));
+        return facts;
+    }
+
+    /** By when the next thing must have happened, as people say it: 今天17:30, 明天9:00, 11月30日12:00; empty: it has ended. */
+    public String due(Ticket ticket) {
+        return ticket.status().isOpen() ? moment(ticket.dueAt()) : "";
+    }
+
+    /** A moment as templates want it: 2019年10月1日 15:01. */
+    public String stamp(Instant instant) {
+        return instant.atZone(clock.getZone()).format(STAMP);
+    }
+
+    /** A moment as people say it. */
+    public String moment(@Nullable Instant instant) {
+        if (instant == null) {
+            return "";
+        }
+        ZonedDateTime time = instant.atZone(clock.getZone());
+        long days = ChronoUnit.DAYS.between(LocalDate.now(clock), time.toLocalDate());
+        String day = days == -1 ? "昨天" : days == 0 ? "今天" : days == 1 ? "明天" : days == 2 ? "后天" : day(instant);
+        return "%s%d:%02d".formatted(day, time.getHour(), time.getMinute());
+    }
+}

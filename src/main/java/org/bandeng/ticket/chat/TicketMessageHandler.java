@@ -1,0 +1,409 @@
+package org.bandeng.ticket.chat;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bandeng.community.Place;
+import org.bandeng.community.PlaceId;
+import org.bandeng.conversation.DialogRunner;
+import org.bandeng.conversation.MessageContext;
+import org.bandeng.conversation.ReplyIntent;
+import org.bandeng.conversation.RequestHandler;
+import org.bandeng.conversation.StaffHandover;
+import org.bandeng.conversation.TurnResult;
+import org.bandeng.dialog.Candidate;
+import org.bandeng.dialog.Engine;
+import org.bandeng.dialog.Input;
+import org.bandeng.dialog.MessageAnalysis;
+import org.bandeng.dialog.NotificationTexts;
+import org.bandeng.dialog.PlaceMatch;
+import org.bandeng.dialog.Rating;
+import org.bandeng.dialog.Script;
+import org.bandeng.nlu.Intent;
+import org.bandeng.nlu.Prediction;
+import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.survey.SurveyService;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+
+/** Decides whether a message answers the open dialog, is about one of the resident's tickets, or reports something new. */
+@Component
+class TicketMessageHandler implements RequestHandler {
+
+    /** A text of just a number, with or without the word for it, is a ticket number; a longer one may be a telephone's. */
+    private static final Pattern NUMBER =
+            Pattern.compile("(?:查一下|查询|查)?(?:编号|工单号|工单|单号)?[:：\\s]*([0-9]{2,9})(?:号)?[。？?]?");
+
+    /** What tapped choices of surveys are called: rate:TICKET:SCORE. */
+    private static final Pattern TAPPED_RATING = Pattern.compile("rate:([0-9]{2,15}):([1-5])");
+
+    /** Whoever says more of the same kind so soon means the same: 二楼的也不亮. */
+    private static final Duration STILL_TELLING = Duration.ofMinutes(10);
+
+    /** 不等了 还是让机器人来吧, but not 别让机器人回我. */
+    private static final Pattern BACK_TO_BOT = Pattern.compile(
+            "^(?:不等了|算了|太慢了)?[，,。\\s]*(?:那|我|就|还是|先){0,3}(?:(?:让|用|找|跟|和|叫|[换转切]回?|回到?)(?:机器人|小板凳)[来说办弄登记聊吧好就行了]{0,5}|不[用要等找]转?人工了)[。！!]?$");
+
+    private static final int SHOWN_WORDS = 16;
+
+    private final DialogRunner dialogs;
+    private final StaffHandover handover;
+    private final TicketActionExecutor actions;
+    private final SurveyService surveys;
+    private final RecentTickets recentTickets;
+    private final EmergencyFollowUp emergencyFollowUp;
+    private final AssigneeCommandParser assigneeCommandParser;
+    private final TicketFormatter ticketFormatter;
+    private final Clock clock;
+
+    TicketMessageHandler(
+            DialogRunner dialogs,
+            StaffHandover handover,
+            TicketActionExecutor actions,
+            SurveyService surveys,
+            RecentTickets recentTickets,
+            EmergencyFollowUp emergencyFollowUp,
+            AssigneeCommandParser assigneeCommandParser,
+            TicketFormatter ticketFormatter,
+            Clock clock) {
+        this.dialogs = dialogs;
+        this.handover = handover;
+        this.actions = actions;
+        this.surveys = surveys;
+        this.recentTickets = recentTickets;
+        this.emergencyFollowUp = emergencyFollowUp;
+        this.assigneeCommandParser = assigneeCommandParser;
+        this.ticketFormatter = ticketFormatter;
+        this.clock = clock;
+    }
+
+    @Override
+    public Mono<TurnResult> command(MessageContext context, String words, String choice) {
+        Matcher tapped = TAPPED_RATING.matcher(choice);
+        if (!tapped.matches()) {
+            return assigneeCommandParser
+                    .parse(context, words, choice)
+                    .flatMap(event -> dialogs.take(assigneeCommandParser.withoutWork(context), event));
+        }
+        return Mono.justOrEmpty(TicketNumber.parse(tapped.group(1)))
+                .flatMap(ticket -> surveys.open(context.sender(), ticket))
+                .flatMap(survey -> startSurvey(context, survey.ticket().toString(), tapped.group(2)))
+                .switchIfEmpty(tickets(context)
+                        .flatMap(all -> answered(
+                                context, context.interpreter().interpret(words, "", context.talk()), "", all)));
+    }
+
+    @Override
+    public Mono<Requests> requestsOf(MessageContext context) {
+        return tickets(context).map(Recent::new);
+    }
+
+    private final class Recent implements Requests {
+
+        private final List<RecentTicket> all;
+
+        Recent(List<RecentTicket> all) {
+            this.all = all;
+        }
+
+        @Override
+        public boolean isEmpty() {
+            return all.isEmpty();
+        }
+
+        @Override
+        public Instant lastQuestion() {
+            return latest(all.stream().map(RecentTicket::surveyAt));
+        }
+
+        @Override
+        public Instant lastNews() {
+            return latest(all.stream().filter(RecentTicket::isOpen).map(RecentTicket::toldAt));
+        }
+
+        @Override
+        public Mono<TurnResult> emergency(MessageContext context, Input.Words input) {
+            return emergencyFollowUp.reply(context, input).flatMap(event -> inEmergency(context, event));
+        }
+
+        @Override
+        public Mono<TurnResult> words(MessageContext context, Input.Words input) {
+            return answered(context, input, input.tapped(), all);
+        }
+
+        @Override
+        public Mono<TurnResult> picture(MessageContext context) {
+            return ticketPicture(context);
+        }
+    }
+
+    private static Instant latest(Stream<@Nullable Instant> times) {
+        return times.filter(Objects::nonNull).max(Comparator.naturalOrder()).orElse(Instant.MIN);
+    }
+
+    /** The tickets that concern the resident, latest first. */
+    private Mono<List<RecentTicket>> tickets(MessageContext messageContext) {
+        return messageContext.subjects().tickets()
+                ? recentTickets.of(
+                        messageContext.resident().id(), messageContext.release().scripts())
+                : Mono.just(List.of());
+    }
+
+    private Mono<TurnResult> inEmergency(MessageContext messageContext, Input.Event event) {
+        return event.name().equals(EmergencyFollowUp.OVER)
+                ? dialogs.take(messageContext, event)
+                        .map(turnResult -> turnResult.with(turnResult.after().calledOff(Instant.now(clock))))
+                : handover.unlessTakenOver(messageContext, () -> dialogs.take(messageContext, event))
+                        .map(turnResult -> turnResult.with(turnResult.after().calledOff(null)));
+    }
+
+    private Mono<TurnResult> answered(
+            MessageContext messageContext, Input.Words input, String choice, List<RecentTicket> all) {
+        String words = input.text();
+        if (messageContext.resident().withStaffSince() != null
+                && input.reading().alarm().isEmpty()
+                && BACK_TO_BOT.matcher(words).find()) {
+            Optional<Script> bot = messageContext.release().scripts().startedBy("机器人");
+            if (bot.isPresent()) {
+                return dialogs.on("#" + bot.get().name(), messageContext);
+            }
+        }
+        Optional<Script> command = messageContext.release().scripts().startedBy(words);
+        boolean takesBack = !messageContext.isInDialog()
+                && kind(
+                                input,
+                                command,
+                                following(
+                                        messageContext,
+                                        input,
+                                        messageContext.interpreter().intent(input.text(), false),
+                                        all))
+                        == ReplyIntent.CANCEL;
+        boolean first = !input.reading().alarm().isEmpty()
+                || command.filter(script -> script.head().interrupts() && !takesBack)
+                        .isPresent()
+                || choice.startsWith("answer:");
+        if (first) {
+            return dialogs.take(messageContext, atLatest(messageContext, input, all));
+        }
+        if (messageContext.isInDialog()) {
+            return handover.unlessTakenOver(messageContext, () -> correlated(messageContext, input, command, all));
+        }
+        return Rating.read(words).isPresent() || takesBack
+                ? correlated(messageContext, input, command, all)
+                : handover.unlessStaff(messageContext, () -> correlated(messageContext, input, command, all));
+    }
+
+    /** A danger without a place is where the resident has just reported something: 电梯坏了, and then 里面有人. */
+    private Input.Words atLatest(MessageContext messageContext, Input.Words input, List<RecentTicket> all) {
+        MessageAnalysis analysis = input.reading();
+        if (analysis.alarm().isEmpty() || analysis.place().named()) {
+            return input;
+        }
+        Instant justNow = Instant.now(clock).minus(STILL_TELLING);
+        return all.stream()
+                .limit(1)
+                .filter(latest ->
+                        latest.own() && latest.isOpen() && latest.toldAt().isAfter(justNow))
+                .flatMap(latest -> Optional.ofNullable(latest.placeId()).stream()
+                        .map(place -> new Candidate(String.valueOf(place.value()), latest.place())))
+                .findFirst()
+                .map(place -> new Input.Words(
+                        input.text(), input.tapped(), analysis.at(new PlaceMatch(List.of(place), true, true))))
+                .orElse(input);
+    }
+
+    private FollowingWords following(
+            MessageContext messageContext, Input.Words input, Prediction<Intent> intent, List<RecentTicket> all) {
+        Instant justNow = Instant.now(clock).minus(STILL_TELLING);
+        RecentTicket latest = all.stream()
+                .limit(1)
+                .filter(each -> each.own() && each.isOpen() && each.toldAt().isAfter(justNow))
+                .findFirst()
+                .orElse(null);
+        return new FollowingWords(
+                messageContext.release(),
+                input,
+                intent,
+                latest,
+                all.stream().map(RecentTicket::title).collect(Collectors.toSet()));
+    }
+
+    private static boolean isPersonAskedFor(MessageContext messageContext, Input.Words input) {
+        return messageContext
+                .release()
+                .scripts()
+                .named(input.reading().matter())
+                .filter(script -> script.head().events().contains("person"))
+                .isPresent();
+    }
+
+    /** What the words mean after something that the resident was told. */
+    private static ReplyIntent kind(Input.Words input, Optional<Script> command, FollowingWords following) {
+        return command.filter(script -> script.head().events().contains("cancel"))
+                .map(cancel -> ReplyIntent.CANCEL)
+                .orElseGet(() -> following.kind());
+    }
+
+    private Mono<TurnResult> correlated(
+            MessageContext messageContext, Input.Words input, Optional<Script> command, List<RecentTicket> all) {
+        boolean answers = messageContext.isInDialog()
+                && Engine.answers(messageContext.release().scripts(), messageContext.talk(), input);
+        Prediction<Intent> intent = messageContext.interpreter().intent(input.text(), messageContext.isInDialog());
+        FollowingWords following = following(messageContext, input, intent, all);
+        ReplyIntent kind = kind(input, command, following);
+        boolean starts = command.isPresent() && kind == ReplyIntent.WORDS;
+        boolean chooses = answers
+                && Engine.waiting(messageContext.release().scripts(), messageContext.talk())
+                        .filter(question -> question.kind().listed())
+                        .isPresent();
+        if (starts || chooses) {
+            return dialogs.take(messageContext, input);
+        }
+        ReplyMatcher.Situation situation = new ReplyMatcher.Situation(
+                all,
+                messageContext.before().askedAt(),
+                answers,
+                messageContext.before().shown(),
+                command.isPresent() || isPersonAskedFor(messageContext, input) || following.areNew(),
+                Instant.now(clock));
+        ReplyMatcher.Decision decision = ReplyMatcher.decide(input.text(), kind, situation);
+        return decided(messageContext, input, decision);
+    }
+
+    private Mono<TurnResult> decided(MessageContext messageContext, Input.Words input, ReplyMatcher.Decision decision) {
+        if (decision instanceof ReplyMatcher.Decision.To to) {
+            String number = to.matter().number().toString();
+            if (to.kind() == ReplyIntent.CORRECT) {
+                PlaceId before = to.matter().placeId();
+                Place place = before == null
+                        ? null
+                        : messageContext.directory().place(before).orElse(null);
+                return followUp(
+                        messageContext,
+                        messageContext.interpreter().correction(input.text(), place),
+                        to.kind(),
+                        number);
+            }
+            return to.kind() == ReplyIntent.MARK
+                    ? startSurvey(messageContext, number, input.text())
+                    : followUp(messageContext, input, to.kind(), number);
+        }
+        if (decision instanceof ReplyMatcher.Decision.Which which) {
+            return dialogs.take(
+                    messageContext,
+                    new Input.Event(
+                            "which-ticket",
+                            input,
+                            Map.of("reply", which.kind().code()),
+                            which.matters().stream()
+                                    .map(each -> candidate(
+                                            each, messageContext.release().notices()))
+                                    .toList()));
+        }
+        return messageContext.isInDialog()
+                ? dialogs.take(messageContext, input)
+                : handover.unlessStaff(messageContext, () -> newMatter(messageContext, input));
+    }
+
+    private Candidate candidate(RecentTicket recentTicket, NotificationTexts texts) {
+        // A neighbour's door is not told.
+        String place = recentTicket.own() || !recentTicket.place().isEmpty()
+                ? recentTicket.place()
+                : texts.say("reported-by-neighbour", Map.of());
+        return new Candidate(
+                recentTicket.number().toString(),
+                "编号 %s %s%s%s"
+                        .formatted(
+                                recentTicket.number(),
+                                recentTicket.title(),
+                                place.isEmpty() ? "" : "（" + place + "）",
+                                shortened(recentTicket.words())));
+    }
+
+    /** Whoever chooses knows it again by their own words. */
+    private static String shortened(String words) {
+        return words.length() <= SHOWN_WORDS ? words : words.substring(0, SHOWN_WORDS) + "…";
+    }
+
+    private Mono<TurnResult> followUp(
+            MessageContext messageContext, Input.Words input, ReplyIntent kind, String number) {
+        return actions.own(number, messageContext)
+                .map(ticket -> {
+                    Map<String, String> known = new HashMap<>(actions.facts(ticket, messageContext));
+                    known.put("reply", kind.code());
+                    return known;
+                })
+                .flatMap(known -> dialogs.take(messageContext, new Input.Event("follow-up", input, known, List.of())))
+                .switchIfEmpty(Mono.defer(() -> dialogs.take(messageContext, input)));
+    }
+
+    private Mono<TurnResult> startSurvey(MessageContext messageContext, String ticket, String mark) {
+        String score = String.valueOf(Rating.read(mark).orElseThrow());
+        return actions.own(ticket, messageContext)
+                .map(each -> actions.facts(each, messageContext))
+                .defaultIfEmpty(Map.of("ticket.number", ticket))
+                .flatMap(facts -> {
+                    Map<String, String> known = new HashMap<>(facts);
+                    known.put("score", score);
+                    if (!Rating.remark(mark).isEmpty()) {
+                        known.put("remark", Rating.remark(mark));
+                    }
+                    return dialogs.take(
+                            messageContext, new Input.Event("survey", Input.Words.of(mark), known, List.of()));
+                });
+    }
+
+    private Mono<TurnResult> newMatter(MessageContext messageContext, Input.Words input) {
+        Matcher number = NUMBER.matcher(input.text().strip());
+        if (!number.matches()) {
+            return dialogs.take(messageContext, input);
+        }
+        return actions.own(number.group(1), messageContext)
+                .map(ticket ->
+                        ticketFormatter.line(ticket, messageContext.release().notices()))
+                .defaultIfEmpty(
+                        messageContext.release().notices().say("ticket-not-found", Map.of("number", number.group(1))))
+                .flatMap(line ->
+                        dialogs.take(messageContext, Input.Event.of("ticket-number", Map.of("ticket.line", line))));
+    }
+
+    private Mono<TurnResult> ticketPicture(MessageContext messageContext) {
+        Input input = new Input.Picture(String.valueOf(messageContext.media()));
+        if (messageContext.isInDialog()) {
+            return handover.unlessTakenOver(messageContext, () -> dialogs.take(messageContext, input));
+        }
+        return handover.unlessStaff(messageContext, () -> strayPicture(messageContext));
+    }
+
+    /** A picture outside any dialog shows what somebody works on, or else the matter that the resident and the account just spoke of. */
+    private Mono<TurnResult> strayPicture(MessageContext messageContext) {
+        return assigneeCommandParser
+                .see(messageContext)
+                .flatMap(event -> dialogs.take(messageContext, event))
+                .switchIfEmpty(Mono.defer(() -> residentsPicture(messageContext)));
+    }
+
+    private Mono<TurnResult> residentsPicture(MessageContext messageContext) {
+        return tickets(messageContext).flatMap(all -> {
+            ReplyMatcher.Situation situation =
+                    new ReplyMatcher.Situation(all, null, false, List.of(), false, Instant.now(clock));
+            ReplyMatcher.Decision decision = ReplyMatcher.decidePicture(situation);
+            if (decision instanceof ReplyMatcher.Decision.Pass) {
+                return dialogs.on("stray-picture", messageContext);
+            }
+            return decided(messageContext, Input.Words.of(""), decision);
+        });
+    }
+}

@@ -1,0 +1,77 @@
+package org.bandeng.ticket.chat;
+
+import org.bandeng.community.ResidentId;
+import org.bandeng.community.ResidentRepository;
+import org.bandeng.conversation.Transcript;
+import org.bandeng.live.ChangeFeed;
+import org.bandeng.ticket.Actor;
+import org.bandeng.ticket.TicketAction;
+import org.bandeng.ticket.TicketCommand;
+import org.bandeng.ticket.TicketId;
+import org.bandeng.ticket.TicketRepository;
+import org.bandeng.ticket.TicketService;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.reactive.TransactionalOperator;
+import reactor.core.publisher.Mono;
+
+/** What residents say on their own pages: it stands in the same conversation as what they say in the chat. */
+@Service
+public class WebComments {
+
+    /** Characters. */
+    public static final int MAX_LENGTH = 500;
+
+    private final ResidentRepository residents;
+    private final Transcript transcript;
+    private final TicketRepository tickets;
+    private final TicketService ticketService;
+    private final ChangeFeed live;
+    private final TransactionalOperator transaction;
+
+    WebComments(
+            ResidentRepository residents,
+            Transcript transcript,
+            TicketRepository tickets,
+            TicketService ticketService,
+            ChangeFeed live,
+            TransactionalOperator transaction) {
+        this.residents = residents;
+        this.transcript = transcript;
+        this.tickets = tickets;
+        this.ticketService = ticketService;
+        this.live = live;
+        this.transaction = transaction;
+    }
+
+    /** What was typed, without blanks around it and no longer than {@link #MAX_LENGTH}; null is nothing. */
+    public static String typed(@Nullable String words) {
+        String clean = words == null ? "" : words.strip();
+        return clean.length() > MAX_LENGTH ? clean.substring(0, MAX_LENGTH) : clean;
+    }
+
+    /**
+     * Adds words, a picture or both to a ticket.
+     *
+     * @param text may be empty
+     * @param picture our id of it; null: none
+     */
+    public Mono<Void> add(ResidentId resident, TicketId ticket, String text, @Nullable Long picture) {
+        Mono<Void> words = text.isBlank()
+                ? Mono.empty()
+                : transcript.addFromPage(resident, ticket.value(), "text", text.strip(), null);
+        Mono<Void> image =
+                picture == null ? Mono.empty() : transcript.addFromPage(resident, ticket.value(), "image", "", picture);
+        return transaction
+                .transactional(residents
+                        .lock(resident)
+                        .then(words)
+                        .then(image)
+                        .then(tickets.find(ticket))
+                        .filter(found -> found.allows(TicketAction.ADD))
+                        .flatMap(found -> ticketService.change(
+                                found.number(), TicketCommand.of(TicketAction.ADD, Actor.RESIDENT, text.strip()))))
+                .then(Mono.<Void>empty())
+                .then(Mono.defer(() -> live.changed(resident)));
+    }
+}

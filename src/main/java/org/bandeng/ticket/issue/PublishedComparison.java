@@ -1,0 +1,29 @@
+package org.bandeng.ticket.issue;
+
+import org.bandeng.conversation.release.PublishedDialogs;
+import org.bandeng.nlu.TextVectorizer;
+import org.springframework.stereotype.Component;
+
+/** Tickets are compared as the dialogs of the moment have it. */
+@Component
+class PublishedComparison implements Comparison {
+
+    private final PublishedDialogs dialogs;
+
+    PublishedComparison(PublishedDialogs dialogs) {
+        this.dialogs = dialogs;
+    }
+
+    @Override
+    public TextVectorizer vectorizer() {
+        return dialogs.release().understanding().vectorizer();
+    }
+
+    @Override
+    public boolean spreads(String category, String words) {
+        return dialogs.scripts()
+                .named(category)
+                .filter(script -> script.head().spreads().stream().anyMatch(words::contains))
+                .isPresent();
+    }
+}

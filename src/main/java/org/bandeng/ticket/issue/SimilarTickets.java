@@ -1,0 +1,120 @@
+package org.bandeng.ticket.issue;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.bandeng.community.Place;
+import org.bandeng.community.PlaceDirectory;
+import org.bandeng.community.ResidentId;
+import org.bandeng.nlu.PersonalData;
+import org.bandeng.nlu.TextVector;
+import org.bandeng.nlu.TextVectorizer;
+import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.TicketRepository;
+import org.springframework.r2dbc.core.DatabaseClient;
+import org.springframework.stereotype.Repository;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+/** Neighbours' open tickets about what somebody is just reporting. */
+@Repository
+public class SimilarTickets {
+
+    /** A neighbour's report that is older and still open is another story. */
+    private static final Duration RECENT = Duration.ofDays(30);
+
+    /** More neighbours have not reported one thing in a month without joining one another. */
+    private static final int LOOKED_AT = 30;
+
+    /** From here on it is worth asking whether it is the same; the place and the kind of thing are the same already. */
+    private static final double WORTH_ASKING = 0.2;
+
+    /** Elsewhere it must be plainly the same: no current in one building is not the cold radiators of another. */
+    private static final double ONE_CAUSE = 0.45;
+
+    /** Words that are shorter tell nothing. */
+    private static final int TELLING = 4;
+
+    private static final Pattern INDOORS =
+            Pattern.compile("我家(?![门楼这那])|家里|屋里|马桶|厨房|卫生间|卧室|客厅|单元[0-9]{3,4}+(?!室?(?:门|的?楼道))");
+
+    private final DatabaseClient database;
+    private final TicketRepository tickets;
+    private final Comparison comparison;
+    private final Clock clock;
+
+    SimilarTickets(DatabaseClient database, TicketRepository tickets, Comparison comparison, Clock clock) {
+        this.database = database;
+        this.tickets = tickets;
+        this.comparison = comparison;
+        this.clock = clock;
+    }
+
+    /** @param here whether it is at the very place */
+    private record Open(TicketNumber number, boolean here, ComparedWords words) {}
+
+    private record Near(TicketNumber number, double similarity) {}
+
+    /**
+     * The open ticket of somebody else that is most probably about the same.
+     *
+     * @param words what is reported, after what was chosen first
+     */
+    public Mono<Ticket> find(
+            ResidentId resident, String category, Place place, PlaceDirectory directory, String words) {
+        boolean spreads = comparison.spreads(category, words);
+        Long[] places = Nearby.of(place, directory, spreads).toArray(Long[]::new);
+        return database.sql("""
+                        select t.number, t.words, t.summary, t.place_id = :place as here from ticket t
+                        where t.category = :category and t.place_id = any(:places) and t.resident_id <> :resident
+                          and t.open and t.opened_at > :since
+                        order by t.place_id = :place desc, t.id desc limit :limit""")
+                .bind("category", category)
+                .bind("places", places)
+                .bind("place", place.id().value())
+                .bind("resident", resident.value())
+                .bind("since", Instant.now(clock).minus(RECENT))
+                .bind("limit", LOOKED_AT)
+                .map(row -> new Open(
+                        new TicketNumber(row.get("number", Long.class)),
+                        row.get("here", Boolean.class),
+                        ComparedWords.of(row)))
+                .all()
+                .filter(open ->
+                        spreads || !areDifferentFlats(words, open.words().words()))
+                .collectList()
+                .filter(open -> !open.isEmpty())
+                .publishOn(Schedulers.boundedElastic())
+                .flatMap(open -> Mono.justOrEmpty(nearest(
+                                open.stream().filter(Open::here).toList(), words, WORTH_ASKING)
+                        .or(() -> nearest(
+                                open.stream().filter(each -> !each.here()).toList(), words, ONE_CAUSE))))
+                .flatMap(tickets::byNumber);
+    }
+
+    /** The plumber who comes to 301 does not look at the toilet of 102. */
+    private static boolean areDifferentFlats(String one, String other) {
+        return INDOORS.matcher(one).find() || INDOORS.matcher(other).find();
+    }
+
+    private Optional<TicketNumber> nearest(List<Open> open, String words, double least) {
+        String told = PersonalData.without(words);
+        if (told.length() < TELLING && least == WORTH_ASKING) {
+            return open.stream().map(Open::number).findFirst();
+        }
+        TextVectorizer vectorizer = comparison.vectorizer();
+        TextVector vector = vectorizer.vector(told);
+        return open.stream()
+                .map(each -> new Near(
+                        each.number(),
+                        vector.similarity(vectorizer.vector(each.words().text()))))
+                .filter(near -> near.similarity() >= least)
+                .max(Comparator.comparingDouble(Near::similarity))
+                .map(Near::number);
+    }
+}

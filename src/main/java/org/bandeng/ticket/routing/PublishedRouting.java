@@ -1,0 +1,26 @@
+package org.bandeng.ticket.routing;
+
+import org.bandeng.community.BusinessCalendar;
+import org.bandeng.conversation.release.PublishedDialogs;
+import org.springframework.stereotype.Component;
+
+/** The rules in the folder of the dialogs, as they are published now. */
+@Component
+class PublishedRouting implements RoutingRules {
+
+    private final PublishedDialogs dialogs;
+
+    PublishedRouting(PublishedDialogs dialogs) {
+        this.dialogs = dialogs;
+    }
+
+    @Override
+    public Routing routing() {
+        return dialogs.release().config(Routing.class);
+    }
+
+    @Override
+    public BusinessCalendar calendar() {
+        return dialogs.release().calendar();
+    }
+}

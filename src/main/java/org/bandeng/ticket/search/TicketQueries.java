@@ -1,0 +1,352 @@
+package org.bandeng.ticket.search;
+
+import static org.bandeng.ticket.TicketRows.COLUMNS;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bandeng.community.PhoneContacts;
+import org.bandeng.community.Scope;
+import org.bandeng.community.StaffId;
+import org.bandeng.data.Sql;
+import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketId;
+import org.bandeng.ticket.TicketRows;
+import org.bandeng.ticket.TicketVisibility;
+import org.jspecify.annotations.Nullable;
+import org.springframework.r2dbc.core.DatabaseClient;
+import org.springframework.stereotype.Repository;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Lists of tickets, a page at a time: each page begins where the one before ended, so that the thousandth is as fast as the first. */
+@Repository
+public class TicketQueries {
+
+    private static final String ORDER = " order by (urgent and open) desc, updated_at desc, id desc ";
+    private static final String FIRST_DUE_FIRST = " order by due_at, id ";
+
+    /** As pages call residents who have no name. */
+    private static final Pattern RESIDENT = Pattern.compile("居民\\s*([1-9][0-9]{0,17})");
+
+    private static final int SHORTEST_NAME = 2;
+    private static final int MOST_REPORTERS = 50;
+
+    private final DatabaseClient database;
+    private final Clock clock;
+    private final PhoneContacts contacts;
+    private final Sql sql;
+
+    TicketQueries(DatabaseClient database, Clock clock, PhoneContacts contacts, Sql sql) {
+        this.database = database;
+        this.clock = clock;
+        this.contacts = contacts;
+        this.sql = sql;
+    }
+
+    /**
+     * A page of a list.
+     *
+     * @param next where the next page begins; null: this is the last
+     */
+    public record Page(List<Ticket> tickets, @Nullable TicketCursor next) {
+        public Page {
+            tickets = List.copyOf(tickets);
+        }
+    }
+
+    /**
+     * Tickets that fit: first those for which somebody must go at once.
+     *
+     * @param after where the page begins; null: at the beginning
+     */
+    public Mono<Page> page(TicketFilter filter, @Nullable TicketCursor after, int size) {
+        return rows(filter, after, size + 1).collectList().map(rows -> {
+            boolean more = rows.size() > size;
+            List<Ticket> shown = more ? rows.subList(0, size) : rows;
+            return new Page(
+                    shown.stream()
+                            .filter(ticket -> isFoundOpenly(ticket, filter))
+                            .toList(),
+                    more ? TicketCursor.after(shown.get(size - 1), filter.byDeadline()) : null);
+        });
+    }
+
+    /** All tickets that fit, at most so many, in the order of the list. */
+    public Flux<Ticket> all(TicketFilter filter, int limit) {
+        return rows(filter, null, limit).filter(ticket -> isFoundOpenly(ticket, filter));
+    }
+
+    /** Otherwise a viewer could find out a masked number digit by digit. */
+    private static boolean isFoundOpenly(Ticket ticket, TicketFilter filter) {
+        if (filter.text().isBlank() || filter.byReporter()) {
+            return true;
+        }
+        String shown = String.join(
+                        " ",
+                        ticket.number().toString(),
+                        filter.mask().apply(ticket.placeText()),
+                        filter.mask().apply(ticket.summary()))
+                .toLowerCase(Locale.ROOT);
+        return Stream.of(filter.text().toLowerCase(Locale.ROOT).split("\\s+")).allMatch(shown::contains);
+    }
+
+    private Flux<Ticket> rows(TicketFilter filter, @Nullable TicketCursor after, int limit) {
+        return reporters(filter.byReporter() ? filter.text() : "")
+                .zipWith(
+                        sql.query(
+                                        Long.class,
+                                        "select id from staff where $1 and name ilike $2",
+                                        filter.byReporter() && filter.text().length() >= SHORTEST_NAME,
+                                        like(filter.text()))
+                                .collectList(),
+                        People::new)
+                .flatMapMany(people -> rows(filter, people, after, limit));
+    }
+
+    /** Those who are called so, or have that number (居民 17): looked up first, so that the lists need no join. */
+    private Mono<List<Long>> reporters(String text) {
+        String words = text.strip();
+        Matcher number = RESIDENT.matcher(words);
+        if (number.matches()) {
+            return Mono.just(List.of(Long.valueOf(number.group(1))));
+        }
+        return words.length() < SHORTEST_NAME
+                ? Mono.just(List.of())
+                : database.sql(
+                                "select id from resident where name <> '' and name ilike :words or phone_hash = :phone order by id desc limit :most")
+                        .bind("words", like(words))
+                        .bind("most", MOST_REPORTERS)
+                        .bind("phone", contacts.hash(words))
+                        .mapValue(Long.class)
+                        .all()
+                        .collectList();
+    }
+
+    private Flux<Ticket> rows(TicketFilter filter, People people, @Nullable TicketCursor after, int limit) {
+        Map<String, Object> values = new LinkedHashMap<>();
+        List<String> conditions = conditions(filter, people, values);
+        if (after != null) {
+            conditions.add(
+                    filter.byDeadline()
+                            ? "(due_at, id) > (:afterTime, :afterId)"
+                            : "((urgent and open), updated_at, id) < (:afterFirst, :afterTime, :afterId)");
+            values.put("afterTime", after.at());
+            values.put("afterId", after.id().value());
+            if (!filter.byDeadline()) {
+                values.put("afterFirst", after.first());
+            }
+        }
+        String where = conditions.isEmpty() ? "" : " where " + String.join(" and ", conditions);
+        String order = filter.byDeadline() ? FIRST_DUE_FIRST : ORDER;
+        return database.sql("select" + COLUMNS + "from ticket" + where + order + "limit :limit")
+                .bindValues(values)
+                .bind("limit", limit)
+                .map(TicketRows::ticket)
+                .all();
+    }
+
+    /**
+     * What others ask for: tickets opened in a span of time.
+     *
+     * @param categories only of these
+     * @param open only those that are still open, or only those that are not; null: both
+     */
+    public record Opened(
+            Set<String> categories,
+            Instant from,
+            Instant until,
+            @Nullable Boolean open,
+            int offset,
+            int limit) {
+        public Opened {
+            categories = Set.copyOf(categories);
+        }
+    }
+
+    /** Tickets opened in a span of time and not taken back, latest first. An urgent one counts from the start of its day, as it is published. */
+    public Flux<Ticket> opened(Opened query) {
+        String status = query.open() == null ? "" : query.open() ? " and open" : " and not open";
+        return database.sql("select" + COLUMNS + """
+                        from ticket where opened_at between :from and :until + interval '1 day'
+                            and case when urgent then date_trunc('day', opened_at, :zone) else opened_at end between :from and :until
+                            and category = any(:categories)
+                          and status <> 'withdrawn'%s order by opened_at desc, id desc offset :offset limit :limit""".formatted(status))
+                .bind("from", query.from())
+                .bind("zone", clock.getZone().getId())
+                .bind("until", query.until())
+                .bind("categories", query.categories().toArray(String[]::new))
+                .bind("offset", query.offset())
+                .bind("limit", query.limit())
+                .map(TicketRows::ticket)
+                .all();
+    }
+
+    /** Only what is asked for stands in the statement: each list has an index of its own. */
+    private List<String> conditions(TicketFilter filter, People people, Map<String, Object> values) {
+        List<String> conditions = new ArrayList<>();
+        boolean whatever = filter.view() == TicketFilter.View.ALL || filter.view() == TicketFilter.View.MENTIONED;
+        if (!whatever || filter.byDeadline()) {
+            conditions.add("open");
+        }
+        part(filter.view(), filter.visibility(), conditions, values);
+        seenBy(filter.visibility(), conditions, values);
+        Scope places = filter.places();
+        if (places != null && !places.isEverywhere()) {
+            conditions.add("place_id = any(:places)");
+            values.put("places", places.ids());
+        }
+        if (filter.status() != null) {
+            conditions.add("status = :status");
+            values.put("status", filter.status().stored());
+        }
+        if (!filter.category().isEmpty()) {
+            conditions.add("category = :category");
+            values.put("category", filter.category());
+        }
+        if (filter.assignee() != null) {
+            conditions.add("assignee_id = :assignee");
+            values.put("assignee", filter.assignee().value());
+        }
+        if (filter.level() != null) {
+            conditions.add("level = :level");
+            values.put("level", filter.level().code());
+        }
+        if (filter.mark() != null) {
+            conditions.add("exists (select 1 from survey s where s.ticket_id = ticket.id and s.score = :mark)");
+            values.put("mark", filter.mark());
+        }
+        if (filter.from() != null) {
+            conditions.add("opened_at >= :from");
+            values.put("from", filter.from());
+        }
+        if (filter.until() != null) {
+            conditions.add("opened_at < :until");
+            values.put("until", filter.until());
+        }
+        if (!filter.tag().isEmpty()) {
+            conditions.add("tags @> array[:tag]::text[]");
+            values.put("tag", filter.tag());
+        }
+        containing(filter.text(), people, conditions, values);
+        return conditions;
+    }
+
+    private void part(
+            TicketFilter.View view, TicketVisibility visibility, List<String> conditions, Map<String, Object> values) {
+        switch (view) {
+            case ALL, OPEN -> {}
+            case UNASSIGNED -> conditions.add("assignee_id is null");
+            case SOON -> {
+                conditions.add("due_at >= :now and remind_at is null");
+                values.put("now", Instant.now(clock));
+            }
+            case OVERDUE -> {
+                conditions.add("first_missed(ticket, :now) is not null");
+                values.put("now", Instant.now(clock));
+            }
+            case TO_ANSWER ->
+                conditions.add("resident_id in (select id from resident where with_staff_since is not null)");
+            case MENTIONED -> {
+                conditions.add("id in (select ticket_id from ticket_mention where staff_id = :called)");
+                values.put(
+                        "called",
+                        visibility.staff() == null ? 0L : visibility.staff().value());
+            }
+        }
+    }
+
+    /** Whatever somebody has themselves they see, wherever it is. */
+    private static void seenBy(TicketVisibility visibility, List<String> conditions, Map<String, Object> values) {
+        if (visibility.scope().isEverywhere()) {
+            return;
+        }
+        StaffId staff = visibility.staff();
+        conditions.add(staff == null ? "place_id = any(:seen)" : "(place_id = any(:seen) or assignee_id = :me)");
+        values.put("seen", visibility.scope().ids());
+        if (staff != null) {
+            values.put("me", staff.value());
+        }
+    }
+
+    /** The index finds tickets with all pairs of signs of the words; whether they stand side by side is looked at then. */
+    private static void containing(String text, People people, List<String> conditions, Map<String, Object> values) {
+        List<String> words = List.of(text.strip().split("\\s+")).stream()
+                .filter(word -> !word.isEmpty())
+                .toList();
+        if (words.isEmpty()) {
+            return;
+        }
+        List<String> all = new ArrayList<>();
+        all.add("search @@ :terms::tsquery");
+        values.put(
+                "terms",
+                words.stream()
+                        .flatMap(word -> terms(word).stream())
+                        .distinct()
+                        .map(term -> "'" + term.replace("\\", "\\\\").replace("'", "''") + "'")
+                        .collect(Collectors.joining(" & ")));
+        for (int i = 0; i < words.size(); i++) {
+            all.add("(number::text like :word%1$d or place_text ilike :word%1$d or summary ilike :word%1$d)"
+                    .formatted(i));
+            values.put("word" + i, like(words.get(i)));
+        }
+        String inTheWords = String.join(" and ", all);
+        if (people.reporters.isEmpty() && people.assignees.isEmpty()) {
+            conditions.add(inTheWords);
+        } else {
+            conditions.add(
+                    "(%s or resident_id = any(:reporters) or assignee_id = any(:assignees))".formatted(inTheWords));
+            values.put("reporters", people.reporters.toArray(Long[]::new));
+            values.put("assignees", people.assignees.toArray(Long[]::new));
+        }
+    }
+
+    private static String like(String words) {
+        return "%" + words.replaceAll("([\\\\%_])", "\\\\$1") + "%";
+    }
+
+    private static List<String> terms(String word) {
+        int[] signs = word.toLowerCase(Locale.ROOT).codePoints().toArray();
+        if (signs.length == 1) {
+            return List.of(new String(signs, 0, 1));
+        }
+        List<String> pairs = new ArrayList<>();
+        for (int i = 0; i + 1 < signs.length; i++) {
+            pairs.add(new String(signs, i, 2));
+        }
+        return pairs;
+    }
+
+    /** The residents and the staff whom a search names. */
+    private record People(List<Long> reporters, List<Long> assignees) {}
+
+    /**
+     * What lists show beside a ticket.
+     *
+     * @param reporter the name on the contact card; empty: none
+     * @param lateSince the first deadline that it missed; null: none
+     * @param resolvedAt null: it is not resolved
+     */
+    public record Details(
+            TicketId id,
+            String reporter,
+            @Nullable Instant lateSince,
+            @Nullable Instant resolvedAt) {}
+
+    public Flux<Details> details(List<Ticket> tickets) {
+        return sql.query(Details.class, """
+                select t.id, r.name as reporter, first_missed(t, $2) as late_since,
+                    (select max(at) from ticket_event where ticket_id = t.id and type = 'resolve' and t.status in ('resolved', 'closed')) as resolved_at
+                from ticket t join resident r on r.id = t.resident_id where t.id = any($1::bigint[])""", tickets.stream().map(Ticket::id).toList(), clock.instant());
+    }
+}

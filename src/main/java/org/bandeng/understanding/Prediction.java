@@ -1,8 +1,0 @@
-package org.bandeng.understanding;
-
-/**
- * What a message probably is.
- *
- * @param probability from 0 to 1
- */
-public record Prediction<K>(K kind, double probability) {}

@@ -1,0 +1,160 @@
+package org.bandeng.nlu;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.ejml.data.DMatrixRMaj;
+import org.ejml.dense.row.CommonOps_DDRM;
+import org.ejml.simple.SimpleMatrix;
+import org.ejml.simple.SimpleSVD;
+
+/**
+ * Learns a linear sentence encoder from the vectors of a neural network: the network's vectors are reduced to their main directions, and
+ * ridge regression finds what each character and pair of characters adds to them.
+ */
+final class EncoderTrainer {
+
+    /** Numbers of a vector; half as many cost half a point of accuracy, four times as many gained one. */
+    private static final int NUMBERS = 128;
+
+    /** Penalty of large weights. */
+    private static final double RIDGE = 0.3;
+
+    /** The conjugate gradients change weights by less than a byte after so many steps. */
+    private static final int STEPS = 40;
+
+    private final TfIdf terms;
+    private final List<TfIdf.Weights> sentences;
+
+    private EncoderTrainer(TfIdf terms, List<TfIdf.Weights> sentences) {
+        this.terms = terms;
+        this.sentences = sentences;
+    }
+
+    /**
+     * Trains an encoder.
+     *
+     * @param sentences without addresses
+     * @param vectors of the network, of length one, in the same order
+     */
+    static LinearModel train(TfIdf terms, List<String> sentences, float[][] vectors) {
+        SimpleMatrix all = new SimpleMatrix(vectors);
+        double[] mean = IntStream.range(0, all.getNumCols())
+                .mapToDouble(column -> all.getColumn(column).elementSum() / all.getNumRows())
+                .toArray();
+        DMatrixRMaj centred = all.copy().getDDRM();
+        for (int i = 0; i < centred.data.length; i++) {
+            centred.data[i] -= mean[i % mean.length];
+        }
+        SimpleMatrix middle = SimpleMatrix.wrap(centred);
+        SimpleMatrix directions = mainDirections(middle);
+        // The mean is kept, in the directions and in one number of its own: without it, vectors of strangers would be
+        // less alike than
+        // the network's, and every threshold another.
+        SimpleMatrix shift = new SimpleMatrix(1, mean.length, true, mean).mult(directions);
+        double[] bias = Arrays.copyOf(shift.getDDRM().data, NUMBERS);
+        double whole = Arrays.stream(mean).map(each -> each * each).sum();
+        double within = Arrays.stream(bias).map(each -> each * each).sum();
+        bias[NUMBERS - 1] = Math.sqrt(Math.max(0, whole - within));
+        double[][] weights = new EncoderTrainer(
+                        terms, sentences.stream().map(terms::weights).toList())
+                .regress(middle.mult(directions).getDDRM());
+        double[] rows = new double[weights.length * NUMBERS];
+        for (int i = 0; i < weights.length; i++) {
+            System.arraycopy(weights[i], 0, rows, i * NUMBERS, NUMBERS - 1);
+        }
+        return LinearModel.of(terms, rows, bias);
+    }
+
+    /** One fewer than numbers of a vector, as columns. */
+    private static SimpleMatrix mainDirections(SimpleMatrix centred) {
+        SimpleSVD<SimpleMatrix> svd = centred.transpose().mult(centred).svd();
+        return svd.getU().cols(0, NUMBERS - 1);
+    }
+
+    /** What each term adds to each number, by conjugate gradients on all numbers at once. */
+    private double[][] regress(DMatrixRMaj targets) {
+        int numbers = targets.numCols;
+        double[][] weights = new double[terms.size()][numbers];
+        double[][] residual = backward(targets);
+        double[][] direction = Arrays.stream(residual).map(double[]::clone).toArray(double[][]::new);
+        double[] size = products(residual, residual);
+        for (int step = 0; step < STEPS; step++) {
+            double[][] image = backward(forward(direction, numbers));
+            add(image, direction, constant(RIDGE, numbers));
+            double[] along = ratio(size, products(direction, image));
+            add(weights, direction, along);
+            add(residual, image, Arrays.stream(along).map(each -> -each).toArray());
+            double[] next = products(residual, residual);
+            double[] keep = ratio(next, size);
+            for (int term = 0; term < direction.length; term++) {
+                for (int i = 0; i < numbers; i++) {
+                    direction[term][i] = residual[term][i] + keep[i] * direction[term][i];
+                }
+            }
+            size = next;
+        }
+        return weights;
+    }
+
+    /** The numbers of all sentences, made of what their terms add. */
+    private DMatrixRMaj forward(double[][] weights, int numbers) {
+        DMatrixRMaj sums = new DMatrixRMaj(sentences.size(), numbers);
+        CommonOps_DDRM.fill(sums, 0);
+        for (int row = 0; row < sentences.size(); row++) {
+            TfIdf.Weights sentence = sentences.get(row);
+            for (int i = 0; i < sentence.terms().length; i++) {
+                double[] adds = weights[sentence.terms()[i]];
+                for (int j = 0; j < numbers; j++) {
+                    sums.data[row * numbers + j] += sentence.values()[i] * adds[j];
+                }
+            }
+        }
+        return sums;
+    }
+
+    /** The transpose of {@link #forward}. */
+    private double[][] backward(DMatrixRMaj values) {
+        double[][] sums = new double[terms.size()][values.numCols];
+        for (int row = 0; row < sentences.size(); row++) {
+            TfIdf.Weights sentence = sentences.get(row);
+            for (int i = 0; i < sentence.terms().length; i++) {
+                double[] sum = sums[sentence.terms()[i]];
+                for (int j = 0; j < sum.length; j++) {
+                    sum[j] += sentence.values()[i] * values.data[row * sum.length + j];
+                }
+            }
+        }
+        return sums;
+    }
+
+    private static void add(double[][] to, double[][] rows, double[] factors) {
+        for (int i = 0; i < to.length; i++) {
+            for (int j = 0; j < factors.length; j++) {
+                to[i][j] += factors[j] * rows[i][j];
+            }
+        }
+    }
+
+    private static double[] products(double[][] a, double[][] b) {
+        double[] sums = new double[a[0].length];
+        for (int i = 0; i < a.length; i++) {
+            for (int j = 0; j < sums.length; j++) {
+                sums[j] += a[i][j] * b[i][j];
+            }
+        }
+        return sums;
+    }
+
+    private static double[] ratio(double[] over, double[] under) {
+        return IntStream.range(0, over.length)
+                .mapToDouble(i -> under[i] == 0 ? 0 : over[i] / under[i])
+                .toArray();
+    }
+
+    private static double[] constant(double value, int length) {
+        double[] all = new double[length];
+        Arrays.fill(all, value);
+        return all;
+    }
+}

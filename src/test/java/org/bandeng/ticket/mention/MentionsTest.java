@@ -1,0 +1,21 @@
+package org.bandeng.ticket.mention;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class MentionsTest {
+
+    @ParameterizedTest
+    @ValueSource(strings = {"@王芳 去看看", "请＠小王去看看", "wangfang@", "写信到 office@example.org，@王芳"})
+    void anAtSignCallsAColleague(String text) {
+        assertThat(Mentions.isIn(text)).isTrue();
+    }
+
+    @Test
+    void anEMailAddressCallsNobody() {
+        assertThat(Mentions.isIn("写信到 office@example.org 就行")).isFalse();
+    }
+}

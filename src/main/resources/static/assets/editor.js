@@ -51,8 +51,10 @@ let checking = false;
 async function check() {
   if (checking) { return checkSoon(); }
   checking = true;
+  const generation = editor.changeGeneration(true);
   await post('/check', one('#report'));
   checking = false;
+  if (!editor.isClean(generation)) { return; }
   editor.operation(() => {
     marks.forEach(mark => { mark.clear(); editor.removeLineClass(mark.line, 'wrap'); });
     marks = all('#report [data-line]').filter(isHere).map(item => {
@@ -88,9 +90,12 @@ on('click', '[data-action]', async button => {
 });
 
 // The server keeps nothing: each message plays the whole conversation with the draft as it is now.
+let playing = Promise.resolve();
 async function play(messages) {
   said = messages.filter(each => each.trim());
-  await post('/simulate', one('#turns'));
+  one('#turns').append(create('p', { className: 'said said-staff', textContent: said.at(-1) ?? '' }));
+  const own = said;
+  await (playing = playing.then(() => own === said && post('/simulate', one('#turns'))));
   one('#turns').scrollTop = one('#turns').scrollHeight;
 }
 on('submit', '#say', (say, event) => {
@@ -138,7 +143,7 @@ function hints() {
 function complete() {
   if (schema) { editor.showHint({ hint: hints, completeSingle: false }); }
 }
-editor.on('inputRead', (_, change) => { if (change.origin === '+input' && /([a-z{]|: )$/.test(editor.getLine(change.to.line).slice(0, editor.getCursor().ch))) { complete(); } });
+editor.on('inputRead', (_, change) => { if (change.origin === '+input' && /([a-z{]|: )$/.test(editor.getLine(editor.getCursor().line).slice(0, editor.getCursor().ch))) { complete(); } });
 editor.on('change', (_, change) => { if (change.origin === 'complete') { setTimeout(complete); } });
 
 /** The next line begins below the key of a step, and deeper after a key without a value. */

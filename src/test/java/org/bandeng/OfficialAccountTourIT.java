@@ -62,6 +62,7 @@ class OfficialAccountTourIT {
             desk.press("发送");
             phone.awaitPicture(".chat-bubble[data-from=account] img");
             desk.awaitPicture("#thread .said-staff img");
+            desk.press("办结…");
             desk.type("#resolve-note", "楼道灯已换新灯泡");
             desk.press("办结");
             phone.awaitWords("#chat", "已办结");
@@ -145,7 +146,7 @@ class OfficialAccountTourIT {
 
             desk.go(program.address() + "/inbox");
             desk.logIn("admin");
-            desk.click("[data-reason=WAITING] a");
+            desk.click("[data-reason=WAITING]:not([data-ticket]) a");
             desk.press("▶ 播放语音");
             desk.awaitPlayable("#thread audio");
             assertThat(desk.complaints()).isEmpty();

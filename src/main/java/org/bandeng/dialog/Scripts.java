@@ -97,11 +97,6 @@ public final class Scripts {
         return starts.find(words);
     }
 
-    /** Whether words speak of a matter that is to be registered. */
-    public boolean areAskedFor(MessageAnalysis analysis) {
-        return named(analysis.matter()).filter(Script::isMatter).isPresent();
-    }
-
     /** The script for an event such as {@code subscribe}. */
     public Optional<Script> on(String event) {
         return Optional.ofNullable(byEvent.get(event));

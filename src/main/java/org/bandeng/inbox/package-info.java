@@ -1,6 +1,22 @@
 /** The pages of the staff: tickets, conversations, accounts. */
 @ApplicationModule(
-        allowedDependencies = {"community", "conversation", "conversation :: release", "data", "dialog", "live", "media", "nlu", "nlu :: place", "notification", "text", "ticket", "ticket :: *", "ui", "web"})
+        allowedDependencies = {
+            "community",
+            "conversation",
+            "conversation :: release",
+            "data",
+            "dialog",
+            "live",
+            "media",
+            "nlu",
+            "nlu :: place",
+            "notification",
+            "text",
+            "ticket",
+            "ticket :: *",
+            "ui",
+            "web"
+        })
 @NullMarked
 package org.bandeng.inbox;
 

@@ -3,7 +3,6 @@ package org.bandeng.nlu;
 import de.bwaldvogel.liblinear.Feature;
 import de.bwaldvogel.liblinear.FeatureNode;
 import de.bwaldvogel.liblinear.Linear;
-import de.bwaldvogel.liblinear.Model;
 import de.bwaldvogel.liblinear.Parameter;
 import de.bwaldvogel.liblinear.Problem;
 import de.bwaldvogel.liblinear.SolverType;
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Tells how probable each label of a text is by logistic regression over its characters. Reads a message in some microseconds. */
@@ -72,6 +70,7 @@ final class CharacterModel {
     private static CharacterModel train(
             Map<String, List<String>> examples, boolean extended, double cost, @Nullable CharacterModel start) {
         Map<String, List<String>> ordered = new TreeMap<>(examples);
+        ordered.values().removeIf(List::isEmpty);
         List<String> labels = List.copyOf(ordered.keySet());
         List<String> sentences = new ArrayList<>();
         List<Integer> targets = new ArrayList<>();
@@ -82,7 +81,7 @@ final class CharacterModel {
         // Most extended terms occur once; they would only fill the memory.
         TfIdf terms = TfIdf.of(sentences, extended ? 2 : 1, extended);
         if (labels.size() < 2) {
-            return new CharacterModel(labels, LinearModel.of(terms, new double[0], new double[0]));
+            return new CharacterModel(labels, LinearModel.of(terms, 0, label -> new double[0]));
         }
         Problem problem = new Problem();
         problem.l = sentences.size();
@@ -91,25 +90,24 @@ final class CharacterModel {
         problem.x = sentences.stream()
                 .map(sentence -> features(terms.weights(sentence), terms.size()))
                 .toArray(Feature[][]::new);
-        problem.y = targets.stream().mapToDouble(Integer::doubleValue).toArray();
-        Parameter parameter = new Parameter(SolverType.L2R_LR, cost, TOLERANCE);
-        parameter.setWeights(
-                ordered.values().stream()
-                        .mapToDouble(each -> weight(each.size(), sentences.size(), labels.size()))
-                        .toArray(),
-                IntStream.range(0, labels.size()).toArray());
-        int[] outputs = targets.stream()
-                .distinct()
-                .mapToInt(target -> start == null ? -1 : start.labels.indexOf(labels.get(target)))
+        double[] weights = ordered.values().stream()
+                .mapToDouble(each -> weight(each.size(), sentences.size(), labels.size()))
                 .toArray();
         // One margin tells two labels apart; more have one each.
-        if (start != null && start.labels.size() > 2 && outputs.length > 2) {
-            parameter.setInitSol(start.margins.weightsFor(terms, outputs));
-        }
+        // They are trained one by one: all at once do not fit into a heap of 256 MB.
+        boolean two = labels.size() == 2;
         Linear.disableDebugOutput();
-        Model model = Linear.train(problem, parameter);
-        return new CharacterModel(
-                Arrays.stream(model.getLabels()).mapToObj(labels::get).toList(), margins(terms, model));
+        return new CharacterModel(labels, LinearModel.of(terms, two ? 1 : labels.size(), label -> {
+            problem.y = targets.stream()
+                    .mapToDouble(target -> target == label ? 1 : -1)
+                    .toArray();
+            Parameter parameter = new Parameter(SolverType.L2R_LR, cost, TOLERANCE);
+            parameter.setWeights(new double[] {weights[label], two ? weights[1] : 1}, new int[] {1, -1});
+            if (start != null && start.labels.size() > 2 && !two) {
+                parameter.setInitSol(start.margins.weightsFor(terms, start.labels.indexOf(labels.get(label))));
+            }
+            return Linear.train(problem, parameter).getFeatureWeights();
+        }));
     }
 
     /** A label with few examples is not as much rarer among residents. */
@@ -126,13 +124,6 @@ final class CharacterModel {
         // How common each label is.
         features[features.length - 1] = new FeatureNode(terms + 1, 1);
         return features;
-    }
-
-    private static LinearModel margins(TfIdf terms, Model model) {
-        double[] weights = model.getFeatureWeights();
-        int outputs = weights.length / (terms.size() + 1);
-        int last = terms.size() * outputs;
-        return LinearModel.of(terms, Arrays.copyOf(weights, last), Arrays.copyOfRange(weights, last, weights.length));
     }
 
     /** How probable each label is; together 1. Without a character that an example has, all are equal. */

@@ -15,6 +15,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
@@ -36,15 +38,15 @@ public final class ExampleUnderstanding implements Understanding {
     /** The request is in the first words; what follows is detail, and no message may be dear to read. */
     private static final int READ_AT_MOST = 300;
 
-    /** The published release and a draft. */
-    private static final int TAUGHT_AT_ONCE = 2;
-
     /** 灯是修好了 可是包装盒丢在楼道 is not about the lamp. */
     private static final Pattern SETTLED =
             Pattern.compile("^.{0,20}(?:[修换弄]好了|没毛病|没问题).{0,4}(?:可是|但是|不过|就是)(?=[^又]{8})");
 
     private static final Cache<UUID, Learned> LEARNED =
-            Caffeine.newBuilder().maximumSize(TAUGHT_AT_ONCE).build();
+            Caffeine.newBuilder().weakValues().build();
+
+    /** Keeps what was learned last for the next message to the same draft. */
+    private static final AtomicReference<@Nullable Learned> LATEST = new AtomicReference<>();
 
     private record Learned(
             CharacterModel characters, Categorizer categorizer, TextVectorizer vectorizer, FaqMatcher answers) {}
@@ -52,7 +54,6 @@ public final class ExampleUnderstanding implements Understanding {
     private final Map<String, List<String>> examples;
     private final Set<String> requests;
 
-    /** Drafts may push it out of the cache, and no resident must wait for a training. */
     private volatile @Nullable Learned learned;
 
     private final UUID content;
@@ -100,12 +101,20 @@ public final class ExampleUnderstanding implements Understanding {
 
     private Learned learned() {
         Learned known = learned;
-        if (known == null) {
-            known = LEARNED.get(
-                    content, unread -> learned(TrainedModels.shipped().get(examples, false)));
+        return known != null ? known : learn(() -> TrainedModels.shipped().get(examples, false));
+    }
+
+    /** One at a time: a heap of 256 MB has no room for two trainings. */
+    private Learned learn(Supplier<CharacterModel> training) {
+        synchronized (LEARNED) {
+            Learned known = LEARNED.get(content, unknown -> {
+                LATEST.set(null);
+                return learned(training.get());
+            });
+            LATEST.set(known);
             learned = known;
+            return known;
         }
-        return known;
     }
 
     private Learned learned(CharacterModel characters) {
@@ -198,13 +207,11 @@ public final class ExampleUnderstanding implements Understanding {
             MessageClassifier.intents();
             MessageClassifier.emergencyReplies();
         });
-        if (LEARNED.getIfPresent(content) == null) {
-            LEARNED.put(content, learned(TrainedModels.shipped().get(examples, false, trained)));
-        } else {
-            // It was trained for a draft.
-            TrainedModels.shipped().keep(examples, learned().characters, trained);
+        boolean trainedForDraft = LEARNED.getIfPresent(content) != null;
+        Learned known = learn(() -> TrainedModels.shipped().get(examples, false, trained));
+        if (trainedForDraft) {
+            TrainedModels.shipped().keep(examples, known.characters, trained);
         }
-        learned = learned();
         beside.join();
     }
 

@@ -3,6 +3,8 @@ package org.bandeng.nlu;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.util.Arrays;
+import java.util.function.IntFunction;
 
 /**
  * Numbers for a text, each the sum of what its characters and pairs of characters add to it. What a term adds is kept in one byte:
@@ -31,25 +33,22 @@ final class LinearModel {
     /**
      * Makes a model of trained weights.
      *
-     * @param weights row by row: what one term adds to each output
-     * @param bias as many numbers as there are outputs
+     * @param weightsOf for each output: what each term adds to it, followed by its bias
      */
-    static LinearModel of(TfIdf terms, double[] weights, double[] bias) {
-        int outputs = bias.length;
+    static LinearModel of(TfIdf terms, int outputs, IntFunction<double[]> weightsOf) {
         float[] largest = new float[outputs];
-        for (int i = 0; i < weights.length; i++) {
-            largest[i % outputs] = Math.max(largest[i % outputs], (float) Math.abs(weights[i]));
+        float[] bias = new float[outputs];
+        byte[] amounts = new byte[terms.size() * outputs];
+        for (int j = 0; j < outputs; j++) {
+            double[] weights = weightsOf.apply(j);
+            largest[j] = (float)
+                    Arrays.stream(weights, 0, terms.size()).map(Math::abs).max().orElse(0);
+            bias[j] = (float) weights[terms.size()];
+            for (int i = 0; i < terms.size() && largest[j] > 0; i++) {
+                amounts[i * outputs + j] = (byte) Math.round(weights[i] / largest[j] * Byte.MAX_VALUE);
+            }
         }
-        byte[] amounts = new byte[weights.length];
-        for (int i = 0; i < weights.length; i++) {
-            float most = largest[i % outputs];
-            amounts[i] = most == 0 ? 0 : (byte) Math.round(weights[i] / most * Byte.MAX_VALUE);
-        }
-        float[] always = new float[outputs];
-        for (int i = 0; i < outputs; i++) {
-            always[i] = (float) bias[i];
-        }
-        return new LinearModel(terms, largest, always, amounts);
+        return new LinearModel(terms, largest, bias, amounts);
     }
 
     /**
@@ -76,27 +75,17 @@ final class LinearModel {
         return sums;
     }
 
-    /**
-     * The weights as they would be for another vocabulary, followed by the bias: row by row what one term adds to each output. What is
-     * not known here is zero.
-     *
-     * @param outputs which of the outputs here stands for each output there; negative: none does
-     */
-    double[] weightsFor(TfIdf vocabulary, int[] outputs) {
+    /** The weights of one output for another vocabulary, followed by its bias. Unknown terms, and all of a negative output, are zero. */
+    double[] weightsFor(TfIdf vocabulary, int output) {
         int[] rows = terms.numbersOf(vocabulary);
-        double[] weights = new double[(rows.length + 1) * outputs.length];
-        for (int j = 0; j < outputs.length; j++) {
-            int output = outputs[j];
-            if (output < 0) {
-                continue;
-            }
+        double[] weights = new double[rows.length + 1];
+        if (output >= 0) {
             for (int i = 0; i < rows.length; i++) {
-                if (rows[i] >= 0) {
-                    weights[i * outputs.length + j] =
-                            (double) largest[output] * amounts[rows[i] * bias.length + output] / Byte.MAX_VALUE;
-                }
+                weights[i] = rows[i] < 0
+                        ? 0
+                        : (double) largest[output] * amounts[rows[i] * bias.length + output] / Byte.MAX_VALUE;
             }
-            weights[rows.length * outputs.length + j] = bias[output];
+            weights[rows.length] = bias[output];
         }
         return weights;
     }

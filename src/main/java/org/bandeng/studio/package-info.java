@@ -1,6 +1,24 @@
 /** Where scripts are tried without a server: stories are played, the whole is checked. */
 @ApplicationModule(
-        allowedDependencies = {"chinese", "community", "community :: importer", "conversation", "conversation :: *", "data", "dialog", "dialog :: *", "inbox", "nlu", "nlu :: *", "text", "ticket :: routing", "ui", "web", "wechat", "yaml"})
+        allowedDependencies = {
+            "chinese",
+            "community",
+            "community :: importer",
+            "conversation",
+            "conversation :: *",
+            "data",
+            "dialog",
+            "dialog :: *",
+            "inbox",
+            "nlu",
+            "nlu :: *",
+            "text",
+            "ticket :: routing",
+            "ui",
+            "web",
+            "wechat",
+            "yaml"
+        })
 @NullMarked
 package org.bandeng.studio;
 

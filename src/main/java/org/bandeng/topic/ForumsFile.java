@@ -6,13 +6,11 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bandeng.conversation.release.FeatureFile;
-import org.bandeng.yaml.Nearest;
 import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.YamlFile;
 import org.bandeng.yaml.YamlMap;
@@ -90,37 +88,11 @@ public final class ForumsFile implements FeatureFile<Forums> {
             map.problemAt("name", "a name of at most %d characters fits where it is shown".formatted(LONGEST_NAME));
         }
 
-        return new Forum(
-                id,
-                name,
-                reach(map),
-                map.optionalText("convenor").orElse(""),
-                map.has("parties") ? parties(map) : List.of());
-    }
-
-    private static Forum.Reach reach(YamlMap map) {
-        String reach = map.text("reach");
-        Optional<Forum.Reach> known = Stream.of(Forum.Reach.values())
-                .filter(each -> each.code().equals(reach))
-                .findFirst();
-        if (known.isEmpty() && !reach.isEmpty()) {
-            map.problemAt(
-                    "reach",
-                    "\"%s\" is no reach; did you mean \"%s\"? (one of %s)"
-                            .formatted(reach, Nearest.to(reach, REACHES), String.join(", ", REACHES)));
-        }
-        return known.orElse(Forum.Reach.COMPOUND);
-    }
-
-    private List<String> parties(YamlMap map) {
-        String list = map.text("parties");
-        if (!parties.containsKey(list)) {
-            map.problemAt(
-                    "parties",
-                    "there is no list \"%s\" under \"parties\"; did you mean \"%s\"?"
-                            .formatted(list, Nearest.to(list, parties.keySet())));
-        }
-        return parties.getOrDefault(list, List.of());
+        int reach = map.oneOf("reach", REACHES).map(REACHES::indexOf).orElse(0);
+        String list =
+                map.has("parties") ? map.oneOf("parties", parties.keySet()).orElse("") : "";
+        String convenor = map.optionalText("convenor").orElse("");
+        return new Forum(id, name, Forum.Reach.values()[reach], convenor, parties.getOrDefault(list, List.of()));
     }
 
     private static Forums.Hot hot(YamlMap map, List<Forum> all) {
@@ -129,12 +101,7 @@ public final class ForumsFile implements FeatureFile<Forums> {
         if (tickets == 1 || tickets < 0) {
             map.problemAt("tickets", "from how many reports of one problem on: 2 or more; 0 is never");
         }
-        String forum = map.text("forum");
-        List<String> ids = all.stream().map(Forum::id).toList();
-        if (!ids.contains(forum)) {
-            map.problemAt(
-                    "forum", "there is no forum \"%s\"; did you mean \"%s\"?".formatted(forum, Nearest.to(forum, ids)));
-        }
+        String forum = map.oneOf("forum", all.stream().map(Forum::id).toList()).orElse("");
         return new Forums.Hot((int) Math.max(0, tickets), days(map), forum);
     }
 

@@ -1,6 +1,27 @@
 /** Something to decide (议题), from the first report to the rating. Mediation and bargaining are closed topics. */
 @ApplicationModule(
-        allowedDependencies = {"chinese", "community", "conversation", "conversation :: *", "data", "dialog", "media", "nlu", "nlu :: place", "notification", "poll", "portal", "text", "ticket", "ticket :: *", "ui", "volunteer", "web", "wechat", "yaml"})
+        allowedDependencies = {
+            "chinese",
+            "community",
+            "conversation",
+            "conversation :: *",
+            "data",
+            "dialog",
+            "media",
+            "nlu",
+            "nlu :: place",
+            "notification",
+            "poll",
+            "portal",
+            "text",
+            "ticket",
+            "ticket :: *",
+            "ui",
+            "volunteer",
+            "web",
+            "wechat",
+            "yaml"
+        })
 @NullMarked
 package org.bandeng.topic;
 

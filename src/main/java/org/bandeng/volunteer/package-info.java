@@ -1,6 +1,16 @@
 /** Residents who offer a skill (能人): they help with tickets, advise topics and supervise works. */
 @ApplicationModule(
-        allowedDependencies = {"chinese", "community", "conversation", "conversation :: command", "data", "notification", "ticket", "ui", "web"})
+        allowedDependencies = {
+            "chinese",
+            "community",
+            "conversation",
+            "conversation :: command",
+            "data",
+            "notification",
+            "ticket",
+            "ui",
+            "web"
+        })
 @NullMarked
 package org.bandeng.volunteer;
 

@@ -30,6 +30,7 @@ public final class YamlLinter {
             new Rule(KEY + ":(?=[^ /])", "a blank must follow the colon"),
             new Rule("^ *+-(?=[^ -])", "a blank must follow the dash"),
             new Rule("^ *+(?=[－—–])", DASH),
+            new Rule("\\{ ?label: [^,}]*(?=， ?words)", "write an English comma and a blank before \"words\""),
             new Rule(
                     KEY + ": (?=[^\\[{\"'#| ][^#]*:(?: |$)|\\{[a-z0-9_.]++}|[@*%!])",
                     "this text has a colon or begins with a sign; put it in plain quotation marks: \"…\""),
@@ -38,6 +39,9 @@ public final class YamlLinter {
                     "a bracket or quotation mark of this line is not closed with an English one"));
 
     private static final List<Rule> SILENT = List.of(
+            new Rule(
+                    "(?:text|say): [^\"#]*+(?<= )(?=#\\S)",
+                    "residents would not see what follows \"#\"; put the text in plain quotation marks"),
             new Rule(
                     "(?:" + KEY + ": |^ *+- )(?=[“‘][^”’]*+[”’\"]$)|(?:label: |\\[)(?=“)",
                     "residents would see these curly quotation marks; remove them or write \"…\""),

@@ -184,4 +184,16 @@ public final class YamlMap {
     public boolean isMap(String key) {
         return values.get(key) instanceof MappingNode;
     }
+
+    /** The text under a key if it is one of those possible; otherwise empty, and a problem that names the nearest. */
+    public Optional<String> oneOf(String key, Collection<String> possible) {
+        String text = text(key);
+        if (!text.isEmpty() && !possible.contains(text)) {
+            problemAt(
+                    key,
+                    "\"%s: %s\" is not possible; did you mean \"%s\"? (possible: %s)"
+                            .formatted(key, text, Nearest.to(text, possible), String.join(", ", possible)));
+        }
+        return Optional.of(text).filter(possible::contains);
+    }
 }

@@ -53,7 +53,7 @@ class ViewerPrivacyIT {
         assertThat(viewer.get("/inbox/tickets" + guess).body())
                 .as("a search confirms no hidden digit")
                 .doesNotContain(number + ",");
-        assertThat(viewer.get("/inbox/talents").statusCode()).isEqualTo(403);
+        assertThat(viewer.get("/inbox/volunteers").statusCode()).isEqualTo(403);
     }
 
     private Clerk somebody(StaffMember.Role role) throws Exception {

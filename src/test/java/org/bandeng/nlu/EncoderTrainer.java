@@ -63,7 +63,9 @@ final class EncoderTrainer {
         for (int i = 0; i < weights.length; i++) {
             System.arraycopy(weights[i], 0, rows, i * NUMBERS, NUMBERS - 1);
         }
-        return LinearModel.of(terms, rows, bias);
+        return LinearModel.of(terms, bias.length, output -> IntStream.rangeClosed(0, terms.size())
+                .mapToDouble(term -> term < terms.size() ? rows[term * bias.length + output] : bias[output])
+                .toArray());
     }
 
     /** One fewer than numbers of a vector, as columns. */

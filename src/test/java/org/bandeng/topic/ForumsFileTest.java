@@ -42,11 +42,11 @@ class ForumsFileTest {
         assertThat(problems.stream().map(problem -> "%d: %s".formatted(problem.line(), problem.message())))
                 .containsExactlyInAnyOrder(
                         "2: \"Bench!\" is no id; write small letters, digits and hyphens, such as street-council",
-                        "2: \"block\" is no reach; did you mean \"unit\"? (one of unit, building, compound, community)",
+                        "2: \"reach: block\" is not possible; did you mean \"unit\"? (possible: unit, building, compound, community)",
                         "3: a name of at most 12 characters fits where it is shown",
-                        "3: there is no list \"nobody\" under \"parties\"; did you mean \"neighbours\"?",
+                        "3: \"parties: nobody\" is not possible; did you mean \"neighbours\"? (possible: neighbours)",
                         "4: from how many reports of one problem on: 2 or more; 0 is never",
-                        "4: there is no forum \"bench\"; did you mean \"Bench!\"?",
+                        "4: \"forum: bench\" is not possible; did you mean \"Bench!\"? (possible: Bench!, council)",
                         "4: \"two months\" are no days; write for example 60d");
     }
 

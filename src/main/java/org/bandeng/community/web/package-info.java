@@ -1,5 +1,13 @@
 /** The page of the directory of places. */
-@ApplicationModule(allowedDependencies = {"community", "community :: importer", "conversation :: release", "ticket", "ticket :: routing", "web"})
+@ApplicationModule(
+        allowedDependencies = {
+            "community",
+            "community :: importer",
+            "conversation :: release",
+            "ticket",
+            "ticket :: routing",
+            "web"
+        })
 @NullMarked
 package org.bandeng.community.web;
 

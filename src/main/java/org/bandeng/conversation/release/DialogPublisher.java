@@ -221,14 +221,17 @@ public class DialogPublisher {
     /** The same, with a text that is made of what is published at that moment: of two changes at once, none is lost. */
     public Mono<Void> publish(String file, UnaryOperator<String> next, StaffId staff, String note) {
         return alone(Mono.fromCallable(
-                        () -> next.apply(dialogs.release().texts().getOrDefault(file, "")))
-                .flatMap(text -> Mono.fromCallable(() -> checked(with(file, text)))
-                        .flatMap(
-                                release -> keep(Map.of(file, text), staff, note).thenReturn(release))
-                        .flatMap(release -> Mono.fromCallable(() -> DialogFiles.save(dialogs.folder(), file, text))
-                                .thenReturn(release)))
-                .doOnNext(dialogs::publish)
-                .then());
+                                () -> next.apply(dialogs.release().texts().getOrDefault(file, "")))
+                        .flatMap(text -> Mono.fromCallable(() -> checked(with(file, text)))
+                                .flatMap(release ->
+                                        keep(Map.of(file, text), staff, note).thenReturn(release))
+                                .flatMap(release -> Mono.fromCallable(
+                                                () -> DialogFiles.save(dialogs.folder(), file, text))
+                                        .thenReturn(release)))
+                        .doOnNext(dialogs::publish)
+                        .then())
+                // It goes on when the author leaves the page.
+                .cache();
     }
 
     /** Off the event loop, and not while another release is being made. */

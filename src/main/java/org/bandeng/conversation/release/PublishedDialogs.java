@@ -174,11 +174,12 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
 
     /** What staff taught; it is learned now, and from then on residents are understood by it. */
     void teach(LearnedExamples lessons) {
-        release().withLearned(lessons).understanding().prepare(trained);
+        DialogRelease next = release().withLearned(lessons);
+        next.understanding().prepare(trained);
         synchronized (this) {
             taught = lessons;
             // What came while it was learned is kept.
-            present = release().withLearned(lessons);
+            present = next.with(scripts());
         }
     }
 

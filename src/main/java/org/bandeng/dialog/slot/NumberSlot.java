@@ -19,8 +19,8 @@ import org.bandeng.dialog.ValueType;
 public record NumberSlot(long min, long max, String unit) implements SlotType {
 
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}|[零〇一二两三四五六七八九十百]{1,7}");
-    private static final Pattern ABOUT = Pattern.compile("^(大概|大约|差不多|有|可能|应该是?|是|约|快|第)++");
-    private static final Pattern AFTER = Pattern.compile("(个|多|左右|吧|了|的|来|几){0,6}$");
+    private static final Pattern ABOUT = Pattern.compile("^(我们|我家|一共|总共|就|大概|大约|差不多|有|可能|应该是?|是|约|快|第)++");
+    private static final Pattern AFTER = Pattern.compile("(个|人|位|名|口|份|件|张|次|多|左右|吧|了|的|来|几){0,6}$");
 
     @Override
     public String name() {

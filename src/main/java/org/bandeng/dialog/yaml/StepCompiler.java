@@ -355,9 +355,24 @@ final class StepCompiler {
                         key,
                         compared.start(nameFirst ? 2 : 3),
                         "\"%s\" is never \"%s\"; did you mean \"%s\"? (possible: %s)"
-                                .formatted(name, text, Nearest.to(text, possible), String.join(", ", possible)));
+                                .formatted(
+                                        name,
+                                        text,
+                                        Nearest.to(keyOf(name, text), possible),
+                                        String.join(", ", possible)));
             }
         }
+    }
+
+    /** Authors compare with the label of an option instead of its key. */
+    private String keyOf(String slot, String text) {
+        return kinds.get(slot) instanceof ChoiceSlot choice
+                ? choice.options().entrySet().stream()
+                        .filter(option -> option.getValue().label().equals(text))
+                        .map(Map.Entry::getKey)
+                        .findFirst()
+                        .orElse(text)
+                : text;
     }
 
     private Set<String> valuesOf(String name) {

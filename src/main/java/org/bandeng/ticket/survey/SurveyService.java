@@ -115,15 +115,6 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
                 .one();
     }
 
-    /** The resident's unanswered survey that was asked last. */
-    public Mono<Survey> latestOpen(ResidentId resident) {
-        return database.sql(
-                        SELECT + "where s.resident_id = :resident and s.score is null order by s.asked_at desc limit 1")
-                .bind("resident", resident.value())
-                .map(SurveyService::survey)
-                .one();
-    }
-
     /** Who was asked about the last resolution and has not answered. */
     public Flux<ResidentId> silent(TicketId ticket) {
         return lastAsked(ticket, "score is null");

@@ -17,6 +17,7 @@ import org.bandeng.conversation.InputInterpreter;
 import org.bandeng.conversation.ReplyIntent;
 import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.dialog.ConversationState;
+import org.bandeng.dialog.Script;
 import org.bandeng.nlu.Intent;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketStatus;
@@ -111,9 +112,12 @@ class ReplyMatcherTest {
                 RELEASE.scripts().startedBy(words).isPresent()
                         || INTERPRETER.intent(words, false).kind() != Intent.ADD
                                 && RELEASE.scripts()
-                                        .areAskedFor(INTERPRETER
+                                        .named(INTERPRETER
                                                 .interpret(words, "", ConversationState.EMPTY)
-                                                .reading()),
+                                                .reading()
+                                                .matter())
+                                        .filter(Script::isMatter)
+                                        .isPresent(),
                 NOW);
     }
 

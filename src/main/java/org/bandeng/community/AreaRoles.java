@@ -1,6 +1,5 @@
 package org.bandeng.community;
 
-import io.r2dbc.spi.Readable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import org.bandeng.community.importer.PeopleFile;
 import org.bandeng.data.ReadThroughCache;
-import org.springframework.r2dbc.core.DatabaseClient;
+import org.bandeng.data.Sql;
+import org.bandeng.data.SqlParameters;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -24,11 +25,11 @@ public class AreaRoles {
 
     private static final String ALL = "all";
 
-    private final DatabaseClient database;
+    private final Sql sql;
     private final ReadThroughCache<String, RoleAssignments> copy = new ReadThroughCache<>(MAX_AGE, key -> load());
 
-    AreaRoles(DatabaseClient database) {
-        this.database = database;
+    AreaRoles(Sql sql) {
+        this.sql = sql;
     }
 
     /** All posts of those who work here now, at most ten seconds old. */
@@ -48,7 +49,7 @@ public class AreaRoles {
 
     /** All posts as a file would have them. */
     public Flux<PeopleFile.Row> rows() {
-        return database.sql("""
+        return sql.query(PeopleFile.Row.class, """
                         with recursive place_name as (
                             select id, name as full_name from place where parent_id is null
                             union all
@@ -56,21 +57,12 @@ public class AreaRoles {
                         grid_name as (
                             select id, name as full_name from grid where parent_id is null
                             union all
-                            select g.id, n.full_name || :separator || g.name from grid g join grid_name n on n.id = g.parent_id)
+                            select g.id, n.full_name || $1 || g.name from grid g join grid_name n on n.id = g.parent_id)
                         select coalesce(s.code, s.username, s.name) as code, s.name, p.role,
                             coalesce(pn.full_name, gn.full_name, '') as scope, p.rank, p.duty
                         from post p join staff s on s.id = p.staff_id
                             left join place_name pn on pn.id = p.place_id left join grid_name gn on gn.id = p.grid_id
-                        where s.left_at is null order by s.id, p.id""")
-                .bind("separator", Grid.SEPARATOR)
-                .map(row -> new PeopleFile.Row(
-                        row.get("code", String.class),
-                        row.get("name", String.class),
-                        row.get("role", String.class),
-                        row.get("scope", String.class),
-                        row.get("rank", Integer.class),
-                        row.get("duty", String.class)))
-                .all();
+                        where s.left_at is null order by s.id, p.id""", Grid.SEPARATOR);
     }
 
     /** Gives each person of the rows the posts that the rows name for them, and no other; whoever is in no row keeps theirs. */
@@ -92,32 +84,24 @@ public class AreaRoles {
 
     /** Who has left stays so: an old file must not bring anybody back. */
     private Mono<Long> person(PeopleFile.Row row) {
-        return database.sql("""
-                        update staff set name = :name, code = coalesce(code, :code) where id = (
-                            select id from staff where code = :code or username = :code
-                            order by code is not distinct from :code desc, id limit 1)
-                        returning id""")
-                .bind("name", row.name())
-                .bind("code", row.code())
-                .mapValue(Long.class)
-                .one()
-                .switchIfEmpty(database.sql(
-                                "insert into staff (name, role, code) values (:name, 'steward', :code) returning id")
-                        .bind("name", row.name())
-                        .bind("code", row.code())
-                        .mapValue(Long.class)
-                        .one());
+        return sql.queryFirst(Long.class, """
+                        update staff set name = $1, code = coalesce(code, $2) where id = (
+                            select id from staff where code = $2 or username = $2
+                            order by code is not distinct from $2 desc, id limit 1)
+                        returning id""", row.name(), row.code())
+                .switchIfEmpty(sql.queryFirst(
+                        Long.class,
+                        "insert into staff (name, role, code) values ($1, 'steward', $2) returning id",
+                        row.name(),
+                        row.code()));
     }
 
     private Mono<Void> drop(
             long staff, List<PeopleFile.Row> keep, Map<String, PlaceId> places, Map<String, GridId> grids) {
         Object[] kept = keep.stream().map(row -> key(row, places, grids)).toArray();
-        return database.sql("""
-                        delete from post where staff_id = :staff
-                          and concat_ws('|', role, coalesce(place_id, 0), coalesce(grid_id, 0)) <> all(:kept)""")
-                .bind("staff", staff)
-                .bind("kept", Arrays.copyOf(kept, kept.length, String[].class))
-                .then();
+        return sql.execute("""
+                        delete from post where staff_id = $1
+                          and concat_ws('|', role, coalesce(place_id, 0), coalesce(grid_id, 0)) <> all($2)""", staff, Arrays.copyOf(kept, kept.length, String[].class));
     }
 
     private static String key(PeopleFile.Row row, Map<String, PlaceId> places, Map<String, GridId> grids) {
@@ -129,35 +113,42 @@ public class AreaRoles {
     private Mono<Void> add(long staff, PeopleFile.Row row, Map<String, PlaceId> places, Map<String, GridId> grids) {
         PlaceId place = places.get(row.scope());
         GridId grid = place == null ? grids.get(row.scope()) : null;
-        return database.sql("""
+        return sql.execute(
+                """
                         insert into post (staff_id, role, place_id, grid_id, rank, duty)
                         values (:staff, :role, nullif(:place, 0), nullif(:grid, 0), :rank, :duty)
-                        on conflict (staff_id, role, place_id, grid_id) do update set rank = excluded.rank, duty = excluded.duty""")
-                .bind("staff", staff)
-                .bind("role", row.role())
-                .bind("place", place == null ? 0L : place.value())
-                .bind("grid", grid == null ? 0L : grid.value())
-                .bind("rank", row.rank())
-                .bind("duty", row.duty())
-                .then();
+                        on conflict (staff_id, role, place_id, grid_id) do update set rank = excluded.rank, duty = excluded.duty""",
+                new SqlParameters()
+                        .with("staff", staff)
+                        .with("role", row.role())
+                        .with("place", place == null ? 0L : place.value())
+                        .with("grid", grid == null ? 0L : grid.value())
+                        .with("rank", row.rank())
+                        .with("duty", row.duty()));
     }
 
     private Mono<RoleAssignments> load() {
-        return database.sql("""
-                        select s.id, s.username, s.name, s.role, r.id as resident_id, p.role as post, p.place_id, p.grid_id, p.rank, p.duty
+        return sql.query(Row.class, """
+                        select s.id, coalesce(s.username, '') as username, s.name, s.role, r.id as we_chat, p.role as post, p.place_id, p.grid_id, p.rank, p.duty
                         from post p join staff s on s.id = p.staff_id left join resident r on r.id = s.resident_id and r.followed
-                        where s.left_at is null order by p.id""").map(AreaRoles::post).all().collectList().map(RoleAssignments::new);
+                        where s.left_at is null order by p.id""").map(Row::toRole).collectList().map(RoleAssignments::new);
     }
 
-    private static AreaRole post(Readable row) {
-        Long place = row.get("place_id", Long.class);
-        Long grid = row.get("grid_id", Long.class);
-        return new AreaRole(
-                StaffRepository.member(row),
-                row.get("post", String.class),
-                place == null ? null : new PlaceId(place),
-                grid == null ? null : new GridId(grid),
-                row.get("rank", Integer.class),
-                BusinessCalendar.ofDuty(row.get("duty", String.class)).orElseGet(BusinessCalendar::always));
+    private record Row(
+            StaffMember holder,
+            String post,
+            @Nullable PlaceId place,
+            @Nullable GridId grid,
+            int rank,
+            String duty) {
+        AreaRole toRole() {
+            return new AreaRole(
+                    holder,
+                    post,
+                    place,
+                    grid,
+                    rank,
+                    BusinessCalendar.ofDuty(duty).orElseGet(BusinessCalendar::always));
+        }
     }
 }

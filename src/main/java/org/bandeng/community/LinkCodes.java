@@ -3,14 +3,12 @@ package org.bandeng.community;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Locale;
-import java.util.stream.Collectors;
-import org.springframework.r2dbc.core.DatabaseClient;
+import org.bandeng.data.RandomCodes;
+import org.bandeng.data.Sql;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Mono;
 
@@ -28,13 +26,12 @@ public class LinkCodes {
 
     private static final int LENGTH = 8;
 
-    private final DatabaseClient database;
+    private final Sql sql;
     private final AreaRoles areaRoles;
     private final Clock clock;
-    private final SecureRandom random = new SecureRandom();
 
-    LinkCodes(DatabaseClient database, AreaRoles areaRoles, Clock clock) {
-        this.database = database;
+    LinkCodes(Sql sql, AreaRoles areaRoles, Clock clock) {
+        this.sql = sql;
         this.areaRoles = areaRoles;
         this.clock = clock;
     }
@@ -42,13 +39,11 @@ public class LinkCodes {
     /** A new code for somebody, as it is read out: K7FM-9Q2T. The one before is good no longer. */
     public Mono<String> invite(StaffId staff) {
         String code = randomCode();
-        return database.sql(
-                        "update staff set invitation = :hash, invited_until = :until where id = :id and left_at is null")
-                .bind("hash", hash(code))
-                .bind("until", Instant.now(clock).plus(LIFE))
-                .bind("id", staff.value())
-                .fetch()
-                .rowsUpdated()
+        return sql.update(
+                        "update staff set invitation = $1, invited_until = $2 where id = $3 and left_at is null",
+                        hash(code),
+                        clock.instant().plus(LIFE),
+                        staff)
                 .filter(rows -> rows == 1)
                 .map(rows -> code.substring(0, LENGTH / 2) + "-" + code.substring(LENGTH / 2));
     }
@@ -59,16 +54,11 @@ public class LinkCodes {
      * @return who they are; empty if the code is not good, or the WeChat is somebody else's already
      */
     public Mono<StaffMember> accept(ResidentId resident, String code) {
-        return database.sql("""
-                        update staff set resident_id = :resident, invitation = null, invited_until = null
-                        where invitation = :hash and invited_until > :now and left_at is null
-                          and not exists (select 1 from staff other where other.resident_id = :resident and other.id <> staff.id)
-                        returning id, username, name, role, resident_id""")
-                .bind("resident", resident.value())
-                .bind("hash", hash(code))
-                .bind("now", Instant.now(clock))
-                .map(row -> StaffRepository.member(row))
-                .one()
+        return sql.queryFirst(StaffMember.class, """
+                        update staff set resident_id = $1, invitation = null, invited_until = null
+                        where invitation = $2 and invited_until > $3 and left_at is null
+                          and not exists (select 1 from staff other where other.resident_id = $1 and other.id <> staff.id)
+                        returning""" + StaffRepository.COLUMNS, resident, hash(code), clock.instant())
                 .doOnNext(bound -> areaRoles.changed());
     }
 
@@ -84,8 +74,6 @@ public class LinkCodes {
 
     /** Eight random capitals and digits that can be read out. */
     public String randomCode() {
-        return random.ints(LENGTH, 0, SIGNS.length())
-                .mapToObj(i -> SIGNS.substring(i, i + 1))
-                .collect(Collectors.joining());
+        return RandomCodes.of(SIGNS, LENGTH);
     }
 }

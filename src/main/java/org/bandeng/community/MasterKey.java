@@ -7,9 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
+import org.bandeng.data.RandomCodes;
 import org.bandeng.embedded.CannotStartException;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.security.crypto.encrypt.BytesEncryptor;
@@ -57,8 +57,7 @@ class MasterKey {
     }
 
     private void create() throws IOException {
-        byte[] key = new byte[KEY_BYTES];
-        new SecureRandom().nextBytes(key);
+        byte[] key = RandomCodes.bytes(KEY_BYTES);
         Path folder = Files.createDirectories(file.getParent());
         FileAttribute<?>[] ownOnly = Files.getFileStore(folder).supportsFileAttributeView("posix")
                 ? new FileAttribute<?>[] {

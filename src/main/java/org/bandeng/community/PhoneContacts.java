@@ -1,16 +1,12 @@
 package org.bandeng.community;
 
-import io.r2dbc.spi.Parameters;
-import io.r2dbc.spi.R2dbcType;
 import java.nio.ByteBuffer;
 import java.text.Normalizer;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.UUID;
 import org.bandeng.data.Sql;
 import org.jspecify.annotations.Nullable;
-import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Mono;
 
@@ -24,13 +20,11 @@ public class PhoneContacts {
     /** For how long they are known: they cannot say themselves that they want to be forgotten. */
     public static final Duration KEPT = Duration.ofDays(365);
 
-    private final DatabaseClient database;
     private final Clock clock;
     private final Encryption encryption;
     private final Sql sql;
 
-    PhoneContacts(DatabaseClient database, Secrets secrets, Clock clock, Sql sql) {
-        this.database = database;
+    PhoneContacts(Secrets secrets, Clock clock, Sql sql) {
         this.encryption = new Encryption(secrets, "phone");
         this.clock = clock;
         this.sql = sql;
@@ -54,18 +48,17 @@ public class PhoneContacts {
      * @param phone where to ring them back; may be empty
      */
     public Mono<ResidentId> add(String name, String phone) {
-        return Mono.defer(() -> database.sql("""
+        return Mono.defer(() -> sql.queryFirst(
+                ResidentId.class,
+                """
                         insert into resident (open_id, account, followed, name, phone, phone_hash, erase_at)
-                        values (:openId, '', false, :name, :phone, nullif(:hash, ''), :erase)
-                        returning id""")
-                .bind("openId", OpenId.ofCaller(UUID.randomUUID()).value())
-                .bind("name", name)
-                .bind("hash", hash(phone))
-                .bind("erase", Instant.now(clock).plus(KEPT))
-                .bind("phone", Parameters.in(R2dbcType.VARBINARY, phone.isEmpty() ? null : encryption.encrypted(phone)))
-                .mapValue(Long.class)
-                .one()
-                .map(ResidentId::new));
+                        values ($1, '', false, $2, $3, nullif($4, ''), $5)
+                        returning id""",
+                OpenId.ofCaller(UUID.randomUUID()),
+                name,
+                phone.isEmpty() ? null : encryption.encrypted(phone),
+                hash(phone),
+                clock.instant().plus(KEPT)));
     }
 
     /**
@@ -129,12 +122,10 @@ public class PhoneContacts {
 
     /** Adds a reporter that is no person, such as a forum. Nobody notifies it, and it is never erased. */
     public Mono<ResidentId> addOffice(String name) {
-        return database.sql(
-                        "insert into resident (open_id, account, followed, name) values (:prefix || gen_random_uuid(), '', false, :name) returning id")
-                .bind("prefix", OpenId.OFFICE)
-                .bind("name", name)
-                .mapValue(Long.class)
-                .one()
-                .map(ResidentId::new);
+        return sql.queryFirst(
+                ResidentId.class,
+                "insert into resident (open_id, account, followed, name) values ($1 || gen_random_uuid(), '', false, $2) returning id",
+                OpenId.OFFICE,
+                name);
     }
 }

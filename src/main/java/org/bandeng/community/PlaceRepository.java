@@ -1,8 +1,5 @@
 package org.bandeng.community;
 
-import io.r2dbc.spi.Parameter;
-import io.r2dbc.spi.Parameters;
-import io.r2dbc.spi.R2dbcType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,11 +8,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.ToDoubleFunction;
 import org.bandeng.community.importer.DirectoryFile;
 import org.bandeng.data.ReadThroughCache;
+import org.bandeng.data.Sql;
+import org.bandeng.data.SqlParameters;
 import org.jspecify.annotations.Nullable;
-import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -29,11 +26,11 @@ public class PlaceRepository {
 
     private static final String ALL = "all";
 
-    private final DatabaseClient database;
+    private final Sql sql;
     private final ReadThroughCache<String, PlaceDirectory> copy = new ReadThroughCache<>(MAX_AGE, key -> load());
 
-    PlaceRepository(DatabaseClient database) {
-        this.database = database;
+    PlaceRepository(Sql sql) {
+        this.sql = sql;
     }
 
     /** All places, at most a minute old. */
@@ -66,14 +63,9 @@ public class PlaceRepository {
         for (int depth = 0; depth < names.size(); depth++) {
             String name = names.get(depth);
             String kind = Grid.Kind.values()[depth].stored();
-            parent = parent.flatMap(id -> database.sql("""
-                            insert into grid (parent_id, kind, name) values (nullif(:parent, 0), :kind, :name)
-                            on conflict (parent_id, name) do update set kind = excluded.kind returning id""")
-                    .bind("parent", id)
-                    .bind("kind", kind)
-                    .bind("name", name)
-                    .mapValue(Long.class)
-                    .one());
+            parent = parent.flatMap(id -> sql.queryFirst(Long.class, """
+                            insert into grid (parent_id, kind, name) values (nullif($1, 0), $2, $3)
+                            on conflict (parent_id, name) do update set kind = excluded.kind returning id""", id, kind, name));
         }
         return parent;
     }
@@ -91,38 +83,34 @@ public class PlaceRepository {
     }
 
     private Mono<Long> idOf(long parent, String kind, String name) {
-        return database.sql("""
-                        insert into place (parent_id, kind, name) values (nullif(:parent, 0), :kind, :name)
-                        on conflict (parent_id, name) do update set kind = excluded.kind returning id""")
-                .bind("parent", parent)
-                .bind("kind", kind)
-                .bind("name", name)
-                .mapValue(Long.class)
-                .one();
+        return sql.queryFirst(Long.class, """
+                        insert into place (parent_id, kind, name) values (nullif($1, 0), $2, $3)
+                        on conflict (parent_id, name) do update set kind = excluded.kind returning id""", parent, kind, name);
     }
 
     private Mono<Long> upsert(long parent, String kind, String name, DirectoryFile.Row row, long grid) {
-        return database.sql("""
+        return sql.queryFirst(
+                Long.class,
+                """
                         insert into place (parent_id, kind, name, aliases, office, longitude, latitude, grid_id)
                         values (nullif(:parent, 0), :kind, :name, :aliases, nullif(:office, ''), :longitude, :latitude, nullif(:grid, 0))
                         on conflict (parent_id, name) do update
                             set kind = excluded.kind, aliases = excluded.aliases, office = excluded.office,
                                 longitude = excluded.longitude, latitude = excluded.latitude, grid_id = excluded.grid_id
-                        returning id""")
-                .bind("parent", parent)
-                .bind("kind", kind)
-                .bind("name", name)
-                .bind("aliases", row.aliases().toArray(String[]::new))
-                .bind("office", row.office())
-                .bind("grid", grid)
-                .bind("longitude", degrees(row.position(), Position::longitude))
-                .bind("latitude", degrees(row.position(), Position::latitude))
-                .mapValue(Long.class)
-                .one();
-    }
-
-    private static Parameter degrees(@Nullable Position position, ToDoubleFunction<Position> of) {
-        return Parameters.in(R2dbcType.DOUBLE, position == null ? null : of.applyAsDouble(position));
+                        returning id""",
+                new SqlParameters()
+                        .with("parent", parent)
+                        .with("kind", kind)
+                        .with("name", name)
+                        .with("aliases", row.aliases())
+                        .with("office", row.office())
+                        .with("grid", grid)
+                        .with(
+                                "longitude",
+                                row.position() == null ? null : row.position().longitude())
+                        .with(
+                                "latitude",
+                                row.position() == null ? null : row.position().latitude()));
     }
 
     /** All places as a file would have them: with what was said of each itself. */
@@ -159,24 +147,13 @@ public class PlaceRepository {
     }
 
     private Flux<Grid> grids() {
-        return database.sql("""
+        return sql.query(Grid.class, """
                         with recursive named as (
                             select id, parent_id, kind, name, name as full_name from grid where parent_id is null
                             union all
-                            select g.id, g.parent_id, g.kind, g.name, n.full_name || :separator || g.name
+                            select g.id, g.parent_id, g.kind, g.name, n.full_name || $1 || g.name
                             from grid g join named n on n.id = g.parent_id)
-                        select id, parent_id, kind, name, full_name from named order by id""")
-                .bind("separator", Grid.SEPARATOR)
-                .map(row -> {
-                    Long parent = row.get("parent_id", Long.class);
-                    return new Grid(
-                            new GridId(row.get("id", Long.class)),
-                            parent == null ? null : new GridId(parent),
-                            Grid.Kind.valueOf(row.get("kind", String.class).toUpperCase(Locale.ROOT)),
-                            row.get("name", String.class),
-                            row.get("full_name", String.class));
-                })
-                .all();
+                        select id, parent_id, kind, name, full_name from named order by id""", Grid.SEPARATOR);
     }
 
     private Mono<PlaceDirectory> load(List<Grid> grids) {
@@ -184,22 +161,9 @@ public class PlaceRepository {
     }
 
     private Flux<Stored> own() {
-        return database.sql(
-                        "select id, parent_id, kind, name, aliases, office, longitude, latitude, grid_id from place order by id")
-                .map(row -> new Stored(
-                        row.get("id", Long.class),
-                        row.get("parent_id", Long.class),
-                        row.get("kind", String.class),
-                        row.get("name", String.class),
-                        row.get("aliases", String[].class),
-                        row.get("office", String.class),
-                        row.get("grid_id", Long.class),
-                        position(row.get("longitude", Double.class), row.get("latitude", Double.class))))
-                .all();
-    }
-
-    private static @Nullable Position position(@Nullable Double longitude, @Nullable Double latitude) {
-        return longitude == null || latitude == null ? null : new Position(longitude, latitude);
+        return sql.query(
+                Stored.class,
+                "select id, parent_id, kind, name, aliases, office, longitude, latitude, grid_id from place order by id");
     }
 
     private static PlaceDirectory directory(List<Stored> rows, List<Grid> grids) {
@@ -220,10 +184,10 @@ public class PlaceRepository {
         return new Place(
                 new PlaceId(row.id),
                 row.parent == null ? null : new PlaceId(row.parent),
-                Place.Kind.valueOf(row.kind.toUpperCase(Locale.ROOT)),
+                row.kind,
                 row.name,
                 String.join("", names),
-                List.of(row.aliases),
+                row.aliases,
                 row.position,
                 grid == null ? null : new GridId(grid),
                 office);
@@ -232,9 +196,9 @@ public class PlaceRepository {
     private record Stored(
             long id,
             @Nullable Long parent,
-            String kind,
+            Place.Kind kind,
             String name,
-            String[] aliases,
+            List<String> aliases,
             @Nullable String office,
             @Nullable Long grid,
             @Nullable Position position) {}

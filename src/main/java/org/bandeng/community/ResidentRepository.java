@@ -1,10 +1,9 @@
 package org.bandeng.community;
 
-import io.r2dbc.spi.Readable;
 import java.time.Clock;
 import java.time.Instant;
 import org.bandeng.data.Sql;
-import org.springframework.r2dbc.core.DatabaseClient;
+import org.bandeng.data.SqlParameters;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -13,9 +12,9 @@ import reactor.core.publisher.Mono;
 @Repository
 public class ResidentRepository {
 
-    /** What {@link #resident(Readable)} reads. */
+    /** The columns of a {@link Resident}. */
     public static final String COLUMNS =
-            " id, open_id, account, followed, home_id, home_room, with_staff_since, erased_at is not null as erased ";
+            " id, open_id, account, followed, home_id, home_room, with_staff_since, erased_at is not null as is_erased ";
 
     /** Which residents can be written to at all: those who have WeChat and are not forgotten. */
     public static final String IN_WECHAT = "erased_at is null and open_id not like 'caller-%'";
@@ -37,12 +36,10 @@ public class ResidentRepository {
                     erase_at = case when excluded.followed then null else resident.erase_at end
                 where excluded.turn_fence = 0 or resident.turn_fence < excluded.turn_fence""";
 
-    private final DatabaseClient database;
     private final Clock clock;
     private final Sql sql;
 
-    ResidentRepository(DatabaseClient database, Clock clock, Sql sql) {
-        this.database = database;
+    ResidentRepository(Clock clock, Sql sql) {
         this.clock = clock;
         this.sql = sql;
     }
@@ -53,29 +50,24 @@ public class ResidentRepository {
      * @param fence the turn's fencing token; empty if a later turn has already been here, so that this one must not act
      */
     public Mono<Resident> takeTurn(OpenId openId, String account, long fence) {
-        return database.sql(TAKE_TURN + " returning" + COLUMNS)
-                .bind("openId", openId.value())
-                .bind("account", account)
-                .bind("fence", fence)
-                .bind("follows", false)
-                .bind("now", Instant.now(clock))
-                .map(ResidentRepository::resident)
-                .one();
+        return sql.queryFirst(
+                Resident.class,
+                TAKE_TURN + " returning" + COLUMNS,
+                new SqlParameters()
+                        .with("openId", openId)
+                        .with("account", account)
+                        .with("fence", fence)
+                        .with("follows", false)
+                        .with("now", clock.instant()));
     }
 
     public Mono<Resident> find(ResidentId id) {
-        return database.sql("select" + COLUMNS + "from resident where id = :id")
-                .bind("id", id.value())
-                .map(ResidentRepository::resident)
-                .one();
+        return sql.queryFirst(Resident.class, "select" + COLUMNS + "from resident where id = $1", id);
     }
 
     /** The resident with that openid, if they ever wrote or followed. */
     public Mono<Resident> named(OpenId openId) {
-        return database.sql("select" + COLUMNS + "from resident where open_id = :openId")
-                .bind("openId", openId.value())
-                .map(ResidentRepository::resident)
-                .one();
+        return sql.queryFirst(Resident.class, "select" + COLUMNS + "from resident where open_id = $1", openId);
     }
 
     /**
@@ -83,74 +75,44 @@ public class ResidentRepository {
      * do, so that two never wait for each other.
      */
     public Mono<Void> lock(ResidentId id) {
-        return database.sql("select 1 from resident where id = :id for no key update")
-                .bind("id", id.value())
-                .then();
+        return sql.execute("select 1 from resident where id = $1 for no key update", id);
     }
 
     /** Locks the row if nobody else has; empty if somebody has, who is at work for this resident now. */
     public Mono<ResidentId> tryLock(ResidentId id) {
-        return database.sql("select id from resident where id = :id for no key update skip locked")
-                .bind("id", id.value())
-                .mapValue(Long.class)
-                .one()
-                .map(ResidentId::new);
+        return sql.queryFirst(
+                ResidentId.class, "select id from resident where id = $1 for no key update skip locked", id);
     }
 
     /** From now on a person answers. */
     public Mono<Void> handOver(ResidentId id) {
-        return database.sql("update resident set with_staff_since = coalesce(with_staff_since, :now) where id = :id")
-                .bind("now", Instant.now(clock))
-                .bind("id", id.value())
-                .then();
+        return sql.execute(
+                "update resident set with_staff_since = coalesce(with_staff_since, $1) where id = $2",
+                clock.instant(),
+                id);
     }
 
     /** From now on the bot answers; false if it did already. */
     public Mono<Boolean> handBack(ResidentId id) {
-        return database.sql(
-                        "update resident set with_staff_since = null where id = :id and with_staff_since is not null")
-                .bind("id", id.value())
-                .fetch()
-                .rowsUpdated()
+        return sql.update(
+                        "update resident set with_staff_since = null where id = $1 and with_staff_since is not null",
+                        id)
                 .map(rows -> rows > 0);
     }
 
     /** Notes where the resident lives. */
     public Mono<Void> livesAt(ResidentId id, PlaceId home, String room) {
-        return database.sql("update resident set home_id = :home, home_room = :room where id = :id")
-                .bind("home", home.value())
-                .bind("room", room)
-                .bind("id", id.value())
-                .then();
+        return sql.execute("update resident set home_id = $1, home_room = $2 where id = $3", home, room, id);
     }
 
     /** From that moment on what is held about the resident is to be deleted, unless they come back before. */
     public Mono<Void> eraseFrom(ResidentId id, Instant when) {
-        return database.sql("update resident set erase_at = :when where id = :id and erased_at is null")
-                .bind("when", when)
-                .bind("id", id.value())
-                .then();
+        return sql.execute("update resident set erase_at = $1 where id = $2 and erased_at is null", when, id);
     }
 
     /** Notes that the resident no longer follows the account and cannot be written to. */
     public Mono<Void> unfollowed(ResidentId id) {
-        return database.sql("update resident set followed = false where id = :id")
-                .bind("id", id.value())
-                .then();
-    }
-
-    /** The resident of a row with the {@link #COLUMNS}. */
-    public static Resident resident(Readable row) {
-        Long home = row.get("home_id", Long.class);
-        return new Resident(
-                new ResidentId(row.get("id", Long.class)),
-                new OpenId(row.get("open_id", String.class)),
-                row.get("account", String.class),
-                row.get("followed", Boolean.class),
-                home == null ? null : new PlaceId(home),
-                row.get("home_room", String.class),
-                row.get("with_staff_since", Instant.class),
-                Boolean.TRUE.equals(row.get("erased", Boolean.class)));
+        return sql.execute("update resident set followed = false where id = $1", id);
     }
 
     /** Returns up to 20 residents whose time of erasure has come. */

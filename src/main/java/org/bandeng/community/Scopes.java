@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bandeng.data.ReadThroughCache;
-import org.springframework.r2dbc.core.DatabaseClient;
+import org.bandeng.data.Sql;
 import org.springframework.stereotype.Repository;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Flux;
@@ -22,13 +22,13 @@ public class Scopes {
     /** How long a change at another instance may stay unseen here. */
     private static final Duration MAX_AGE = Duration.ofSeconds(5);
 
-    private final DatabaseClient database;
+    private final Sql sql;
     private final PlaceRepository places;
     private final TransactionalOperator transaction;
     private final ReadThroughCache<StaffId, Scope> copy = new ReadThroughCache<>(MAX_AGE, this::load);
 
-    Scopes(DatabaseClient database, PlaceRepository places, TransactionalOperator transaction) {
-        this.database = database;
+    Scopes(Sql sql, PlaceRepository places, TransactionalOperator transaction) {
+        this.sql = sql;
         this.places = places;
         this.transaction = transaction;
     }
@@ -46,12 +46,13 @@ public class Scopes {
     /** A part: the id of a place, or of a part of the grid. */
     private record Part(long place, long grid) {}
 
+    private record StaffPart(StaffId staff, Part part) {}
+
     private Flux<Part> parts(StaffId staff) {
-        return database.sql(
-                        "select coalesce(place_id, 0) as place, coalesce(grid_id, 0) as grid from staff_scope where staff_id = :staff")
-                .bind("staff", staff.value())
-                .map(row -> new Part(row.get("place", Long.class), row.get("grid", Long.class)))
-                .all();
+        return sql.query(
+                Part.class,
+                "select coalesce(place_id, 0) as place, coalesce(grid_id, 0) as grid from staff_scope where staff_id = $1",
+                staff);
     }
 
     private static Scope scope(List<Part> parts, PlaceDirectory directory) {
@@ -69,18 +70,15 @@ public class Scopes {
     /** The full names of the parts that each of the staff sees; who is not in it sees everything. */
     public Mono<Map<StaffId, List<String>>> names() {
         return Mono.zip(
-                        database.sql(
+                        sql.query(
+                                        StaffPart.class,
                                         "select staff_id, coalesce(place_id, 0) as place, coalesce(grid_id, 0) as grid from staff_scope")
-                                .map(row -> Map.entry(
-                                        new StaffId(row.get("staff_id", Long.class)),
-                                        new Part(row.get("place", Long.class), row.get("grid", Long.class))))
-                                .all()
                                 .collectList(),
                         places.directory())
                 .map(both -> {
                     Map<StaffId, List<String>> names = new HashMap<>();
-                    both.getT1().forEach(each -> name(each.getValue(), both.getT2())
-                            .ifPresent(name -> names.computeIfAbsent(each.getKey(), key -> new ArrayList<>())
+                    both.getT1().forEach(each -> name(each.part, both.getT2())
+                            .ifPresent(name -> names.computeIfAbsent(each.staff, key -> new ArrayList<>())
                                     .add(name)));
                     return names;
                 });
@@ -127,16 +125,11 @@ public class Scopes {
 
     private Mono<Void> replace(StaffId staff, List<Part> parts) {
         return transaction
-                .transactional(database.sql("delete from staff_scope where staff_id = :staff")
-                        .bind("staff", staff.value())
-                        .then()
-                        .thenMany(Flux.fromIterable(parts).concatMap(part -> database.sql("""
+                .transactional(sql.execute("delete from staff_scope where staff_id = $1", staff)
+                        .thenMany(Flux.fromIterable(parts)
+                                .concatMap(part -> sql.execute("""
                                         insert into staff_scope (staff_id, place_id, grid_id)
-                                        values (:staff, nullif(:place, 0), nullif(:grid, 0)) on conflict do nothing""")
-                                .bind("staff", staff.value())
-                                .bind("place", part.place)
-                                .bind("grid", part.grid)
-                                .then()))
+                                        values ($1, nullif($2, 0), nullif($3, 0)) on conflict do nothing""", staff, part.place, part.grid)))
                         .then())
                 .doFinally(end -> copy.invalidate(staff));
     }

@@ -1,8 +1,8 @@
 package org.bandeng.community;
 
-import java.security.SecureRandom;
 import java.util.HexFormat;
-import org.springframework.r2dbc.core.DatabaseClient;
+import org.bandeng.data.RandomCodes;
+import org.bandeng.data.Sql;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Mono;
 
@@ -13,12 +13,11 @@ public class Secrets {
     /** Before a key that is encrypted; those of earlier releases were not. */
     private static final String ENCRYPTED = "encrypted:";
 
-    private final DatabaseClient database;
+    private final Sql sql;
     private final MasterKey master;
-    private final SecureRandom random = new SecureRandom();
 
-    Secrets(DatabaseClient database, MasterKey master) {
-        this.database = database;
+    Secrets(Sql sql, MasterKey master) {
+        this.sql = sql;
         this.master = master;
     }
 
@@ -30,16 +29,12 @@ public class Secrets {
      */
     public Mono<byte[]> key(String name, int bytes) {
         return Mono.defer(() -> {
-            byte[] fresh = new byte[bytes];
-            random.nextBytes(fresh);
-            return database.sql("insert into secret (name, value) values (:name, :value) on conflict (name) do nothing")
-                    .bind("name", name)
-                    .bind("value", ENCRYPTED + master.encrypt(fresh))
-                    .then()
-                    .then(database.sql("select value from secret where name = :name")
-                            .bind("name", name)
-                            .mapValue(String.class)
-                            .one())
+            byte[] fresh = RandomCodes.bytes(bytes);
+            return sql.execute(
+                            "insert into secret (name, value) values ($1, $2) on conflict (name) do nothing",
+                            name,
+                            ENCRYPTED + master.encrypt(fresh))
+                    .then(sql.queryFirst(String.class, "select value from secret where name = $1", name))
                     .flatMap(value -> opened(name, value));
         });
     }
@@ -51,11 +46,11 @@ public class Secrets {
         byte[] key = encrypted ? master.decrypt(text) : HexFormat.of().parseHex(text);
         return encrypted && master.isCurrent(text)
                 ? Mono.just(key)
-                : database.sql("update secret set value = :new where name = :name and value = :old")
-                        .bind("new", ENCRYPTED + master.encrypt(key))
-                        .bind("name", name)
-                        .bind("old", value)
-                        .then()
+                : sql.execute(
+                                "update secret set value = $1 where name = $2 and value = $3",
+                                ENCRYPTED + master.encrypt(key),
+                                name,
+                                value)
                         .thenReturn(key);
     }
 }

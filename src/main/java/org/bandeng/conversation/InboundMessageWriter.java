@@ -1,17 +1,16 @@
 package org.bandeng.conversation;
 
-import io.r2dbc.spi.Readable;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.Objects;
 import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.InboundMessage.Content;
+import org.bandeng.data.Sql;
+import org.bandeng.data.SqlParameters;
 import org.bandeng.notification.MessageQuota;
 import org.bandeng.notification.MessagingWindow;
 import org.bandeng.notification.Outbox;
 import org.jspecify.annotations.Nullable;
-import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Mono;
 
@@ -26,7 +25,7 @@ class InboundMessageWriter {
     static final String SUBJECTS = """
             exists (select 1 from ticket where resident_id = sender.id)
                 or exists (select 1 from ticket_follower where resident_id = sender.id) as tickets,
-            (select max(question_until) from message where resident_id = sender.id and question_until is not null) as question_until""";
+            (select coalesce(max(question_until), 'epoch') from message where resident_id = sender.id and question_until is not null) as question_until""";
 
     private static final String ARRIVE = """
             with sender as (%s returning *),
@@ -38,7 +37,7 @@ class InboundMessageWriter {
                 select id, 'in', 'resident', :kind, :content, (select id from medium), :key, :now from sender
                 on conflict (dedup_key) do nothing returning id),
             opened as (%s)
-            select %s, (select id from written) as message, (select id from medium) as medium,
+            select %s, (select id from written) as message_id, (select id from medium) as media,
                 exists (select 1 from delivery where resident_id = sender.id and %s) as held, %s
             from sender""".formatted(
                     ResidentRepository.TAKE_TURN,
@@ -48,12 +47,12 @@ class InboundMessageWriter {
                     Outbox.HELD,
                     SUBJECTS);
 
-    private final DatabaseClient database;
+    private final Sql sql;
     private final Outbox outbox;
     private final Clock clock;
 
-    InboundMessageWriter(DatabaseClient database, Outbox outbox, Clock clock) {
-        this.database = database;
+    InboundMessageWriter(Sql sql, Outbox outbox, Clock clock) {
+        this.sql = sql;
         this.outbox = outbox;
         this.clock = clock;
     }
@@ -91,35 +90,25 @@ class InboundMessageWriter {
     Mono<Arrival> write(InboundMessage message, long fence) {
         Instant now = Instant.now(clock);
         MessagingWindow messagingWindow = message.interaction();
-        return database.sql(ARRIVE)
-                .bind("openId", message.openId().value())
-                .bind("account", message.account())
-                .bind("follows", messagingWindow != MessagingWindow.NONE)
-                .bind("fence", fence)
-                .bind("now", now)
-                .bind("kind", TranscriptFormat.kind(message.content()))
-                .bind("mediaId", mediaId(message.content()))
-                .bind("content", TranscriptFormat.of(message.content()))
-                .bind("key", message.key())
-                .bind("interaction", messagingWindow.stored())
-                .bind("until", message.windowEnds(now))
-                .bind("remaining", messagingWindow.messages())
-                .map(row -> new Held(arrival(row, row.get("medium", Long.class)), row.get("held", Boolean.class)))
-                .one()
+        return sql.queryFirst(
+                        Held.class,
+                        ARRIVE,
+                        new SqlParameters()
+                                .with("openId", message.openId())
+                                .with("account", message.account())
+                                .with("follows", messagingWindow != MessagingWindow.NONE)
+                                .with("fence", fence)
+                                .with("now", now)
+                                .with("kind", TranscriptFormat.kind(message.content()))
+                                .with("mediaId", mediaId(message.content()))
+                                .with("content", TranscriptFormat.of(message.content()))
+                                .with("key", message.key())
+                                .with("interaction", messagingWindow.stored())
+                                .with("until", message.windowEnds(now))
+                                .with("remaining", messagingWindow.messages()))
                 .flatMap(written -> written.held && messagingWindow != MessagingWindow.NONE
                         ? outbox.releaseHeld(written.arrival.resident().id()).thenReturn(written.arrival)
                         : Mono.just(written.arrival));
-    }
-
-    /** Reads {@link ResidentRepository#COLUMNS}, {@code message} and {@link #SUBJECTS}. */
-    static Arrival arrival(Readable row, @Nullable Long media) {
-        return new Arrival(
-                ResidentRepository.resident(row),
-                row.get("message", Long.class),
-                media,
-                new Subjects(
-                        row.get("tickets", Boolean.class),
-                        Objects.requireNonNullElse(row.get("question_until", Instant.class), Instant.MIN)));
     }
 
     /** @param held whether anything waits for the resident to do something */

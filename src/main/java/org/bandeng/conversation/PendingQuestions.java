@@ -6,8 +6,8 @@ import java.time.Instant;
 import java.time.LocalTime;
 import java.time.ZonedDateTime;
 import org.bandeng.community.ResidentId;
+import org.bandeng.data.Sql;
 import org.jspecify.annotations.Nullable;
-import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -23,12 +23,12 @@ class PendingQuestions {
 
     private static final LocalTime EVENING = LocalTime.of(21, 0);
 
-    private final DatabaseClient database;
+    private final Sql sql;
     private final ConversationProperties properties;
     private final Clock clock;
 
-    PendingQuestions(DatabaseClient database, ConversationProperties properties, Clock clock) {
-        this.database = database;
+    PendingQuestions(Sql sql, ConversationProperties properties, Clock clock) {
+        this.sql = sql;
         this.properties = properties;
         this.clock = clock;
     }
@@ -77,29 +77,20 @@ class PendingQuestions {
      */
     Flux<Due> due(int limit, Duration lease) {
         Instant now = Instant.now(clock);
-        return database.sql("""
+        return sql.query(Due.class, """
                         with due as (
-                            select resident_id from conversation_wait where due_at <= :now order by due_at limit :limit
+                            select resident_id from conversation_wait where due_at <= $1 order by due_at limit $2
                             for update skip locked)
-                        update conversation_wait w set due_at = :again from due where w.resident_id = due.resident_id
-                        returning w.resident_id, w.message_id, w.last""")
-                .bind("now", now)
-                .bind("limit", limit)
-                .bind("again", now.plus(lease))
-                .map(row -> new Due(
-                        new ResidentId(row.get("resident_id", Long.class)),
-                        row.get("message_id", Long.class),
-                        row.get("last", Boolean.class)))
-                .all();
+                        update conversation_wait w set due_at = $3 from due where w.resident_id = due.resident_id
+                        returning w.resident_id, w.message_id, w.last""", now, limit, now.plus(lease));
     }
 
     /** The question is no longer waited for. */
     Mono<Void> over(Due due) {
-        return database.sql(
-                        "delete from conversation_wait where resident_id = :resident and message_id = :message and last = :last")
-                .bind("resident", due.resident().value())
-                .bind("message", due.message())
-                .bind("last", due.last())
-                .then();
+        return sql.execute(
+                "delete from conversation_wait where resident_id = $1 and message_id = $2 and last = $3",
+                due.resident(),
+                due.message(),
+                due.last());
     }
 }

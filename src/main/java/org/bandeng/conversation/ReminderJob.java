@@ -3,7 +3,6 @@ package org.bandeng.conversation;
 import java.time.Duration;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.data.DueJob;
-import org.bandeng.data.Rows;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -33,7 +32,6 @@ class ReminderJob {
     Mono<Void> remind() {
         return pendingQuestions
                 .due(AT_ONCE, LEASE)
-                .transform(Rows::readAll)
                 .concatMap(this::remind)
                 .then()
                 .onErrorResume(problem -> {

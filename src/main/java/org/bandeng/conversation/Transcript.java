@@ -1,20 +1,15 @@
 package org.bandeng.conversation;
 
-import io.r2dbc.spi.Parameter;
-import io.r2dbc.spi.Parameters;
-import io.r2dbc.spi.R2dbcType;
-import io.r2dbc.spi.Readable;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
-import org.bandeng.data.Rows;
+import org.bandeng.data.Sql;
+import org.bandeng.data.SqlParameters;
 import org.jspecify.annotations.Nullable;
-import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -26,11 +21,11 @@ public class Transcript {
     /** Pictures sent so shortly before a ticket was opened belong to it. */
     private static final Duration PICTURES_BEFORE_TICKET = Duration.ofHours(1);
 
-    private final DatabaseClient database;
+    private final Sql sql;
     private final Clock clock;
 
-    Transcript(DatabaseClient database, Clock clock) {
-        this.database = database;
+    Transcript(Sql sql, Clock clock) {
+        this.sql = sql;
         this.clock = clock;
     }
 
@@ -65,29 +60,23 @@ public class Transcript {
      * @param work whether with what they are told as one of those who work here: it is about others' tickets
      */
     public Flux<Line> last(ResidentId resident, boolean work, int limit) {
-        return database.sql("""
+        return sql.query(Line.class, """
                         select * from (
-                            select m.id, m.direction, m.author, m.staff_id, m.kind, m.content, m.media_id, e.status as media_status,
-                                d.status, d.channel, d.problem, m.created_at
+                            select m.id, m.direction = 'in' as inbound, m.author, m.staff_id, m.kind, m.content as text, m.media_id, m.created_at as at,
+                                   coalesce(e.status, '') as media_status, coalesce(d.status, '') as delivery,
+                                   coalesce(d.channel, '') as channel, coalesce(d.problem, '') as problem
                             from message m left join delivery d on d.message_id = m.id left join media e on e.id = m.media_id
-                            where m.resident_id = :resident and m.kind <> 'report' and (:work or m.notice not like 'work-%')
+                            where m.resident_id = $1 and m.kind <> 'report' and ($2 or m.notice not like 'work-%')
                               and m.kind <> 'sealed'
                               and not exists (
                                   select 1 from message q where q.id = m.reply_to and q.kind = 'sealed')
-                            order by m.id desc limit :limit) latest
-                        order by id""")
-                .bind("resident", resident.value())
-                .bind("work", work)
-                .bind("limit", limit)
-                .map(Transcript::line)
-                .all();
+                            order by m.id desc limit $3) latest
+                        order by id""", resident, work, limit);
     }
 
     /** What somebody votes, or says in confidence: their words are wiped out, and the answer to them is shown to nobody. */
     public Mono<Void> redact(long messageId) {
-        return database.sql("update message set kind = 'sealed', content = '' where id = :id")
-                .bind("id", messageId)
-                .then();
+        return sql.execute("update message set kind = 'sealed', content = '' where id = $1", messageId);
     }
 
     /** Our ids of what was shown in a dialog, which come with commas between. */
@@ -100,15 +89,12 @@ public class Transcript {
 
     /** What a resident who waits for a person has said since a person last wrote to them, the latest first. */
     public Flux<String> unanswered(ResidentId resident) {
-        return database.sql("""
+        return sql.query(String.class, """
                         select m.content from message m join resident r on r.id = m.resident_id
-                        where m.resident_id = :resident and m.direction = 'in' and m.kind in ('text', 'voice')
+                        where m.resident_id = $1 and m.direction = 'in' and m.kind in ('text', 'voice')
                           and m.created_at >= r.with_staff_since
-                          and m.id > coalesce((select max(s.id) from message s where s.resident_id = :resident and s.author = 'staff' and s.media_id is null), 0)
-                        order by m.id desc limit 10""")
-                .bind("resident", resident.value())
-                .mapValue(String.class)
-                .all();
+                          and m.id > coalesce((select max(s.id) from message s where s.resident_id = $1 and s.author = 'staff' and s.media_id is null), 0)
+                        order by m.id desc limit 10""", resident);
     }
 
     /**
@@ -122,30 +108,24 @@ public class Transcript {
 
     /** The pictures, voices and videos that belong to a ticket and are here already. */
     public Flux<Medium> mediaOf(long ticket) {
-        return database.sql("""
-                        select m.media_id, e.kind, m.direction, m.created_at from message m join media e on e.id = m.media_id
-                        where m.ticket_id = :ticket and e.status = 'stored' order by m.id""")
-                .bind("ticket", ticket)
-                .map(row -> new Medium(
-                        row.get("media_id", Long.class),
-                        row.get("kind", String.class),
-                        "in".equals(row.get("direction", String.class)),
-                        row.get("created_at", Instant.class)))
-                .all();
+        return sql.query(Medium.class, """
+                        select e.id, e.kind, m.direction = 'in' as by_resident, m.created_at as at from message m join media e on e.id = m.media_id
+                        where m.ticket_id = $1 and e.status = 'stored' order by m.id""", ticket);
     }
 
     /** Writes down what a resident added to a ticket on its page. */
     public Mono<Void> addFromPage(ResidentId resident, long ticket, String kind, String text, @Nullable Long media) {
-        return database.sql("""
+        return sql.execute(
+                """
                         insert into message (resident_id, direction, author, kind, content, media_id, ticket_id, created_at)
-                        values (:resident, 'in', 'resident', :kind, :text, :media, :ticket, :now)""")
-                .bind("resident", resident.value())
-                .bind("kind", kind)
-                .bind("text", text)
-                .bind("media", bigint(media))
-                .bind("ticket", ticket)
-                .bind("now", Instant.now(clock))
-                .then();
+                        values (:resident, 'in', 'resident', :kind, :text, :media, :ticket, :now)""",
+                new SqlParameters()
+                        .with("resident", resident)
+                        .with("kind", kind)
+                        .with("text", text)
+                        .with("media", media)
+                        .with("ticket", ticket)
+                        .with("now", clock.instant()));
     }
 
     /**
@@ -154,38 +134,27 @@ public class Transcript {
      * @param messageId the message that it stands for; null: it is not known from whom it is
      */
     Mono<Void> keepUnreadable(@Nullable Long messageId, String raw) {
-        return database.sql("insert into unreadable (message_id, raw, received_at) values (:message, :raw, :now)")
-                .bind("message", bigint(messageId))
-                .bind("raw", raw.replace('\0', '\uFFFD'))
-                .bind("now", Instant.now(clock))
-                .then();
+        return sql.execute(
+                "insert into unreadable (message_id, raw, received_at) values ($1, $2, $3)",
+                messageId,
+                raw.replace('\0', '\uFFFD'),
+                clock.instant());
     }
 
     /** What was answered to the message with this key. */
     Mono<Reply> replyTo(String key) {
-        return database.sql("""
-                        select o.id, o.content from message i left join message o on o.reply_to = i.id
-                        where i.dedup_key = :key order by o.id limit 1""")
-                .bind("key", key)
-                .map(row -> {
-                    Long id = row.get("id", Long.class);
-                    return id == null ? Reply.NONE : new Reply(row.get("content", String.class), id);
-                })
-                .one();
+        return sql.queryFirst(Reply.class, """
+                        select o.id as message_id, coalesce(o.content, '') as text from message i left join message o on o.reply_to = i.id
+                        where i.dedup_key = $1 order by o.id limit 1""", key);
     }
 
     /** Puts the message and the pictures just before it to a ticket. */
     public Mono<Void> attach(ResidentId resident, long messageId, long ticket) {
-        return database.sql("""
-                        update message set ticket_id = :ticket
-                        where resident_id = :resident and ticket_id is null
+        return sql.execute("""
+                        update message set ticket_id = $1
+                        where resident_id = $2 and ticket_id is null
                           and direction = 'in'
-                          and (id = :message or media_id is not null and kind <> 'sealed' and created_at > :since)""")
-                .bind("ticket", ticket)
-                .bind("resident", resident.value())
-                .bind("message", messageId)
-                .bind("since", Instant.now(clock).minus(PICTURES_BEFORE_TICKET))
-                .then();
+                          and (id = $3 or media_id is not null and kind <> 'sealed' and created_at > $4)""", ticket, resident, messageId, clock.instant().minus(PICTURES_BEFORE_TICKET));
     }
 
     /**
@@ -195,70 +164,33 @@ public class Transcript {
      * @return how many were put there
      */
     public Mono<Long> show(ResidentId resident, List<Long> media, long ticket) {
-        return media.isEmpty()
-                ? Mono.just(0L)
-                : database.sql("""
-                                update message set ticket_id = :ticket
-                                where resident_id = :resident and direction = 'in' and media_id = any(:media)
-                                  and (ticket_id is null or ticket_id = :ticket)""")
-                        .bind("ticket", ticket)
-                        .bind("resident", resident.value())
-                        .bind("media", media.toArray(Long[]::new))
-                        .fetch()
-                        .rowsUpdated();
+        return media.isEmpty() ? Mono.just(0L) : sql.update("""
+                                update message set ticket_id = $1
+                                where resident_id = $2 and direction = 'in' and media_id = any($3)
+                                  and (ticket_id is null or ticket_id = $1)""", ticket, resident, media.toArray(Long[]::new));
     }
 
     /** When anybody wrote or did anything last; empty: nobody ever did. */
     public Mono<Instant> lastHeard() {
-        return database.sql("select created_at from message where direction = 'in' order by id desc limit 1")
-                .mapValue(Instant.class)
-                .one();
+        return sql.queryFirst(
+                Instant.class, "select created_at from message where direction = 'in' order by id desc limit 1");
     }
 
     /** The notifications about a ticket that were written to those who work on it: recipient and name of each. */
-    public Flux<Map.Entry<ResidentId, String>> notificationsToStaff(long ticket) {
-        return database.sql(
-                        "select resident_id, notice from message where ticket_id = :ticket and direction = 'out' and notice like 'work-%'")
-                .bind("ticket", ticket)
-                .map(row ->
-                        Map.entry(new ResidentId(row.get("resident_id", Long.class)), row.get("notice", String.class)))
-                .all()
-                .transform(Rows::readAll);
+    public Flux<StaffNotification> notificationsToStaff(long ticket) {
+        return sql.query(
+                StaffNotification.class,
+                "select resident_id, notice from message where ticket_id = $1 and direction = 'out' and notice like 'work-%'",
+                ticket);
     }
 
     /** Whether a person has written to the resident since then. */
     Mono<Boolean> staffWroteSince(ResidentId resident, Instant since) {
-        return database.sql("""
-                        select exists (select 1 from message where resident_id = :resident and author = 'staff'
-                            and created_at >= :since)""")
-                .bind("resident", resident.value())
-                .bind("since", since)
-                .mapValue(Boolean.class)
-                .one();
+        return sql.queryFirst(Boolean.class, """
+                        select exists (select 1 from message where resident_id = $1 and author = 'staff'
+                            and created_at >= $2)""", resident, since);
     }
 
-    private static Parameter bigint(@Nullable Long value) {
-        return value == null ? Parameters.in(R2dbcType.BIGINT) : Parameters.in(R2dbcType.BIGINT, value);
-    }
-
-    private static Line line(Readable row) {
-        Long staff = row.get("staff_id", Long.class);
-        return new Line(
-                row.get("id", Long.class),
-                "in".equals(row.get("direction", String.class)),
-                row.get("author", String.class),
-                staff == null ? null : new StaffId(staff),
-                row.get("kind", String.class),
-                row.get("content", String.class),
-                row.get("media_id", Long.class),
-                orEmpty(row.get("media_status", String.class)),
-                orEmpty(row.get("status", String.class)),
-                orEmpty(row.get("channel", String.class)),
-                orEmpty(row.get("problem", String.class)),
-                row.get("created_at", Instant.class));
-    }
-
-    private static String orEmpty(@Nullable String text) {
-        return text == null ? "" : text;
-    }
+    /** A notification that a member of the staff got in WeChat. */
+    public record StaffNotification(ResidentId resident, String notice) {}
 }

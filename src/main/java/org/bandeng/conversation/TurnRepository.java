@@ -9,12 +9,12 @@ import org.bandeng.community.OpenId;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.history.DialogTurn;
 import org.bandeng.data.Batcher;
+import org.bandeng.data.Sql;
 import org.bandeng.notification.MessageQuota;
 import org.bandeng.notification.MessagingWindow;
 import org.bandeng.notification.Outbox;
 import org.bandeng.notification.OutgoingMessage;
 import org.jspecify.annotations.Nullable;
-import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -31,7 +31,7 @@ class TurnRepository {
 
     private static final String TURN = """
             with turn as (
-                select * from json_to_recordset(:turns::json) as t(
+                select * from json_to_recordset($1::json) as t(
                     message bigint, resident bigint, at timestamptz, reply text, kind text, choices text,
                     first boolean, inputs jsonb, dialog text, revision text, step text, dialog_before text, step_before text,
                     ending text, deeds text[], trace jsonb, state jsonb,
@@ -86,20 +86,20 @@ class TurnRepository {
     /** With the id that the message will have. */
     private static final String LOOK_UP =
             """
-            select %s, nextval(pg_get_serial_sequence('message', 'id')) as message, %s
+            select %s, nextval(pg_get_serial_sequence('message', 'id')) as message_id, null::bigint as media, %s
             from resident sender
-            where open_id = any(:openIds) and erased_at is null and with_staff_since is null
+            where open_id = any($1) and erased_at is null and with_staff_since is null
               and not exists (select 1 from delivery where resident_id = sender.id and %s)""".formatted(ResidentRepository.COLUMNS, InboundMessageWriter.SUBJECTS, Outbox.HELD);
 
-    private final DatabaseClient database;
+    private final Sql sql;
     private final JsonMapper json;
     private final Clock clock;
     private final Batcher<OpenId, OpenId, InboundMessageWriter.Arrival> senders =
             new Batcher<>(openId -> openId, this::lookUp);
     private final Batcher<Row, Long, Long> ordinary = new Batcher<>(Row::message, this::storeOrdinary);
 
-    TurnRepository(DatabaseClient database, JsonMapper json, Clock clock) {
-        this.database = database;
+    TurnRepository(Sql sql, JsonMapper json, Clock clock) {
+        this.sql = sql;
         this.json = json;
         this.clock = clock;
     }
@@ -139,10 +139,7 @@ class TurnRepository {
     }
 
     private Mono<Map<OpenId, InboundMessageWriter.Arrival>> lookUp(List<OpenId> openIds) {
-        return database.sql(LOOK_UP)
-                .bind("openIds", openIds.stream().map(OpenId::value).toArray(String[]::new))
-                .map(row -> InboundMessageWriter.arrival(row, null))
-                .all()
+        return sql.query(InboundMessageWriter.Arrival.class, LOOK_UP, openIds)
                 .collectMap(arrival -> arrival.resident().openId());
     }
 
@@ -152,10 +149,8 @@ class TurnRepository {
      * @return the answer's id; 0: there is none
      */
     Mono<Long> store(MessageContext context, TurnResult result, PendingQuestions.Change question) {
-        return database.sql(STORE)
-                .bind("turns", json.writeValueAsString(List.of(row(context, result, question, null))))
-                .mapValue(Long.class)
-                .one();
+        return sql.queryFirst(
+                Long.class, STORE, json.writeValueAsString(List.of(row(context, result, question, null))));
     }
 
     /**
@@ -183,12 +178,11 @@ class TurnRepository {
     }
 
     private Mono<Map<Long, Long>> storeOrdinary(List<Row> rows) {
-        return database.sql(STORE_ORDINARY)
-                .bind("turns", json.writeValueAsString(rows))
-                .map(row -> Map.entry(row.get("message", Long.class), row.get("reply", Long.class)))
-                .all()
-                .collectMap(Map.Entry::getKey, Map.Entry::getValue);
+        return sql.query(Stored.class, STORE_ORDINARY, json.writeValueAsString(rows))
+                .collectMap(Stored::message, Stored::reply);
     }
+
+    private record Stored(long message, long reply) {}
 
     private Row row(
             MessageContext context, TurnResult result, PendingQuestions.Change question, @Nullable Received received) {

@@ -4,8 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.SecureRandom;
-import java.util.HexFormat;
+import org.bandeng.data.RandomCodes;
 
 /** Passwords that no person has to type. */
 final class Passwords {
@@ -15,9 +14,7 @@ final class Passwords {
     private Passwords() {}
 
     static String random() {
-        byte[] bytes = new byte[BYTES];
-        new SecureRandom().nextBytes(bytes);
-        return HexFormat.of().formatHex(bytes);
+        return RandomCodes.hex(BYTES);
     }
 
     /** Writes a file that only the program's own user can read. */

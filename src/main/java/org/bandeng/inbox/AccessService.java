@@ -5,12 +5,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.Scopes;
-import org.bandeng.data.Rows;
+import org.bandeng.data.Sql;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.web.StaffUser;
-import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
@@ -20,12 +19,12 @@ public class AccessService {
 
     private final Scopes scopes;
     private final TicketRepository tickets;
-    private final DatabaseClient database;
+    private final Sql sql;
 
-    AccessService(Scopes scopes, TicketRepository tickets, DatabaseClient database) {
+    AccessService(Scopes scopes, TicketRepository tickets, Sql sql) {
         this.scopes = scopes;
         this.tickets = tickets;
-        this.database = database;
+        this.sql = sql;
     }
 
     /** The tickets that somebody sees. */
@@ -49,14 +48,11 @@ public class AccessService {
 
     /** Whether they see whoever sent a picture, voice or video. What was sent in confidence is shown by its feature alone. */
     public Mono<Boolean> seesMedium(StaffUser user, long medium) {
-        return database.sql("""
-                select resident_id from media e where id = :id
+        return sql.queryFirst(Long.class, """
+                select resident_id from media e where id = $1
                 and resident_id not in (select id from resident where id = e.resident_id and starts_with(open_id, 'caller-office-') and name = '')
                 and not exists (
-                    select 1 from message m where m.resident_id = e.resident_id and m.media_id = e.id and m.kind = 'sealed')""")
-                .bind("id", medium)
-                .mapValue(Long.class)
-                .one()
+                    select 1 from message m where m.resident_id = e.resident_id and m.media_id = e.id and m.kind = 'sealed')""", medium)
                 .flatMap(resident -> seesResident(user, new ResidentId(resident)))
                 .defaultIfEmpty(false);
     }
@@ -66,22 +62,19 @@ public class AccessService {
         if (ticketVisibility.scope().isEverywhere() || residents.isEmpty()) {
             return Mono.just(Set.copyOf(residents));
         }
-        return database.sql("""
-                        select r.id from resident r where r.id = any(:residents) and (r.home_id = any(:seen)
+        return sql.query(
+                        ResidentId.class,
+                        """
+                        select r.id from resident r where r.id = any($1) and (r.home_id = any($2)
                             or exists (select 1 from ticket t where t.resident_id = r.id
-                                and (t.place_id = any(:seen) or t.assignee_id = :me))
+                                and (t.place_id = any($2) or t.assignee_id = $3))
                             or exists (select 1 from ticket_follower f join ticket t on t.id = f.ticket_id
-                                where f.resident_id = r.id and (t.place_id = any(:seen) or t.assignee_id = :me)))""")
-                .bind("residents", residents.stream().map(ResidentId::value).toArray(Long[]::new))
-                .bind("seen", ticketVisibility.scope().ids())
-                .bind(
-                        "me",
+                                where f.resident_id = r.id and (t.place_id = any($2) or t.assignee_id = $3)))""",
+                        residents.stream().map(ResidentId::value).toArray(Long[]::new),
+                        ticketVisibility.scope().ids(),
                         ticketVisibility.staff() == null
                                 ? 0L
                                 : ticketVisibility.staff().value())
-                .mapValue(Long.class)
-                .all()
-                .map(ResidentId::new)
                 .collect(Collectors.toSet());
     }
 
@@ -98,7 +91,6 @@ public class AccessService {
     public Mono<Boolean> mayCall(StaffUser user, ResidentId resident) {
         return user.isDispatcher()
                 ? Mono.just(true)
-                : tickets.of(resident, 20).transform(Rows::readAll).any(ticket -> user.id()
-                        .equals(ticket.assignee()));
+                : tickets.of(resident, 20).any(ticket -> user.id().equals(ticket.assignee()));
     }
 }

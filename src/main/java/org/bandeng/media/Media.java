@@ -4,15 +4,13 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import org.bandeng.community.ResidentId;
 import org.bandeng.data.DueJob;
-import org.bandeng.data.Rows;
+import org.bandeng.data.Sql;
 import org.bandeng.live.ChangeFeed;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
@@ -29,21 +27,15 @@ public class Media {
     /** WeChat keeps media for three days; with a bit to spare. */
     private static final Duration FETCHABLE = Duration.ofDays(3).plusHours(1);
 
-    private final DatabaseClient database;
+    private final Sql sql;
     private final MediaSource source;
     private final MediaStore store;
     private final PhotoCleaner photos;
     private final ChangeFeed live;
     private final Clock clock;
 
-    Media(
-            DatabaseClient database,
-            MediaSource source,
-            MediaStore store,
-            PhotoCleaner photos,
-            ChangeFeed live,
-            Clock clock) {
-        this.database = database;
+    Media(Sql sql, MediaSource source, MediaStore store, PhotoCleaner photos, ChangeFeed live, Clock clock) {
+        this.sql = sql;
         this.source = source;
         this.store = store;
         this.photos = photos;
@@ -65,13 +57,10 @@ public class Media {
 
     /** What is kept under our id; empty if there is nothing or it is not here yet. */
     public Mono<Kept> bytes(long id) {
-        return database.sql("select file, content_type, resident_id from media where id = :id and status = 'stored'")
-                .bind("id", id)
-                .map(row -> new Stored(
-                        row.get("file", String.class),
-                        row.get("content_type", String.class),
-                        new ResidentId(row.get("resident_id", Long.class))))
-                .one()
+        return sql.queryFirst(
+                        Stored.class,
+                        "select file, content_type, resident_id from media where id = $1 and status = 'stored'",
+                        id)
                 .flatMap(stored -> store.get(stored.file)
                         .map(bytes -> new Kept(bytes, stored.contentType, stored.file, stored.resident)));
     }
@@ -88,23 +77,16 @@ public class Media {
         if (format == null || bytes.length > MediaSource.MAX_BYTES) {
             return Mono.error(new UnfitMediaException());
         }
-        return photos.clean(bytes).flatMap(photo -> database.sql("""
+        return photos.clean(bytes).flatMap(photo -> sql.queryFirst(Long.class, """
                         insert into media (resident_id, kind, status, due_at, created_at)
-                        values (:resident, 'image', 'pending', 'infinity', :now) returning id""")
-                .bind("resident", resident.value())
-                .bind("now", Instant.now(clock))
-                .mapValue(Long.class)
-                .one()
+                        values ($1, 'image', 'pending', 'infinity', $2) returning id""", resident, clock.instant())
                 .flatMap(id -> keep(id, MediaFormat.JPEG, photo).thenReturn(id)));
     }
 
     /** How many pictures came from a resident since a moment. */
     public Mono<Long> count(ResidentId resident, Instant since) {
-        return database.sql("select count(*) from media where resident_id = :resident and created_at >= :since")
-                .bind("resident", resident.value())
-                .bind("since", since)
-                .mapValue(Long.class)
-                .one();
+        return sql.queryFirst(
+                Long.class, "select count(*) from media where resident_id = $1 and created_at >= $2", resident, since);
     }
 
     /** It is no picture of a kind that is kept, or too large. */
@@ -124,31 +106,21 @@ public class Media {
      * the rows are back and are deleted again by the next try; a file that nobody knows of any more would never be.
      */
     public Mono<Void> deleteAllOf(ResidentId resident) {
-        return database.sql("""
-                        with gone as (delete from media where resident_id = :resident returning file)
-                        select file from gone where file is not null""")
-                .bind("resident", resident.value())
-                .mapValue(String.class)
-                .all()
-                .concatMap(store::delete)
-                .then();
+        return sql.query(String.class, """
+                        with gone as (delete from media where resident_id = $1 returning file)
+                        select file from gone where file is not null""", resident).concatMap(store::delete).then();
     }
 
     /** Deletes those of them that no message speaks of any more, in the same way. */
     public Mono<Void> deleteUnused(List<Long> ids) {
         return ids.isEmpty()
                 ? Mono.empty()
-                : database.sql("""
+                : sql.query(String.class, """
                                 with gone as (
-                                    delete from media where id = any(:ids)
+                                    delete from media where id = any($1::bigint[])
                                         and not exists (select 1 from message m where m.media_id = media.id)
                                     returning file)
-                                select file from gone where file is not null""")
-                        .bind("ids", ids.toArray(Long[]::new))
-                        .mapValue(String.class)
-                        .all()
-                        .concatMap(store::delete)
-                        .then();
+                                select file from gone where file is not null""", ids).concatMap(store::delete).then();
     }
 
     /** Fetches what is still to be fetched. Spring calls this once and subscribes again and again, hence the deferral. */
@@ -159,22 +131,12 @@ public class Media {
 
     private Mono<Void> fetchDue() {
         Instant now = Instant.now(clock);
-        return database.sql("""
-                        update media set attempts = attempts + 1, due_at = :later::timestamptz + least(attempts, 30) * interval '1 minute'
+        return sql.query(Pending.class, """
+                        update media set attempts = attempts + 1, due_at = $1::timestamptz + least(attempts, 30) * interval '1 minute'
                         where id in (
-                            select id from media where status = 'pending' and due_at <= :now
+                            select id from media where status = 'pending' and due_at <= $2
                             order by due_at limit 8 for update skip locked)
-                        returning id, kind, media_id, resident_id, created_at""")
-                .bind("now", now)
-                .bind("later", now.plus(LEASE))
-                .map(row -> new Pending(
-                        row.get("id", Long.class),
-                        MediaFormat.Kind.valueOf(row.get("kind", String.class).toUpperCase(Locale.ROOT)),
-                        row.get("media_id", String.class),
-                        new ResidentId(row.get("resident_id", Long.class)),
-                        row.get("created_at", Instant.class)))
-                .all()
-                .transform(Rows::readAll)
+                        returning id, kind, media_id, resident_id, created_at""", now.plus(LEASE), now)
                 .flatMap(this::fetch, AT_ONCE)
                 .then()
                 .onErrorResume(problem -> {
@@ -203,15 +165,9 @@ public class Media {
     private Mono<Void> keep(long id, MediaFormat format, byte[] bytes) {
         String file = "%d.%s".formatted(id, format.extension());
         return store.put(file, bytes)
-                .then(database.sql("""
-                                update media set status = 'stored', file = :file, content_type = :type, size = :size, problem = null
-                                where id = :id""")
-                        .bind("file", file)
-                        .bind("type", format.contentType())
-                        .bind("size", (long) bytes.length)
-                        .bind("id", id)
-                        .fetch()
-                        .rowsUpdated()
+                .then(sql.update("""
+                                update media set status = 'stored', file = $1, content_type = $2, size = $3, problem = null
+                                where id = $4""", file, format.contentType(), (long) bytes.length, id)
                         // Its resident was forgotten meanwhile.
                         .flatMap(rows -> rows == 0 ? store.delete(file) : Mono.empty()));
     }
@@ -226,9 +182,6 @@ public class Media {
 
     private Mono<Void> lost(Pending pending, String why) {
         LOG.warn("Medium {} is lost: {}", pending.id, why);
-        return database.sql("update media set status = 'lost', problem = :why where id = :id")
-                .bind("why", why)
-                .bind("id", pending.id)
-                .then();
+        return sql.execute("update media set status = 'lost', problem = $1 where id = $2", why, pending.id);
     }
 }

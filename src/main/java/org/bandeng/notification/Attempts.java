@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import org.bandeng.community.ResidentId;
+import org.bandeng.data.Sql;
 import org.jspecify.annotations.Nullable;
-import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Repository;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Flux;
@@ -18,19 +18,14 @@ public class Attempts {
 
     private static final Duration A_MOMENT = Duration.ofMillis(500);
 
-    private final DatabaseClient database;
+    private final Sql sql;
     private final Outbox outbox;
     private final MessageQuota messageQuota;
     private final TransactionalOperator transaction;
     private final Clock clock;
 
-    Attempts(
-            DatabaseClient database,
-            Outbox outbox,
-            MessageQuota messageQuota,
-            TransactionalOperator transaction,
-            Clock clock) {
-        this.database = database;
+    Attempts(Sql sql, Outbox outbox, MessageQuota messageQuota, TransactionalOperator transaction, Clock clock) {
+        this.sql = sql;
         this.outbox = outbox;
         this.messageQuota = messageQuota;
         this.transaction = transaction;
@@ -47,18 +42,10 @@ public class Attempts {
 
     /** What was tried for a message of a resident's, in order. */
     public Flux<Attempt> of(ResidentId resident, long messageId) {
-        return database.sql("""
+        return sql.query(Attempt.class, """
                         select a.channel, a.started_at, a.outcome, a.problem
                         from delivery_attempt a join delivery d on d.message_id = a.message_id
-                        where a.message_id = :message and d.resident_id = :resident order by a.id""")
-                .bind("message", messageId)
-                .bind("resident", resident.value())
-                .map(row -> new Attempt(
-                        Channel.valueOf(row.get("channel", String.class).toUpperCase(Locale.ROOT)),
-                        row.get("started_at", Instant.class),
-                        row.get("outcome", String.class),
-                        row.get("problem", String.class)))
-                .all();
+                        where a.message_id = $1 and d.resident_id = $2 order by a.id""", messageId, resident);
     }
 
     /**
@@ -74,15 +61,10 @@ public class Attempts {
     }
 
     private Mono<Long> insert(PendingMessage message, DeliveryRoute route) {
-        return database.sql("""
+        return sql.queryFirst(
+                Long.class, """
                         insert into delivery_attempt (message_id, channel, template_id, started_at)
-                        values (:message, :channel, :template, :now) returning id""")
-                .bind("message", message.messageId())
-                .bind("channel", route.channel().code())
-                .bind("template", route.templateId())
-                .bind("now", Instant.now(clock))
-                .mapValue(Long.class)
-                .one();
+                        values ($1, $2, $3, $4) returning id""", message.messageId(), route.channel().code(), route.templateId(), clock.instant());
     }
 
     Mono<Void> end(long attempt, Delivery.Outcome outcome) {
@@ -90,16 +72,16 @@ public class Attempts {
                         && !sent.platformId().isEmpty()
                 ? sent.platformId()
                 : null;
-        return database.sql("""
-                        update delivery_attempt set ended_at = :now, outcome = :outcome, problem = :problem,
-                            platform_id = :platform
-                        where id = :id""")
-                .bind("now", Instant.now(clock))
-                .bind("outcome", outcome.getClass().getSimpleName().toLowerCase(Locale.ROOT))
-                .bind("problem", outcome.problem())
-                .bind("platform", Outbox.text(platformId))
-                .bind("id", attempt)
-                .then();
+        return sql.execute(
+                """
+                        update delivery_attempt set ended_at = $1, outcome = $2, problem = $3,
+                            platform_id = $4
+                        where id = $5""",
+                clock.instant(),
+                outcome.getClass().getSimpleName().toLowerCase(Locale.ROOT),
+                outcome.problem(),
+                platformId,
+                attempt);
     }
 
     /**
@@ -120,28 +102,20 @@ public class Attempts {
     }
 
     private Flux<Reported> note(ResidentId resident, String platformId, String problem) {
-        return database.sql("""
-                        update delivery_attempt a set outcome = case when :problem = '' then 'arrived' else 'failed' end,
-                            problem = :problem
-                        from delivery d where d.message_id = a.message_id and d.resident_id = :resident
-                            and a.platform_id = :platform
-                        returning a.message_id, a.template_id""")
-                .bind("problem", problem)
-                .bind("resident", resident.value())
-                .bind("platform", platformId)
-                .map(row -> new Reported(row.get("message_id", Long.class), row.get("template_id", String.class)))
-                .all();
+        return sql.query(Reported.class, """
+                        update delivery_attempt a set outcome = case when $1 = '' then 'arrived' else 'failed' end,
+                            problem = $1
+                        from delivery d where d.message_id = a.message_id and d.resident_id = $2
+                            and a.platform_id = $3
+                        returning a.message_id, a.template_id""", problem, resident, platformId);
     }
 
     private Mono<Void> doorstepIfImportant(long messageId) {
-        return database.sql("""
+        return sql.execute("""
                         insert into doorstep_task (message_id, resident_id, created_at)
-                        select message_id, resident_id, :now from delivery
-                        where message_id = :message and important and status = 'held'
-                        on conflict (message_id) do update set done_at = null where doorstep_task.staff_id is null""")
-                .bind("now", Instant.now(clock))
-                .bind("message", messageId)
-                .then();
+                        select message_id, resident_id, $1 from delivery
+                        where message_id = $2 and important and status = 'held'
+                        on conflict (message_id) do update set done_at = null where doorstep_task.staff_id is null""", clock.instant(), messageId);
     }
 
     private record Reported(long messageId, String templateId) {}

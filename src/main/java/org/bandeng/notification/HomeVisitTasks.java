@@ -1,10 +1,9 @@
 package org.bandeng.notification;
 
 import java.time.Clock;
-import java.time.Instant;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
-import org.springframework.r2dbc.core.DatabaseClient;
+import org.bandeng.data.Sql;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -13,11 +12,11 @@ import reactor.core.publisher.Mono;
 @Repository
 public class HomeVisitTasks {
 
-    private final DatabaseClient database;
+    private final Sql sql;
     private final Clock clock;
 
-    HomeVisitTasks(DatabaseClient database, Clock clock) {
-        this.database = database;
+    HomeVisitTasks(Sql sql, Clock clock) {
+        this.sql = sql;
         this.clock = clock;
     }
 
@@ -26,51 +25,41 @@ public class HomeVisitTasks {
 
     /** Returns what a resident must still be told, oldest first. */
     public Flux<Task> open(ResidentId resident) {
-        return database.sql(
-                        "select m.id, m.content from doorstep_task t join message m on m.id = t.message_id where t.resident_id = :id and t.done_at is null order by m.id")
-                .bind("id", resident.value())
-                .map(row -> new Task(row.get("id", Long.class), row.get("content", String.class)))
-                .all();
+        return sql.query(
+                Task.class,
+                "select t.message_id, m.content as text from doorstep_task t join message m on m.id = t.message_id where t.resident_id = $1 and t.done_at is null order by m.id",
+                resident);
     }
 
     /** Whom a message that is to be told is for; empty: it is not to be told at the door. */
     public Mono<ResidentId> residentOf(long messageId) {
-        return database.sql("select resident_id from doorstep_task where message_id = :id and done_at is null")
-                .bind("id", messageId)
-                .mapValue(Long.class)
-                .one()
-                .map(ResidentId::new);
+        return sql.queryFirst(
+                ResidentId.class,
+                "select resident_id from doorstep_task where message_id = $1 and done_at is null",
+                messageId);
     }
 
     /** Somebody went and told it; it is not sent any more. */
     public Mono<Void> told(long messageId, StaffId staff) {
-        return database.sql("""
+        return sql.execute("""
                         with done as (
-                            update doorstep_task set done_at = :now, staff_id = :staff
-                            where message_id = :id and done_at is null returning message_id)
-                        update delivery d set status = 'sent', sent_at = :now, problem = null
-                        from done where d.message_id = done.message_id and d.status in ('held', 'failed', 'unconfirmed', 'pending')""")
-                .bind("now", Instant.now(clock))
-                .bind("staff", staff.value())
-                .bind("id", messageId)
-                .then();
+                            update doorstep_task set done_at = $1, staff_id = $2
+                            where message_id = $3 and done_at is null returning message_id)
+                        update delivery d set status = 'sent', sent_at = $1, problem = null
+                        from done where d.message_id = done.message_id and d.status in ('held', 'failed', 'unconfirmed', 'pending')""", clock.instant(), staff, messageId);
     }
 
     Mono<Void> needed(PendingMessage message) {
-        return database.sql("""
-                        insert into doorstep_task (message_id, resident_id, created_at) values (:id, :resident, :now)
-                        on conflict (message_id) do update set done_at = null where doorstep_task.staff_id is null""")
-                .bind("id", message.messageId())
-                .bind("resident", message.resident().value())
-                .bind("now", Instant.now(clock))
-                .then();
+        return sql.execute("""
+                        insert into doorstep_task (message_id, resident_id, created_at) values ($1, $2, $3)
+                        on conflict (message_id) do update set done_at = null where doorstep_task.staff_id is null""", message.messageId(), message.resident(), clock.instant());
     }
 
     /** It reached the resident after all. */
     Mono<Void> noLongerNeeded(PendingMessage message) {
-        return database.sql("update doorstep_task set done_at = :now where message_id = :id and done_at is null")
-                .bind("now", Instant.now(clock))
-                .bind("id", message.messageId())
-                .then();
+        return sql.execute(
+                "update doorstep_task set done_at = $1 where message_id = $2 and done_at is null",
+                clock.instant(),
+                message.messageId());
     }
 }

@@ -1,12 +1,12 @@
 package org.bandeng.notification;
 
-import io.r2dbc.spi.Readable;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
 import org.bandeng.community.ResidentId;
-import org.springframework.r2dbc.core.DatabaseClient;
+import org.bandeng.data.Sql;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Mono;
 
@@ -22,42 +22,46 @@ public class MessageQuota {
                     else service_window.remaining end,
                 until = greatest(excluded.until, service_window.until)""";
 
-    private final DatabaseClient database;
+    private final Sql sql;
     private final Clock clock;
 
-    MessageQuota(DatabaseClient database, Clock clock) {
-        this.database = database;
+    MessageQuota(Sql sql, Clock clock) {
+        this.sql = sql;
         this.clock = clock;
     }
 
     /** How the resident can be reached now. */
     public Mono<QuotaStatus> of(ResidentId resident) {
-        return database.sql("""
+        return sql.query(Row.class, """
                         select r.followed, w.remaining, w.until, c.template_id, c.remaining as subscriptions, c.refused
                         from resident r
                         cross join (
                             select coalesce(max(remaining), 0)::int as remaining,
                                 coalesce(max(until) filter (where remaining > 0), max(until)) as until
-                            from service_window where resident_id = :id and until > :now) w
+                            from service_window where resident_id = $1 and until > $2) w
                         left join template_consent c on c.resident_id = r.id
-                        where r.id = :id""")
-                .bind("id", resident.value())
-                .bind("now", Instant.now(clock))
-                .map(MessageQuota::status)
-                .all()
+                        where r.id = $1""", resident, clock.instant())
+                .map(Row::toStatus)
                 .reduce(QuotaStatus::and)
                 .defaultIfEmpty(new QuotaStatus(false, 0, null, Map.of(), Set.of()));
     }
 
     /** A row has one template; null: the resident was asked about none. */
-    private static QuotaStatus status(Readable row) {
-        String template = row.get("template_id", String.class);
-        return new QuotaStatus(
-                row.get("followed", Boolean.class),
-                row.get("remaining", Integer.class),
-                row.get("until", Instant.class),
-                template == null ? Map.of() : Map.of(template, row.get("subscriptions", Integer.class)),
-                template != null && row.get("refused", Boolean.class) ? Set.of(template) : Set.of());
+    private record Row(
+            boolean followed,
+            int remaining,
+            @Nullable Instant until,
+            @Nullable String template,
+            int subscriptions,
+            boolean refused) {
+        QuotaStatus toStatus() {
+            return new QuotaStatus(
+                    followed,
+                    remaining,
+                    until,
+                    template == null ? Map.of() : Map.of(template, subscriptions),
+                    template != null && refused ? Set.of(template) : Set.of());
+        }
     }
 
     /** The resident did something that opens a window. */
@@ -65,25 +69,21 @@ public class MessageQuota {
         if (messagingWindow == MessagingWindow.NONE) {
             return Mono.empty();
         }
-        return database.sql(OPEN_WINDOW.formatted("values (:id, :kind, :until, :remaining)"))
-                .bind("id", resident.value())
-                .bind("kind", messagingWindow.stored())
-                .bind("until", at.plus(messagingWindow.window()))
-                .bind("remaining", messagingWindow.messages())
-                .then();
+        return sql.execute(
+                OPEN_WINDOW.formatted("values ($1, $2, $3, $4)"),
+                resident,
+                messagingWindow.stored(),
+                at.plus(messagingWindow.window()),
+                messagingWindow.messages());
     }
 
     /** The resident agreed to one more message with a template, or wants none. */
     public Mono<Void> consented(ResidentId resident, String templateId, boolean accepted) {
-        return database.sql("""
+        return sql.execute("""
                         insert into template_consent (resident_id, template_id, remaining, refused)
-                        values (:id, :template, case when :accepted then 1 else 0 end, not :accepted)
+                        values ($1, $2, case when $3 then 1 else 0 end, not $3)
                         on conflict (resident_id, template_id) do update set refused = excluded.refused,
-                            remaining = case when :accepted then template_consent.remaining + 1 else 0 end""")
-                .bind("id", resident.value())
-                .bind("template", templateId)
-                .bind("accepted", accepted)
-                .then();
+                            remaining = case when $3 then template_consent.remaining + 1 else 0 end""", resident, templateId, accepted);
     }
 
     /**
@@ -95,14 +95,14 @@ public class MessageQuota {
         return switch (route.channel()) {
             case SERVICE ->
                 change(
+                        "update service_window set remaining = remaining - 1 where resident_id = $1 and until > $2 and remaining > 0",
                         resident,
-                        "update service_window set remaining = remaining - 1 where resident_id = :id and until > :now and remaining > 0",
-                        Map.of("now", Instant.now(clock)));
+                        Instant.now(clock));
             case SUBSCRIBE ->
                 change(
+                        "update template_consent set remaining = remaining - 1 where resident_id = $1 and template_id = $2 and remaining > 0",
                         resident,
-                        "update template_consent set remaining = remaining - 1 where resident_id = :id and template_id = :template and remaining > 0",
-                        Map.of("template", route.templateId()));
+                        route.templateId());
             case TEMPLATE, PASSIVE -> Mono.just(true);
         };
     }
@@ -112,16 +112,16 @@ public class MessageQuota {
         return switch (route.channel()) {
             case SERVICE ->
                 change(
-                        resident,
                         """
-                    update service_window set remaining = remaining + 1 where resident_id = :id and until > :now
+                    update service_window set remaining = remaining + 1 where resident_id = $1 and until > $2
                         and remaining < case kind when 'message' then %d else %d end""".formatted(MessagingWindow.MESSAGE.messages(), MessagingWindow.TAP.messages()),
-                        Map.of("now", Instant.now(clock)));
+                        resident,
+                        Instant.now(clock));
             case SUBSCRIBE ->
                 change(
+                        "update template_consent set remaining = remaining + 1 where resident_id = $1 and template_id = $2",
                         resident,
-                        "update template_consent set remaining = remaining + 1 where resident_id = :id and template_id = :template",
-                        Map.of("template", route.templateId()));
+                        route.templateId());
             case TEMPLATE, PASSIVE -> Mono.just(true);
         };
     }
@@ -129,29 +129,25 @@ public class MessageQuota {
     /** The platform says that nothing goes this way; it knows better than the ledger. */
     Mono<Boolean> closed(ResidentId resident, DeliveryRoute route, Closed why) {
         return switch (why) {
-            case UNFOLLOWED -> change(resident, "update resident set followed = false where id = :id", Map.of());
+            case UNFOLLOWED -> change("update resident set followed = false where id = $1", resident);
             case USED_UP ->
                 route.channel() == Channel.SERVICE
-                        ? change(resident, "update service_window set remaining = 0 where resident_id = :id", Map.of())
+                        ? change("update service_window set remaining = 0 where resident_id = $1", resident)
                         : consented(resident, route.templateId(), false).thenReturn(true);
             case WINDOW ->
                 change(
+                        "update service_window set until = $2, remaining = 0 where resident_id = $1",
                         resident,
-                        "update service_window set until = :now, remaining = 0 where resident_id = :id",
-                        Map.of("now", Instant.now(clock)));
+                        Instant.now(clock));
             case REFUSED ->
                 route.templateId().isEmpty()
-                        ? change(resident, "update service_window set remaining = 0 where resident_id = :id", Map.of())
+                        ? change("update service_window set remaining = 0 where resident_id = $1", resident)
                         : consented(resident, route.templateId(), false).thenReturn(true);
         };
     }
 
-    private Mono<Boolean> change(ResidentId resident, String sql, Map<String, Object> values) {
-        DatabaseClient.GenericExecuteSpec statement = database.sql(sql).bind("id", resident.value());
-        for (Map.Entry<String, Object> value : values.entrySet()) {
-            statement = statement.bind(value.getKey(), value.getValue());
-        }
-        return statement.fetch().rowsUpdated().map(rows -> rows > 0);
+    private Mono<Boolean> change(String statement, Object... parameters) {
+        return sql.update(statement, parameters).map(rows -> rows > 0);
     }
 
     /** Why nothing goes a way to a resident. */

@@ -1,22 +1,18 @@
 package org.bandeng.notification;
 
-import io.r2dbc.spi.Parameter;
-import io.r2dbc.spi.Parameters;
-import io.r2dbc.spi.R2dbcType;
-import io.r2dbc.spi.Readable;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.bandeng.community.OpenId;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.Batcher;
+import org.bandeng.data.Sql;
+import org.bandeng.data.SqlParameters;
 import org.jspecify.annotations.Nullable;
-import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Repository;
 import org.springframework.transaction.NoTransactionException;
 import org.springframework.transaction.reactive.TransactionSynchronization;
@@ -51,14 +47,14 @@ public class Outbox {
                 insert into delivery (message_id, resident_id, status, due_at, channel, sent_at)
                 select id, resident_id, 'sent', created_at, 'passive', created_at from replied)""";
 
-    private final DatabaseClient database;
+    private final Sql sql;
     private final JsonMapper json;
     private final Clock clock;
     private final Batcher<Long, Long, Boolean> passiveReplies = new Batcher<>(id -> id, this::takeAsPassiveReplies);
     private final Sinks.Many<Boolean> wakeUps = Sinks.many().unicast().onBackpressureBuffer();
 
-    Outbox(DatabaseClient database, JsonMapper json, Clock clock) {
-        this.database = database;
+    Outbox(Sql sql, JsonMapper json, Clock clock) {
+        this.sql = sql;
         this.json = json;
         this.clock = clock;
     }
@@ -72,7 +68,9 @@ public class Outbox {
         OutgoingMessage.Options options = message.options();
         StaffId staff = message.staff();
         Instant now = Instant.now(clock);
-        return database.sql("""
+        return sql.queryFirst(
+                        Long.class,
+                        """
                         with known as (select id from resident where id = :resident and erased_at is null for key share),
                         written as (
                             insert into message (resident_id, direction, author, staff_id, kind, content, choices, notice, facts, ai_made,
@@ -81,26 +79,25 @@ public class Outbox {
                                 :event, :replyTo, :now from known
                             returning id, resident_id)
                         insert into delivery (message_id, resident_id, status, due_at, important, reserve)
-                        select id, resident_id, 'pending', :due, :important, :reserve from written returning message_id""")
-                .bind("resident", message.resident().value())
-                .bind("author", message.author().name().toLowerCase(Locale.ROOT))
-                .bind("staff", bigint(staff == null ? null : staff.value()))
-                .bind("kind", message.kind())
-                .bind("text", message.text())
-                .bind("choices", text(message.storedChoices()))
-                .bind("notice", options.notice())
-                .bind("facts", json.writeValueAsString(options.facts()))
-                .bind("aiMade", options.aiMade())
-                .bind("media", bigint(options.media()))
-                .bind("ticket", bigint(options.ticketId()))
-                .bind("event", bigint(options.eventId()))
-                .bind("replyTo", bigint(options.replyTo()))
-                .bind("important", options.important())
-                .bind("reserve", message.reserve())
-                .bind("now", now)
-                .bind("due", now.plus(message.delay()))
-                .mapValue(Long.class)
-                .one()
+                        select id, resident_id, 'pending', :due, :important, :reserve from written returning message_id""",
+                        new SqlParameters()
+                                .with("resident", message.resident())
+                                .with("author", message.author())
+                                .with("staff", staff)
+                                .with("kind", message.kind())
+                                .with("text", message.text())
+                                .with("choices", message.storedChoices())
+                                .with("notice", options.notice())
+                                .with("facts", json.writeValueAsString(options.facts()))
+                                .with("aiMade", options.aiMade())
+                                .with("media", options.media())
+                                .with("ticket", options.ticketId())
+                                .with("event", options.eventId())
+                                .with("replyTo", options.replyTo())
+                                .with("important", options.important())
+                                .with("reserve", message.reserve())
+                                .with("now", now)
+                                .with("due", now.plus(message.delay())))
                 .flatMap(id -> message.delay().isZero() ? wakeRelay().thenReturn(id) : Mono.just(id));
     }
 
@@ -112,7 +109,8 @@ public class Outbox {
         Notice notice = notification.notice();
         ChatQuestion question = notice.question();
         String kind = notification.choices().isEmpty() ? "text" : "menu";
-        return database.sql("""
+        return sql.update(
+                        """
                         with known as (select id from resident where id = any(:residents) and %s for key share),
                         written as (
                             insert into message (resident_id, direction, author, kind, content, choices, notice, facts, created_at,
@@ -121,19 +119,24 @@ public class Outbox {
                             :question::jsonb, case when :question::text is not null then :until end from known
                             returning id, resident_id)
                         insert into delivery (message_id, resident_id, status, due_at, reserve)
-                        select id, resident_id, 'pending', :now, :reserve from written""".formatted(ResidentRepository.IN_WECHAT))
-                .bind("residents", residents.stream().map(ResidentId::value).toArray(Long[]::new))
-                .bind("kind", notice.confidential() ? "sealed" : kind)
-                .bind("question", text(question == null ? null : json.writeValueAsString(question)))
-                .bind("until", clock.instant().plus(question == null ? Duration.ZERO : question.lifetime()))
-                .bind("reserve", notice.reserve())
-                .bind("text", notification.text())
-                .bind("choices", text(OutgoingMessage.stored(notification.choices())))
-                .bind("notice", notice.name())
-                .bind("facts", json.writeValueAsString(notice.facts()))
-                .bind("now", Instant.now(clock))
-                .fetch()
-                .rowsUpdated()
+                        select id, resident_id, 'pending', :now, :reserve from written""".formatted(ResidentRepository.IN_WECHAT),
+                        new SqlParameters()
+                                .with(
+                                        "residents",
+                                        residents.stream()
+                                                .map(ResidentId::value)
+                                                .toArray(Long[]::new))
+                                .with("kind", notice.confidential() ? "sealed" : kind)
+                                .with("question", question == null ? null : json.writeValueAsString(question))
+                                .with(
+                                        "until",
+                                        clock.instant().plus(question == null ? Duration.ZERO : question.lifetime()))
+                                .with("reserve", notice.reserve())
+                                .with("text", notification.text())
+                                .with("choices", OutgoingMessage.stored(notification.choices()))
+                                .with("notice", notice.name())
+                                .with("facts", json.writeValueAsString(notice.facts()))
+                                .with("now", clock.instant()))
                 .filter(rows -> rows > 0)
                 .flatMap(rows -> wakeRelay());
     }
@@ -148,26 +151,18 @@ public class Outbox {
     }
 
     private Mono<Map<Long, Boolean>> takeAsPassiveReplies(List<Long> messages) {
-        return database.sql("""
-                        update delivery set status = 'sent', channel = 'passive', sent_at = :now
-                        where message_id = any(:ids) and (status = 'pending' and channel is null or channel = 'passive')
-                        returning message_id""")
-                .bind("now", Instant.now(clock))
-                .bind("ids", messages.toArray(Long[]::new))
-                .mapValue(Long.class)
-                .all()
+        return sql.query(Long.class, """
+                        update delivery set status = 'sent', channel = 'passive', sent_at = $1
+                        where message_id = any($2) and (status = 'pending' and channel is null or channel = 'passive')
+                        returning message_id""", clock.instant(), messages.toArray(Long[]::new))
                 .collectMap(id -> id, id -> true);
     }
 
     /** The webhook call is over without the message that was to be its answer: it is pushed now. */
     public Mono<Void> pushNow(long messageId) {
-        return database.sql("""
-                        update delivery set status = 'pending', channel = null, sent_at = null, due_at = :now
-                        where message_id = :id and (status = 'pending' and channel is null or channel = 'passive')""")
-                .bind("now", Instant.now(clock))
-                .bind("id", messageId)
-                .fetch()
-                .rowsUpdated()
+        return sql.update("""
+                        update delivery set status = 'pending', channel = null, sent_at = null, due_at = $1
+                        where message_id = $2 and (status = 'pending' and channel is null or channel = 'passive')""", clock.instant(), messageId)
                 .filter(rows -> rows > 0)
                 .flatMap(rows -> wakeRelay());
     }
@@ -187,20 +182,17 @@ public class Outbox {
 
     /** What was out of order works again: whatever waits for its next try has waited long enough. */
     public Mono<Void> tryNow() {
-        return database.sql("update delivery set due_at = :now where status = 'pending' and channel is not null")
-                .bind("now", Instant.now(clock))
-                .then()
+        return sql.execute(
+                        "update delivery set due_at = $1 where status = 'pending' and channel is not null",
+                        clock.instant())
                 .then(wakeRelay());
     }
 
     private Mono<Void> makePending(String which, long id) {
-        return database.sql(
+        return sql.update(
                         "update delivery set status = 'pending', due_at = :now, attempts = 0, template_id = null, template_since = null where "
-                                + which)
-                .bind("now", Instant.now(clock))
-                .bind("id", id)
-                .fetch()
-                .rowsUpdated()
+                                + which,
+                        new SqlParameters().with("now", clock.instant()).with("id", id))
                 .filter(rows -> rows > 0)
                 .flatMap(rows -> wakeRelay());
     }
@@ -232,43 +224,52 @@ public class Outbox {
     /** Takes what is due, at most one message a resident so that the order is kept, and marks it as being sent. */
     Flux<PendingMessage> claim(int limit, Duration lease) {
         Instant now = Instant.now(clock);
-        return database.sql("""
+        return sql.query(Row.class, """
                         with due as (
                             select d.message_id from delivery d
-                            where d.status = 'pending' and d.due_at <= :now and not exists (
+                            where d.status = 'pending' and d.due_at <= $1 and not exists (
                                 select 1 from delivery earlier where earlier.resident_id = d.resident_id
                                     and earlier.message_id < d.message_id and earlier.status in ('pending', 'sending'))
-                            order by d.due_at limit :limit for update skip locked),
+                            order by d.due_at limit $2 for update skip locked),
                         claimed as (
-                            update delivery d set status = 'sending', attempts = attempts + 1, claimed_until = :until
+                            update delivery d set status = 'sending', attempts = attempts + 1, claimed_until = $3
                             from due where d.message_id = due.message_id
                             returning d.message_id, d.resident_id, d.attempts, d.important, d.reserve, d.template_id)
-                        select c.message_id, c.resident_id, c.attempts, c.important, c.reserve, c.template_id, r.open_id, m.content,
+                        select c.message_id, c.resident_id, c.attempts, c.important, c.reserve, coalesce(c.template_id, '') as template_id, r.open_id, m.content,
                             m.choices, m.notice, m.facts::text as facts, m.media_id, m.ai_made
-                        from claimed c join resident r on r.id = c.resident_id join message m on m.id = c.message_id""")
-                .bind("now", now)
-                .bind("limit", limit)
-                .bind("until", now.plus(lease))
-                .map(this::envelope)
-                .all();
+                        from claimed c join resident r on r.id = c.resident_id join message m on m.id = c.message_id""", now, limit, now.plus(lease)).map(row -> row.toMessage(json));
     }
 
-    private PendingMessage envelope(Readable row) {
-        String template = row.get("template_id", String.class);
-        return new PendingMessage(
-                row.get("message_id", Long.class),
-                new ResidentId(row.get("resident_id", Long.class)),
-                new OpenId(row.get("open_id", String.class)),
-                row.get("notice", String.class),
-                json.readValue(row.get("facts", String.class), FACTS),
-                row.get("content", String.class),
-                PendingMessage.choices(row.get("choices", String.class)),
-                row.get("media_id", Long.class),
-                row.get("ai_made", Boolean.class),
-                row.get("important", Boolean.class),
-                template == null ? "" : template,
-                row.get("attempts", Integer.class),
-                row.get("reserve", Integer.class));
+    private record Row(
+            long message,
+            ResidentId resident,
+            OpenId openId,
+            String notice,
+            String facts,
+            String content,
+            @Nullable String choices,
+            @Nullable Long media,
+            boolean aiMade,
+            boolean important,
+            String template,
+            int attempts,
+            int reserve) {
+        PendingMessage toMessage(JsonMapper json) {
+            return new PendingMessage(
+                    message,
+                    resident,
+                    openId,
+                    notice,
+                    json.readValue(facts, FACTS),
+                    content,
+                    PendingMessage.choices(choices),
+                    media,
+                    aiMade,
+                    important,
+                    template,
+                    attempts,
+                    reserve);
+        }
     }
 
     /**
@@ -280,42 +281,30 @@ public class Outbox {
      */
     Mono<Long> giveUpLapsed(Duration repeatable) {
         Instant now = Instant.now(clock);
-        return database.sql("""
-                        update delivery set status = 'pending', due_at = :now
-                        where status = 'sending' and claimed_until < :now and template_since > :since""")
-                .bind("now", now)
-                .bind("since", now.minus(repeatable))
-                .then()
-                .then(database.sql("""
+        return sql.execute("""
+                        update delivery set status = 'pending', due_at = $1
+                        where status = 'sending' and claimed_until < $1 and template_since > $2""", now, now.minus(repeatable))
+                .then(sql.queryFirst(Long.class, """
                                 with gone as (
                                     update delivery set status = 'unconfirmed', problem = 'the program stopped while sending'
-                                    where status = 'sending' and claimed_until < :now
-                                        or status = 'pending' and template_since <= :since
+                                    where status = 'sending' and claimed_until < $1
+                                        or status = 'pending' and template_since <= $2
                                     returning message_id, resident_id, important),
                                 knock as (
                                     insert into doorstep_task (message_id, resident_id, created_at)
-                                    select message_id, resident_id, :now from gone where important
+                                    select message_id, resident_id, $1 from gone where important
                                     on conflict (message_id) do update set done_at = null
                                         where doorstep_task.staff_id is null)
-                                select count(*) from gone""")
-                        .bind("now", now)
-                        .bind("since", now.minus(repeatable))
-                        .mapValue(Long.class)
-                        .one());
+                                select count(*) from gone""", now, now.minus(repeatable)));
     }
 
     /** Notes which way a message is about to go. */
     Mono<Void> goes(long messageId, DeliveryRoute route) {
         String repeatable = route.channel() == Channel.TEMPLATE ? route.templateId() : null;
-        return database.sql("""
-                        update delivery set channel = :channel, template_id = :template,
-                            template_since = case when :template::text is null then null else coalesce(template_since, :now) end
-                        where message_id = :id""")
-                .bind("channel", route.channel().code())
-                .bind("template", text(repeatable))
-                .bind("now", Instant.now(clock))
-                .bind("id", messageId)
-                .then();
+        return sql.execute("""
+                        update delivery set channel = $1, template_id = $2,
+                            template_since = case when $2::text is null then null else coalesce(template_since, $3) end
+                        where message_id = $4""", route.channel().code(), repeatable, clock.instant(), messageId);
     }
 
     /**
@@ -325,33 +314,26 @@ public class Outbox {
      */
     Mono<Void> record(PendingMessage pendingMessage, String status, String problem, Duration wait, String templateId) {
         Instant now = Instant.now(clock);
-        return database.sql("""
+        return sql.execute(
+                """
                         update delivery set status = :status, problem = nullif(:problem, ''), due_at = :due,
                             template_id = nullif(:template, ''),
                             template_since = case when :template = '' then null else template_since end,
                             sent_at = case when :status = 'sent' then :now else sent_at end, claimed_until = null
-                        where message_id = :id and status = 'sending'""")
-                .bind("status", status)
-                .bind("problem", problem)
-                .bind("template", templateId)
-                .bind("due", now.plus(wait))
-                .bind("now", now)
-                .bind("id", pendingMessage.messageId())
-                .then();
+                        where message_id = :id and status = 'sending'""",
+                new SqlParameters()
+                        .with("status", status)
+                        .with("problem", problem)
+                        .with("template", templateId)
+                        .with("due", now.plus(wait))
+                        .with("now", now)
+                        .with("id", pendingMessage.messageId()));
     }
 
     /** The platform reports that a message which it had taken did not arrive after all. */
     Mono<Void> didNotArrive(long messageId, String problem) {
-        return database.sql("""
-                        update delivery set status = 'held', problem = :problem
-                        where message_id = :id and status in ('sent', 'unconfirmed')""").bind("problem", problem).bind("id", messageId).then();
-    }
-
-    static Parameter bigint(@Nullable Long value) {
-        return value == null ? Parameters.in(R2dbcType.BIGINT) : Parameters.in(R2dbcType.BIGINT, value);
-    }
-
-    static Parameter text(@Nullable String value) {
-        return value == null ? Parameters.in(R2dbcType.VARCHAR) : Parameters.in(R2dbcType.VARCHAR, value);
+        return sql.execute("""
+                        update delivery set status = 'held', problem = $1
+                        where message_id = $2 and status in ('sent', 'unconfirmed')""", problem, messageId);
     }
 }

@@ -3,13 +3,11 @@ package org.bandeng.ops;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
-import io.r2dbc.spi.Readable;
 import java.time.Clock;
-import java.time.Instant;
 import java.util.List;
+import org.bandeng.data.Sql;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
@@ -20,14 +18,14 @@ class StateMetrics {
 
     private static final Logger LOG = LoggerFactory.getLogger(StateMetrics.class);
 
-    private final DatabaseClient database;
+    private final Sql sql;
     private final Clock clock;
     private final MultiGauge tickets;
     private final MultiGauge notifications;
     private final MultiGauge overdue;
 
-    StateMetrics(DatabaseClient database, Clock clock, MeterRegistry meters) {
-        this.database = database;
+    StateMetrics(Sql sql, Clock clock, MeterRegistry meters) {
+        this.sql = sql;
         this.clock = clock;
         this.tickets = MultiGauge.builder("bandeng.tickets")
                 .description("Tickets by status")
@@ -48,9 +46,9 @@ class StateMetrics {
                                 rows(
                                         "select status, count(*) as number from delivery where status <> 'sent' group by status"))
                         .doOnNext(rows -> notifications.register(rows, true))
-                        .then(
-                                rows(
-                                        "select 'open' as status, count(*) as number from ticket where outcome is null and due_at < :now"))
+                        .then(rows(
+                                "select 'open' as status, count(*) as number from ticket where outcome is null and due_at < $1",
+                                clock.instant()))
                         .doOnNext(rows -> overdue.register(rows, true))
                         .then())
                 .onErrorResume(problem -> {
@@ -59,15 +57,11 @@ class StateMetrics {
                 });
     }
 
-    private Mono<List<MultiGauge.Row<?>>> rows(String sql) {
-        DatabaseClient.GenericExecuteSpec query = database.sql(sql);
-        return (sql.contains(":now") ? query.bind("now", Instant.now(clock)) : query)
-                .map(StateMetrics::row)
-                .all()
-                .collectList();
-    }
+    private record Count(String status, long number) {}
 
-    private static MultiGauge.Row<?> row(Readable row) {
-        return MultiGauge.Row.of(Tags.of("status", row.get("status", String.class)), row.get("number", Long.class));
+    private Mono<List<MultiGauge.Row<?>>> rows(String query, Object... parameters) {
+        return sql.query(Count.class, query, parameters)
+                .<MultiGauge.Row<?>>map(count -> MultiGauge.Row.of(Tags.of("status", count.status), count.number))
+                .collectList();
     }
 }

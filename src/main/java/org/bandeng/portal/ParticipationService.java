@@ -6,7 +6,6 @@ import org.bandeng.community.ParticipationSource;
 import org.bandeng.community.ResidentId;
 import org.bandeng.conversation.command.ChatCommand;
 import org.bandeng.conversation.command.ChatFeature;
-import org.bandeng.data.Rows;
 import org.bandeng.notification.Notice;
 import org.bandeng.notification.NotificationService;
 import org.bandeng.ticket.TicketRepository;
@@ -61,7 +60,6 @@ public class ParticipationService implements ChatFeature {
     private Mono<Notice> list(ResidentId resident) {
         return tickets.concerning(resident, IN_CHAT)
                 .map(ticket -> text("reported", ticket.number() + " " + ticket.title()))
-                .transform(Rows::readAll)
                 .concatWith(of(resident).take(IN_CHAT).map(Line::text))
                 .collectList()
                 .map(lines -> Notice.of(lines.isEmpty() ? "mine-nothing" : "mine")

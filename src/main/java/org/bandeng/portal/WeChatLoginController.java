@@ -3,9 +3,9 @@ package org.bandeng.portal;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.regex.Pattern;
 import org.bandeng.community.OpenId;
+import org.bandeng.data.RandomCodes;
 import org.bandeng.web.PublicAddress;
 import org.bandeng.wechat.WeChatLogin;
 import org.bandeng.wechat.WeChatLogin.Who;
@@ -75,7 +75,7 @@ public class WeChatLoginController {
             LOG.warn("A resident wanted to log in, but bandeng.public-url is not set");
             return "portal/sorry";
         }
-        String state = UUID.randomUUID().toString().replace("-", "");
+        String state = RandomCodes.hex(16);
         exchange.getResponse()
                 .addCookie(cookie(exchange, STATE, "%s.%d.%s".formatted(state, tries, wanted(exchange)), STATE_LIFE));
         return "redirect:" + weChat.authorize(here.get() + "/r/oauth", state);

@@ -5,11 +5,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.bandeng.data.PersonalDataStore;
+import org.bandeng.data.Sql;
 import org.bandeng.media.Media;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Value;
-import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.reactive.TransactionalOperator;
@@ -30,7 +30,7 @@ public class Retention {
     /** At once; between two of them others get at the tables. */
     private static final int BATCH = 500;
 
-    private final DatabaseClient database;
+    private final Sql sql;
     private final Media media;
     private final TransactionalOperator transaction;
     private final Clock clock;
@@ -38,13 +38,13 @@ public class Retention {
     private final List<PersonalDataStore> stores;
 
     Retention(
-            DatabaseClient database,
+            Sql sql,
             Media media,
             TransactionalOperator transaction,
             Clock clock,
             @Value("${bandeng.retention.conversations}") Duration conversations,
             List<PersonalDataStore> stores) {
-        this.database = database;
+        this.sql = sql;
         this.media = media;
         this.transaction = transaction;
         this.clock = clock;
@@ -59,9 +59,7 @@ public class Retention {
 
     /** The time of the oldest message that there is; empty: there is none. */
     public Mono<Instant> oldest() {
-        return database.sql("select created_at from message order by id limit 1")
-                .mapValue(Instant.class)
-                .one();
+        return sql.queryFirst(Instant.class, "select created_at from message order by id limit 1");
     }
 
     /** Forgets what is old. */
@@ -85,28 +83,25 @@ public class Retention {
     }
 
     private Mono<Integer> batch() {
-        return transaction.transactional(database.sql("""
+        return transaction.transactional(
+                sql.query(Long.class, """
                         select m.id from message m
-                        where m.created_at < :before and not exists (
-                            select 1 from ticket t where (t.open or t.updated_at >= :before)
+                        where m.created_at < $1 and not exists (
+                            select 1 from ticket t where (t.open or t.updated_at >= $1)
                                 and (t.id = m.ticket_id
                                     or t.resident_id = m.resident_id and m.created_at >= t.opened_at - interval '1 day'))
-                        order by m.id limit :batch for update of m skip locked""")
-                .bind("before", Instant.now(clock).minus(conversations))
-                .bind("batch", BATCH)
-                .mapValue(Long.class)
-                .all()
-                .collectList()
-                .flatMap(ids -> ids.isEmpty()
-                        ? Mono.just(0)
-                        : forget(ids.toArray(Long[]::new)).thenReturn(ids.size())));
+                        order by m.id limit $2 for update of m skip locked""", clock.instant().minus(conversations), BATCH)
+                        .collectList()
+                        .flatMap(ids -> ids.isEmpty()
+                                ? Mono.just(0)
+                                : forget(ids.toArray(Long[]::new)).thenReturn(ids.size())));
     }
 
     private Mono<Void> forget(Long[] ids) {
-        return database.sql("select distinct media_id from message where id = any(:ids) and media_id is not null")
-                .bind("ids", ids)
-                .mapValue(Long.class)
-                .all()
+        return sql.query(
+                        Long.class,
+                        "select distinct media_id from message where id = any($1::bigint[]) and media_id is not null",
+                        List.of(ids))
                 .collectList()
                 .delayUntil(used -> Flux.fromIterable(stores).concatMap(store -> store.eraseMessages(ids)))
                 .flatMap(media::deleteUnused);

@@ -3,9 +3,9 @@ package org.bandeng.sandbox;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import org.bandeng.data.RandomCodes;
 import org.bandeng.wechat.SandboxMode;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Conditional;
@@ -61,7 +61,7 @@ class Account {
     }
 
     String loginCode(String openId) {
-        String code = UUID.randomUUID().toString().replace("-", "");
+        String code = RandomCodes.hex(16);
         openIdByCode.put(code, openId);
         return code;
     }

@@ -2,8 +2,8 @@ package org.bandeng.sandbox;
 
 import java.net.URI;
 import java.util.List;
-import java.util.UUID;
 import java.util.function.Supplier;
+import org.bandeng.data.RandomCodes;
 import org.bandeng.web.UploadPermission;
 import org.bandeng.wechat.MessageCrypto;
 import org.bandeng.wechat.SandboxMode;
@@ -53,6 +53,6 @@ class SandboxConfiguration {
     }
 
     private static String secret() {
-        return UUID.randomUUID().toString().replace("-", "");
+        return RandomCodes.hex(16);
     }
 }

@@ -6,9 +6,9 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bandeng.data.RandomCodes;
 import org.bandeng.web.ChangedEvents;
 import org.bandeng.web.Uploads;
 import org.bandeng.wechat.MessageXml;
@@ -331,6 +331,6 @@ class SimulatorController {
     }
 
     private static String newOpenId() {
-        return "oSandbox" + UUID.randomUUID().toString().replace("-", "").substring(0, 20);
+        return "oSandbox" + RandomCodes.hex(10);
     }
 }

@@ -4,10 +4,9 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.bandeng.community.PlaceId;
-import org.bandeng.community.StaffId;
+import org.bandeng.data.Sql;
+import org.bandeng.data.SqlParameters;
 import org.bandeng.ticket.TicketVisibility;
-import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -19,17 +18,19 @@ public class TicketStatistics {
     /** A large district's year. */
     private static final int MOST = 200_000;
 
-    private final DatabaseClient database;
+    private final Sql sql;
     private final Clock clock;
 
-    TicketStatistics(DatabaseClient database, Clock clock) {
-        this.database = database;
+    TicketStatistics(Sql sql, Clock clock) {
+        this.sql = sql;
         this.clock = clock;
     }
 
     /** The cases that were opened in that time, of those that somebody sees; at most 200,000. */
     public Flux<TicketTimes> opened(Instant from, Instant until, TicketVisibility visibility) {
-        return database.sql("""
+        return sql.stream(
+                TicketTimes.class,
+                """
                         select t.title, t.place_id, t.assignee_id, t.opened_at, t.open,
                             (select min(e.at) from ticket_event e where e.ticket_id = t.id and e.type = 'accept') as accepted_at,
                             (select min(e.at) from ticket_event e where e.ticket_id = t.id and e.type = 'resolve') as resolved_at,
@@ -38,50 +39,30 @@ public class TicketStatistics {
                         from ticket t
                         where t.opened_at >= :from and t.opened_at < :until and t.status not in ('withdrawn', 'merged')
                           and (:everywhere or t.place_id = any(:seen))
-                        order by t.opened_at limit :most""")
-                .bind("from", from)
-                .bind("now", clock.instant())
-                .bind("until", until)
-                .bind("everywhere", visibility.scope().isEverywhere())
-                .bind("seen", visibility.scope().ids())
-                .bind("most", MOST)
-                .map(row -> {
-                    Long place = row.get("place_id", Long.class);
-                    Long assignee = row.get("assignee_id", Long.class);
-                    return new TicketTimes(
-                            row.get("title", String.class),
-                            place == null ? null : new PlaceId(place),
-                            assignee == null ? null : new StaffId(assignee),
-                            row.get("opened_at", Instant.class),
-                            row.get("accepted_at", Instant.class),
-                            row.get("resolved_at", Instant.class),
-                            row.get("open", Boolean.class),
-                            row.get("late", Boolean.class),
-                            row.get("mark", Integer.class));
-                })
-                .all();
+                        order by t.opened_at limit :most""",
+                new SqlParameters()
+                        .with("from", from)
+                        .with("now", clock.instant())
+                        .with("until", until)
+                        .with("everywhere", visibility.scope().isEverywhere())
+                        .with("seen", visibility.scope().ids())
+                        .with("most", MOST));
     }
 
     /** How many tickets are open now, by how long they have been: up to a day, three days, a week, two weeks, longer. */
     public Mono<Map<String, Long>> openByAge(TicketVisibility visibility) {
-        return database.sql("""
-                        select count(*) filter (where age < interval '1 day') as day,
-                            count(*) filter (where age >= interval '1 day' and age < interval '3 days') as three_days,
-                            count(*) filter (where age >= interval '3 days' and age < interval '7 days') as week,
-                            count(*) filter (where age >= interval '7 days' and age < interval '14 days') as two_weeks,
-                            count(*) filter (where age >= interval '14 days') as longer
-                        from (select :now::timestamptz - opened_at as age from ticket
-                            where open and (:everywhere or place_id = any(:seen))) as opened""")
-                .bind("now", Instant.now(clock))
-                .bind("everywhere", visibility.scope().isEverywhere())
-                .bind("seen", visibility.scope().ids())
-                .map(row -> {
-                    Map<String, Long> ages = new LinkedHashMap<>();
-                    for (String age : new String[] {"day", "three_days", "week", "two_weeks", "longer"}) {
-                        ages.put(age.replace('_', '-'), row.get(age, Long.class));
-                    }
-                    return ages;
-                })
-                .one();
+        return sql.query(
+                        Age.class,
+                        """
+                select name, count(t.id) as tickets
+                from (values ('day', -1, 1), ('three-days', 1, 3), ('week', 3, 7), ('two-weeks', 7, 14), ('longer', 14, 99999)) age (name, first, last)
+                left join ticket t on t.open and ($2 or t.place_id = any($3)) and extract(day from $1 - t.opened_at) between first and last - 1
+                group by name, first order by first""",
+                        clock.instant(),
+                        visibility.scope().isEverywhere(),
+                        visibility.scope().ids())
+                .collectMap(Age::name, Age::tickets, LinkedHashMap::new);
     }
+
+    private record Age(String name, long tickets) {}
 }

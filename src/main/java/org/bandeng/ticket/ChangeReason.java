@@ -1,7 +1,6 @@
 package org.bandeng.ticket;
 
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
 /** Why a ticket was given to somebody else, climbed or was taken up again. */
 public enum ChangeReason {
@@ -39,9 +38,5 @@ public enum ChangeReason {
     /** The name in the database and in message keys. */
     public String code() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
-    static @Nullable ChangeReason of(@Nullable String code) {
-        return code == null ? null : valueOf(code.toUpperCase(Locale.ROOT).replace('-', '_'));
     }
 }

@@ -33,9 +33,5 @@ public record Labels(Priority priority, List<String> tags) {
         public String code() {
             return name().toLowerCase(Locale.ROOT);
         }
-
-        static Priority of(String code) {
-            return valueOf(code.toUpperCase(Locale.ROOT));
-        }
     }
 }

@@ -1,7 +1,6 @@
 package org.bandeng.ticket;
 
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
 /** How a ticket ended: three ends that are never mixed. */
 public enum Resolution {
@@ -15,9 +14,5 @@ public enum Resolution {
     /** The name in the database, in notices and message keys. */
     public String code() {
         return name().toLowerCase(Locale.ROOT);
-    }
-
-    static @Nullable Resolution of(@Nullable String code) {
-        return code == null ? null : valueOf(code.toUpperCase(Locale.ROOT));
     }
 }

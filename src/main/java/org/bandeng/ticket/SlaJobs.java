@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.time.Instant;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.data.DueJob;
-import org.bandeng.data.Rows;
 import org.bandeng.live.ChangeFeed;
 import org.bandeng.ticket.routing.RoutingRules;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +61,6 @@ public class SlaJobs {
     public Mono<Void> run() {
         return Mono.defer(() -> tickets.withTimeUp(
                                 ticketService.now(), failed.asMap().keySet(), AT_ONCE)
-                        .transform(Rows::readAll)
                         .concatMap(number -> ring(number).onErrorResume(problem -> {
                             LOG.warn("What is due for ticket {} could not be done, trying again", number, problem);
                             failed.put(number, true);

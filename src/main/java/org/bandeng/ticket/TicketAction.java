@@ -139,8 +139,4 @@ public enum TicketAction {
     public String code() {
         return name().toLowerCase(Locale.ROOT);
     }
-
-    static TicketAction ofCode(String code) {
-        return valueOf(code.toUpperCase(Locale.ROOT));
-    }
 }

@@ -37,8 +37,4 @@ public enum TicketStatus {
     public String code() {
         return stored().replace('_', '-');
     }
-
-    static TicketStatus ofStored(String stored) {
-        return valueOf(stored.toUpperCase(Locale.ROOT));
-    }
 }

@@ -1,13 +1,12 @@
 package org.bandeng.ticket;
 
-import io.r2dbc.spi.Readable;
 import java.time.Instant;
-import java.util.Locale;
 import java.util.Optional;
 import org.bandeng.community.StaffId;
+import org.bandeng.data.Sql;
+import org.bandeng.data.SqlParameters;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Flux;
@@ -20,24 +19,20 @@ public class TicketTasks implements TicketListener {
     private static final String SELECT =
             "select id, ticket_id, kind, title, office, assignee_id, not_by, due_at, done_at, done_by, result from ticket_task ";
 
-    private final DatabaseClient database;
+    private final Sql sql;
     private final ObjectProvider<TicketService> ticketService;
     private final TransactionalOperator transaction;
 
     /** @param ticketService looked up late, because the desk in turn tells this listener */
-    TicketTasks(
-            DatabaseClient database, ObjectProvider<TicketService> ticketService, TransactionalOperator transaction) {
-        this.database = database;
+    TicketTasks(Sql sql, ObjectProvider<TicketService> ticketService, TransactionalOperator transaction) {
+        this.sql = sql;
         this.ticketService = ticketService;
         this.transaction = transaction;
     }
 
     /** The tasks of a ticket, oldest first. */
     public Flux<TicketTask> of(TicketId ticket) {
-        return database.sql(SELECT + "where ticket_id = :ticket order by id")
-                .bind("ticket", ticket.value())
-                .map(TicketTasks::task)
-                .all();
+        return sql.query(TicketTask.class, SELECT + "where ticket_id = $1 order by id", ticket);
     }
 
     /**
@@ -70,24 +65,16 @@ public class TicketTasks implements TicketListener {
      * @return the ticket; empty if there is no such open task of it, or the person must not be the one who does it
      */
     public Mono<Ticket> finish(TicketNumber number, long task, String result, StaffId staff) {
-        return transaction.transactional(database.sql("""
-                        update ticket_task t set done_at = :now, done_by = :staff, result = :result from ticket k
-                        where k.id = t.ticket_id and k.number = :number and t.id = :task and t.done_at is null
-                          and t.not_by is distinct from :staff
-                        returning t.kind, t.title""")
-                .bind("now", ticketService.getObject().now())
-                .bind("staff", staff.value())
-                .bind("result", result)
-                .bind("number", number.value())
-                .bind("task", task)
-                .map(row -> row.get("kind", String.class).equals(TicketTask.Kind.CALL_BACK.code())
+        return transaction.transactional(sql.queryFirst(
+                        TicketTask.class, """
+                        update ticket_task t set done_at = $1, done_by = $2, result = $3 from ticket k
+                        where k.id = t.ticket_id and k.number = $4 and t.id = $5 and t.done_at is null
+                          and t.not_by is distinct from $2
+                        returning t.*""", ticketService.getObject().now(), staff, result, number, task)
+                .map(done -> done.kind() == TicketTask.Kind.CALL_BACK
                         ? TicketCommand.of(TicketAction.CALL_BACK, Actor.staff(staff), result)
                                 .inPrivate()
-                        : TicketCommand.of(
-                                TicketAction.FINISH_TASK,
-                                Actor.staff(staff),
-                                row.get("title", String.class) + "：" + result))
-                .one()
+                        : TicketCommand.of(TicketAction.FINISH_TASK, Actor.staff(staff), done.title() + "：" + result))
                 .flatMap(command -> ticketService.getObject().change(number, command)));
     }
 
@@ -95,16 +82,13 @@ public class TicketTasks implements TicketListener {
     @Override
     public Mono<Void> onEvent(Ticket ticket, TicketEvent event) {
         if (event.action() == TicketAction.MERGE && ticket.mergedInto() != null) {
-            return database.sql(
-                            "update ticket_task set ticket_id = :into where ticket_id = :ticket and done_at is null")
-                    .bind("into", ticket.mergedInto().value())
-                    .bind("ticket", ticket.id().value())
-                    .then();
+            return sql.execute(
+                    "update ticket_task set ticket_id = $1 where ticket_id = $2 and done_at is null",
+                    ticket.mergedInto(),
+                    ticket.id());
         }
         if (event.action() == TicketAction.WITHDRAW) {
-            return database.sql("delete from ticket_task where ticket_id = :ticket and done_at is null")
-                    .bind("ticket", ticket.id().value())
-                    .then();
+            return sql.execute("delete from ticket_task where ticket_id = $1 and done_at is null", ticket.id());
         }
         boolean discontent = event.action() == TicketAction.REOPEN
                 && (event.cause() == ChangeReason.LOW_MARK || event.cause() == ChangeReason.NOT_FIXED);
@@ -125,13 +109,9 @@ public class TicketTasks implements TicketListener {
 
     /** Who resolved it last. */
     private Mono<StaffId> handler(Ticket ticket) {
-        return database.sql("""
-                        select staff_id from ticket_event where ticket_id = :ticket and type = 'resolve' and staff_id is not null
-                        order by version desc limit 1""")
-                .bind("ticket", ticket.id().value())
-                .mapValue(Long.class)
-                .one()
-                .map(StaffId::new);
+        return sql.queryFirst(StaffId.class, """
+                        select staff_id from ticket_event where ticket_id = $1 and type = 'resolve' and staff_id is not null
+                        order by version desc limit 1""", ticket.id());
     }
 
     private Mono<Void> insert(
@@ -142,40 +122,21 @@ public class TicketTasks implements TicketListener {
             @Nullable StaffId assignee,
             @Nullable StaffId notBy,
             Instant due) {
-        return database.sql("""
+        return sql.execute(
+                """
                         insert into ticket_task (ticket_id, kind, title, office, assignee_id, not_by, created_at, due_at)
                         select :ticket::bigint, :kind, :title, :office, :assignee::bigint, :notBy::bigint, :now::timestamptz,
                             :due::timestamptz
                         where :kind = 'part' or not exists (
-                            select 1 from ticket_task where ticket_id = :ticket and kind = :kind and done_at is null)""")
-                .bind("ticket", ticket.id().value())
-                .bind("kind", kind.code())
-                .bind("title", title)
-                .bind("office", office)
-                .bind("assignee", TicketRows.bigint(assignee, StaffId::value))
-                .bind("notBy", TicketRows.bigint(notBy, StaffId::value))
-                .bind("now", ticket.updatedAt())
-                .bind("due", due)
-                .then();
-    }
-
-    private static TicketTask task(Readable row) {
-        return new TicketTask(
-                row.get("id", Long.class),
-                new TicketId(row.get("ticket_id", Long.class)),
-                TicketTask.Kind.valueOf(
-                        row.get("kind", String.class).toUpperCase(Locale.ROOT).replace('-', '_')),
-                row.get("title", String.class),
-                row.get("office", String.class),
-                staff(row.get("assignee_id", Long.class)),
-                staff(row.get("not_by", Long.class)),
-                row.get("due_at", Instant.class),
-                row.get("done_at", Instant.class),
-                staff(row.get("done_by", Long.class)),
-                row.get("result", String.class));
-    }
-
-    private static @Nullable StaffId staff(@Nullable Long id) {
-        return id == null ? null : new StaffId(id);
+                            select 1 from ticket_task where ticket_id = :ticket and kind = :kind and done_at is null)""",
+                new SqlParameters()
+                        .with("ticket", ticket.id())
+                        .with("kind", kind.code())
+                        .with("title", title)
+                        .with("office", office)
+                        .with("assignee", assignee)
+                        .with("notBy", notBy)
+                        .with("now", ticket.updatedAt())
+                        .with("due", due));
     }
 }

@@ -22,7 +22,6 @@ import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.data.JobHandler;
 import org.bandeng.data.JobScheduler;
-import org.bandeng.data.Rows;
 import org.bandeng.dialog.Script;
 import org.bandeng.notification.ChatQuestion;
 import org.bandeng.notification.Notice;
@@ -120,9 +119,7 @@ public class MeetingService implements JobHandler {
     }
     /** Returns everybody who can be given a measure and would hear of it. */
     public Flux<StaffMember> assignees() {
-        return staff.present()
-                .filter(member -> member.canBeTold() && member.role() != StaffMember.Role.VIEWER)
-                .transform(Rows::readAll);
+        return staff.present().filter(member -> member.canBeTold() && member.role() != StaffMember.Role.VIEWER);
     }
     /** Names come first. A role stands for its nearest holder, and 物业 for 物业维修. */
     private Mono<Map<String, StaffMember>> people(Topic topic) {

@@ -6,7 +6,6 @@ import java.util.Optional;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
-import org.bandeng.data.Rows;
 import org.bandeng.data.Sql;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.issue.Issue;
@@ -53,7 +52,6 @@ class TopicSuggestionJob {
                 .filter(hot -> hot.tickets() > 0)
                 .flatMap(hot -> places.directory().flatMap(directory -> issues.hottest(HOTTEST)
                         .filter(issue -> isHot(issue, hot))
-                        .transform(Rows::readAll)
                         .concatMap(issue -> suggest(
                                 issue, notices.forums().forum(hot.forum()).orElseThrow(), directory))
                         .then()));

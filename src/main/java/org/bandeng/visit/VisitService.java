@@ -15,7 +15,6 @@ import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.data.JobHandler;
 import org.bandeng.data.JobScheduler;
-import org.bandeng.data.Rows;
 import org.bandeng.notification.ChatQuestion;
 import org.bandeng.notification.Notice;
 import org.bandeng.notification.NotificationService;
@@ -178,7 +177,6 @@ public class VisitService implements JobHandler {
     private Mono<Void> tellDispatchers(Recipient recipient, Visit visit) {
         return names(colleagues(recipient))
                 .flatMapMany(names -> staff.atDeskAndInWeChat()
-                        .transform(Rows::readAll)
                         .filter(member -> member.role().isAtLeast(StaffMember.Role.DISPATCHER))
                         .map(StaffMember::id)
                         .filter(id -> !id.equals(recipient.stewardId()) && !id.equals(recipient.coordinatorId()))

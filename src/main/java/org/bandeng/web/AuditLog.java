@@ -1,17 +1,17 @@
 package org.bandeng.web;
 
-import io.r2dbc.spi.Readable;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.bandeng.community.StaffId;
+import org.bandeng.data.Sql;
+import org.bandeng.data.SqlParameters;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Value;
-import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Repository;
 import org.springframework.web.server.ServerWebExchange;
@@ -32,12 +32,12 @@ public class AuditLog {
     /** A page that is opened again, or loads itself again, within that time is the same reading. */
     private static final Duration ONE_READING = Duration.ofMinutes(10);
 
-    private final DatabaseClient database;
+    private final Sql sql;
     private final Clock clock;
     private final Duration kept;
 
-    AuditLog(DatabaseClient database, Clock clock, @Value("${bandeng.audit.kept}") Duration kept) {
-        this.database = database;
+    AuditLog(Sql sql, Clock clock, @Value("${bandeng.audit.kept}") Duration kept) {
+        this.sql = sql;
         this.clock = clock;
         this.kept = kept;
     }
@@ -83,10 +83,6 @@ public class AuditLog {
                     || this == READ_MEDIUM
                     || this == READ_CARE
                     || this == EXPORT;
-        }
-
-        static Action ofCode(String code) {
-            return valueOf(code.toUpperCase(Locale.ROOT).replace('-', '_'));
         }
     }
 
@@ -137,19 +133,20 @@ public class AuditLog {
      * file is taken out without a line.
      */
     Mono<Void> record(Action action, @Nullable StaffUser user, String subject, String detail, String address) {
-        return database.sql("""
+        return sql.execute(
+                        """
                         insert into audit_entry (at, staff_id, action, subject, detail, address)
                         select :now, nullif(:staff, 0), :action, :subject, :detail, :address
                         where (:action not like 'read-%' and :action <> 'refused') or not exists (
-                            select 1 from audit_entry where staff_id = :staff and action = :action and subject = :subject and at > :since)""")
-                .bind("now", Instant.now(clock))
-                .bind("since", Instant.now(clock).minus(ONE_READING))
-                .bind("staff", user == null ? 0L : user.id().value())
-                .bind("action", action.code())
-                .bind("subject", cut(subject))
-                .bind("detail", cut(detail))
-                .bind("address", address)
-                .then()
+                            select 1 from audit_entry where staff_id = :staff and action = :action and subject = :subject and at > :since)""",
+                        new SqlParameters()
+                                .with("now", clock.instant())
+                                .with("since", clock.instant().minus(ONE_READING))
+                                .with("staff", user == null ? 0L : user.id().value())
+                                .with("action", action.code())
+                                .with("subject", cut(subject))
+                                .with("detail", cut(detail))
+                                .with("address", address))
                 .onErrorResume(problem -> {
                     LOG.error("Not in the audit log: {} {} by {}", action, subject, user, problem);
                     return action == Action.EXPORT ? Mono.error(problem) : Mono.empty();
@@ -170,45 +167,22 @@ public class AuditLog {
      * @param before only those older than that entry; 0: from the latest on
      */
     public Flux<Entry> latest(long staff, @Nullable Action action, long before, int limit) {
-        return database.sql("""
+        return sql.query(Entry.class, """
                         select id, at, staff_id, action, subject, detail, address from audit_entry
-                        where (:staff = 0 or staff_id = :staff) and (:action = '' or action = :action)
-                          and (:before = 0 or id < :before)
-                        order by id desc limit :limit""")
-                .bind("staff", staff)
-                .bind("action", action == null ? "" : action.code())
-                .bind("before", before)
-                .bind("limit", limit)
-                .map(row -> entry(row))
-                .all();
+                        where ($1 = 0 or staff_id = $1) and ($2 = '' or action = $2)
+                          and ($3 = 0 or id < $3)
+                        order by id desc limit $4""", staff, action == null ? "" : action.code(), before, limit);
     }
 
     /** Changes of somebody's password, and ends of their second factor, whoever did it; the latest first. */
     public Flux<Entry> credentialChanges(StaffId staff, Instant since) {
-        return database.sql("""
+        return sql.query(
+                Entry.class, """
                         select id, at, staff_id, action, subject, detail, address from audit_entry
-                        where at >= :since and detail not like 'refused: %' and (
-                            action = 'staff' and subject in (:password, :factor)
-                            or action = 'account' and staff_id = :staff and subject in ('', 'second-factor/end'))
-                        order by id desc""")
-                .bind("since", since)
-                .bind("password", staff.value() + "/password")
-                .bind("factor", staff.value() + "/second-factor/end")
-                .bind("staff", staff.value())
-                .map(row -> entry(row))
-                .all();
-    }
-
-    private static Entry entry(Readable row) {
-        Long who = row.get("staff_id", Long.class);
-        return new Entry(
-                row.get("id", Long.class),
-                row.get("at", Instant.class),
-                who == null ? null : new StaffId(who),
-                Action.ofCode(row.get("action", String.class)),
-                row.get("subject", String.class),
-                row.get("detail", String.class),
-                row.get("address", String.class));
+                        where at >= $1 and detail not like 'refused: %' and (
+                            action = 'staff' and subject in ($2, $3)
+                            or action = 'account' and staff_id = $4 and subject in ('', 'second-factor/end'))
+                        order by id desc""", since, staff.value() + "/password", staff.value() + "/second-factor/end", staff);
     }
 
     /** For how long entries are kept. */
@@ -227,9 +201,8 @@ public class AuditLog {
     /** Deletes what is older than it has to be kept. */
     @Scheduled(fixedDelay = 6, initialDelay = 1, timeUnit = java.util.concurrent.TimeUnit.HOURS)
     Mono<Void> forget() {
-        return Mono.defer(() -> database.sql("delete from audit_entry where at < :since")
-                        .bind("since", Instant.now(clock).minus(kept))
-                        .then())
+        return Mono.defer(() -> sql.execute(
+                        "delete from audit_entry where at < $1", clock.instant().minus(kept)))
                 .onErrorResume(problem -> {
                     LOG.warn("Old entries of the audit log could not be deleted", problem);
                     return Mono.empty();

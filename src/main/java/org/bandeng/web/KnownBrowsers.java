@@ -1,9 +1,8 @@
 package org.bandeng.web;
 
-import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.Locale;
+import org.bandeng.data.RandomCodes;
 import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
 import org.springframework.http.HttpCookie;
 import org.springframework.http.ResponseCookie;
@@ -18,7 +17,6 @@ class KnownBrowsers {
     static final String COOKIE = "known-browser";
 
     private static final Duration REMEMBERED = Duration.ofDays(180);
-    private static final SecureRandom RANDOM = new SecureRandom();
     private static final int BYTES = 16;
 
     private final ReactiveStringRedisTemplate redis;
@@ -61,9 +59,7 @@ class KnownBrowsers {
     }
 
     private static String newId() {
-        byte[] id = new byte[BYTES];
-        RANDOM.nextBytes(id);
-        return HexFormat.of().formatHex(id);
+        return RandomCodes.hex(BYTES);
     }
 
     private static String key(String id) {

@@ -4,7 +4,6 @@ import com.eatthepath.otp.TimeBasedOneTimePasswordGenerator;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.security.InvalidKeyException;
-import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Locale;
@@ -12,6 +11,7 @@ import java.util.Optional;
 import javax.crypto.spec.SecretKeySpec;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffRepository;
+import org.bandeng.data.RandomCodes;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
@@ -42,9 +42,7 @@ public class SecondFactor {
 
     /** A new key. */
     public byte[] key() {
-        byte[] key = new byte[KEY_LENGTH];
-        new SecureRandom().nextBytes(key);
-        return key;
+        return RandomCodes.bytes(KEY_LENGTH);
     }
 
     /** Whether a code is right now. */

@@ -1,7 +1,7 @@
 package org.bandeng.wechat;
 
 import java.time.Instant;
-import org.springframework.r2dbc.core.DatabaseClient;
+import org.bandeng.data.Sql;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -10,10 +10,10 @@ import reactor.core.publisher.Mono;
 @Repository
 public class AccountEvents {
 
-    private final DatabaseClient database;
+    private final Sql sql;
 
-    AccountEvents(DatabaseClient database) {
-        this.database = database;
+    AccountEvents(Sql sql) {
+        this.sql = sql;
     }
 
     /** @param kind WeChat's name of the event */
@@ -21,21 +21,13 @@ public class AccountEvents {
 
     /** Latest first. */
     public Flux<AccountEvent> latest(int limit) {
-        return database.sql("select kind, detail, at from account_event order by id desc limit :limit")
-                .bind("limit", limit)
-                .map(row -> new AccountEvent(
-                        row.get("kind", String.class), row.get("detail", String.class), row.get("at", Instant.class)))
-                .all();
+        return sql.query(
+                AccountEvent.class, "select kind, detail, at from account_event order by id desc limit $1", limit);
     }
 
     Mono<Void> keep(String key, AccountEvent event) {
-        return database.sql("""
-                        insert into account_event (dedup_key, kind, detail, at) values (:key, :kind, :detail, :at)
-                        on conflict (dedup_key) do nothing""")
-                .bind("key", key)
-                .bind("kind", event.kind())
-                .bind("detail", event.detail())
-                .bind("at", event.at())
-                .then();
+        return sql.execute("""
+                        insert into account_event (dedup_key, kind, detail, at) values ($1, $2, $3, $4)
+                        on conflict (dedup_key) do nothing""", key, event.kind(), event.detail(), event.at());
     }
 }

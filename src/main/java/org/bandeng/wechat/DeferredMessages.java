@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.time.Instant;
 import org.bandeng.conversation.DeferredProcessing;
 import org.bandeng.data.PersonalDataStore;
+import org.bandeng.data.Sql;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -23,11 +23,11 @@ class DeferredMessages implements PersonalDataStore {
 
     private static final int MAX_ATTEMPTS = 20;
 
-    private final DatabaseClient database;
+    private final Sql sql;
     private final Clock clock;
 
-    DeferredMessages(DatabaseClient database, Clock clock) {
-        this.database = database;
+    DeferredMessages(Sql sql, Clock clock) {
+        this.sql = sql;
         this.clock = clock;
     }
 
@@ -39,21 +39,14 @@ class DeferredMessages implements PersonalDataStore {
         return new DeferredProcessing() {
             @Override
             public Mono<Void> keep() {
-                return database.sql("""
-                                insert into late_message (dedup_key, body, call, received_at) values (:key, :body, :call, :now)
-                                on conflict (dedup_key) do nothing""")
-                        .bind("key", late.key)
-                        .bind("body", late.body.replace('\0', '\uFFFD'))
-                        .bind("call", late.call)
-                        .bind("now", Instant.now(clock))
-                        .then();
+                return sql.execute("""
+                                insert into late_message (dedup_key, body, call, received_at) values ($1, $2, $3, $4)
+                                on conflict (dedup_key) do nothing""", late.key, late.body.replace('\0', '\uFFFD'), late.call, clock.instant());
             }
 
             @Override
             public Mono<Void> taken() {
-                return database.sql("delete from late_message where dedup_key = :key")
-                        .bind("key", late.key)
-                        .then()
+                return sql.execute("delete from late_message where dedup_key = $1", late.key)
                         .onErrorResume(problem -> {
                             LOG.warn("A late message is done but still kept, it will be looked at again", problem);
                             return Mono.empty();
@@ -65,26 +58,17 @@ class DeferredMessages implements PersonalDataStore {
     /** Those that a program left behind, each for one instance alone. */
     Flux<Late> leftBehind() {
         Instant now = Instant.now(clock);
-        return database.sql("""
-                        update late_message set attempts = attempts + 1, received_at = :now where dedup_key in (
-                            select dedup_key from late_message where received_at < :since and attempts < :max
+        return sql.query(Late.class, """
+                        update late_message set attempts = attempts + 1, received_at = $1 where dedup_key in (
+                            select dedup_key from late_message where received_at < $2 and attempts < $3
                             order by received_at limit 10 for update skip locked)
-                        returning dedup_key, body, call""")
-                .bind("now", now)
-                .bind("since", now.minus(LEFT_BEHIND))
-                .bind("max", MAX_ATTEMPTS)
-                .map(row -> new Late(
-                        row.get("dedup_key", String.class),
-                        row.get("body", String.class),
-                        row.get("call", String.class)))
-                .all();
+                        returning dedup_key as key, body, call""", now, now.minus(LEFT_BEHIND), MAX_ATTEMPTS);
     }
 
     @Override
     public Mono<Void> erase(long resident) {
-        return database.sql(
-                        "delete from late_message where dedup_key like (select '%|' || open_id || '|%' from resident where id = :id)")
-                .bind("id", resident)
-                .then();
+        return sql.execute(
+                "delete from late_message where dedup_key like (select '%|' || open_id || '|%' from resident where id = $1)",
+                resident);
     }
 }

@@ -4,12 +4,12 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
-import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Base64;
 import javax.crypto.Cipher;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
+import org.bandeng.data.RandomCodes;
 
 /**
  * The cipher of the safe mode: AES-256-CBC over 16 random bytes, the length in 4 bytes, the message and the app id, padded
@@ -20,7 +20,6 @@ public final class MessageCrypto {
     private static final int BLOCK = 32;
     private static final int RANDOM = 16;
     private static final int LENGTH = 4;
-    private static final SecureRandom CHANCE = new SecureRandom();
 
     private final byte[] key;
     private final byte[] appId;
@@ -41,16 +40,12 @@ public final class MessageCrypto {
 
     /** A fresh random key in the console's form, for a sandbox. */
     public static String randomKey() {
-        byte[] bytes = new byte[32];
-        CHANCE.nextBytes(bytes);
-        return Base64.getEncoder().withoutPadding().encodeToString(bytes);
+        return Base64.getEncoder().withoutPadding().encodeToString(RandomCodes.bytes(32));
     }
 
     /** The message in base64, different each time. */
     public String encrypt(String message) {
-        byte[] random = new byte[RANDOM];
-        CHANCE.nextBytes(random);
-        return encrypt(message, random);
+        return encrypt(message, RandomCodes.bytes(RANDOM));
     }
 
     String encrypt(String message, byte[] random) {

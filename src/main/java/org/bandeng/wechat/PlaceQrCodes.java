@@ -1,15 +1,13 @@
 package org.bandeng.wechat;
 
 import java.time.Clock;
-import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.PlaceRepository;
-import org.springframework.r2dbc.core.DatabaseClient;
+import org.bandeng.data.Sql;
 import org.springframework.stereotype.Service;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -18,13 +16,13 @@ import reactor.core.publisher.Mono;
 @Service
 public class PlaceQrCodes {
 
-    private final DatabaseClient database;
+    private final Sql sql;
     private final PlaceRepository places;
     private final WeChatApi api;
     private final Clock clock;
 
-    PlaceQrCodes(DatabaseClient database, PlaceRepository places, WeChatApi api, Clock clock) {
-        this.database = database;
+    PlaceQrCodes(Sql sql, PlaceRepository places, WeChatApi api, Clock clock) {
+        this.sql = sql;
         this.places = places;
         this.api = api;
         this.clock = clock;
@@ -39,11 +37,10 @@ public class PlaceQrCodes {
 
     /** What the picture of each code must contain, by place. */
     public Mono<Map<PlaceId, String>> all() {
-        return database.sql("select place_id, url from place_qr")
-                .map(row -> Map.entry(new PlaceId(row.get("place_id", Long.class)), row.get("url", String.class)))
-                .all()
-                .collectMap(Map.Entry::getKey, Map.Entry::getValue, HashMap::new);
+        return sql.query(Code.class, "select place_id, url from place_qr").collectMap(Code::place, Code::url);
     }
+
+    private record Code(PlaceId place, String url) {}
 
     /**
      * Makes the codes that are still missing, one after the other. What was made before a problem is kept.
@@ -58,14 +55,10 @@ public class PlaceQrCodes {
     }
 
     private Mono<PlaceId> make(Place place) {
-        return api.createQrCode(place.id().scene()).flatMap(code -> database.sql("""
-                        insert into place_qr (place_id, ticket, url, created_at) values (:place, :ticket, :url, :now)
-                        on conflict (place_id) do nothing""")
-                .bind("place", place.id().value())
-                .bind("ticket", code.ticket())
-                .bind("url", code.url())
-                .bind("now", Instant.now(clock))
-                .then()
-                .thenReturn(place.id()));
+        return api.createQrCode(place.id().scene())
+                .flatMap(code -> sql.execute("""
+                        insert into place_qr (place_id, ticket, url, created_at) values ($1, $2, $3, $4)
+                        on conflict (place_id) do nothing""", place.id(), code.ticket(), code.url(), clock.instant())
+                        .thenReturn(place.id()));
     }
 }

@@ -9,7 +9,6 @@ import org.bandeng.conversation.ConversationService;
 import org.bandeng.conversation.DeferredProcessing;
 import org.bandeng.conversation.InboundMessage;
 import org.bandeng.conversation.Reply;
-import org.bandeng.data.Rows;
 import org.bandeng.notification.MessagingWindow;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -106,14 +105,10 @@ class WebhookMessageHandler {
     /** Takes up what a program that died had answered with "success" but not done; the answers go by push. */
     @Scheduled(fixedDelay = 15_000, initialDelay = 5_000)
     Mono<Void> takeLeftBehind() {
-        return Mono.defer(() -> late.leftBehind()
-                        .transform(Rows::readAll)
-                        .concatMap(this::again)
-                        .then())
-                .onErrorResume(problem -> {
-                    LOG.warn("Late messages could not be looked after, trying again", problem);
-                    return Mono.empty();
-                });
+        return Mono.defer(() -> late.leftBehind().concatMap(this::again).then()).onErrorResume(problem -> {
+            LOG.warn("Late messages could not be looked after, trying again", problem);
+            return Mono.empty();
+        });
     }
 
     private Mono<Void> again(DeferredMessages.Late left) {

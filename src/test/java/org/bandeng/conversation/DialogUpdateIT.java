@@ -6,19 +6,19 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.bandeng.conversation.release.DialogUpdate;
+import org.bandeng.data.Sql;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.support.House;
 import org.bandeng.support.TestProgram;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.r2dbc.core.DatabaseClient;
 
 /** A new version of the program comes to an office that has changed some scripts and left others alone. */
 class DialogUpdateIT {
 
     private final TestProgram program = House.program();
-    private final DatabaseClient database = program.bean(DatabaseClient.class);
+    private final Sql database = program.bean(Sql.class);
 
     @TempDir
     private Path folder;
@@ -43,7 +43,7 @@ class DialogUpdateIT {
     }
 
     private void run(String sql) {
-        database.sql(sql).then().block();
+        database.execute(sql).block();
     }
 
     @Test

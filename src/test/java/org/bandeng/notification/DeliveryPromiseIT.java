@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.stream.LongStream;
 import org.bandeng.community.ResidentId;
+import org.bandeng.data.Sql;
 import org.bandeng.live.ChangeFeed;
 import org.bandeng.support.House;
 import org.bandeng.support.MutableClock;
@@ -74,13 +75,13 @@ class DeliveryPromiseIT {
             this.platform = new ModelPlatform(chance, clock);
             DatabaseClient database = program.bean(DatabaseClient.class);
             TransactionalOperator transaction = program.bean(TransactionalOperator.class);
-            this.messageQuota = new MessageQuota(database, clock);
-            this.outbox = new Outbox(database, program.bean(JsonMapper.class), clock);
+            this.messageQuota = new MessageQuota(program.bean(Sql.class), clock);
+            this.outbox = new Outbox(program.bean(Sql.class), program.bean(JsonMapper.class), clock);
             this.relay = new OutboxRelay(
                     outbox,
-                    new Attempts(database, outbox, messageQuota, transaction, clock),
+                    new Attempts(program.bean(Sql.class), outbox, messageQuota, transaction, clock),
                     messageQuota,
-                    new HomeVisitTasks(database, clock),
+                    new HomeVisitTasks(program.bean(Sql.class), clock),
                     Story::ways,
                     platform,
                     program.bean(ChangeFeed.class),

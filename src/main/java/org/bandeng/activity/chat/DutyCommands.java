@@ -24,7 +24,6 @@ import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.command.ChatCommand;
 import org.bandeng.conversation.command.ChatCommand.Arguments;
 import org.bandeng.conversation.command.ChatFeature;
-import org.bandeng.data.Rows;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.nlu.PersonalData;
 import org.bandeng.notification.ChatQuestion;
@@ -190,7 +189,6 @@ class DutyCommands implements ChatFeature {
 
     private Mono<Notice> leave(Arguments arguments, MessageContext context) {
         return own(context)
-                .transform(Rows::readAll)
                 .concatMap(duty -> activities
                         .signUps(duty.id(), context.sender())
                         .concatMap(own -> service.leave(duty, own).then(activityService.cancel(duty.id(), own.id())))

@@ -25,7 +25,6 @@ import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
-import org.bandeng.data.Rows;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.topic.Topic;
 import org.bandeng.topic.TopicRepository;
@@ -106,7 +105,7 @@ class ActivityListController implements TicketPanel {
     }
 
     private Flux<StaffMember> contractors() {
-        return staff.present().filter(member -> member.weChat() != null).transform(Rows::readAll);
+        return staff.present().filter(member -> member.weChat() != null);
     }
 
     private Activity draft(Form form) {

@@ -12,7 +12,6 @@ import org.bandeng.dialog.Result;
 import org.bandeng.dialog.json.DialogJson;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
@@ -29,12 +28,10 @@ public class DialogHistory {
     /** For how long they are kept: twice what pages look back. */
     public static final Duration KEPT = Duration.ofDays(60);
 
-    private final DatabaseClient database;
     private final Clock clock;
     private final Sql sql;
 
-    DialogHistory(DatabaseClient database, Clock clock, Sql sql) {
-        this.database = database;
+    DialogHistory(Clock clock, Sql sql) {
         this.clock = clock;
         this.sql = sql;
     }
@@ -60,9 +57,8 @@ public class DialogHistory {
     /** What is older tells nobody anything any more, and is forgotten. */
     @Scheduled(fixedDelay = 6 * 60 * 60 * 1_000L, initialDelay = 60_000)
     Mono<Void> forgetOld() {
-        return database.sql("delete from dialog_turn where at < :until")
-                .bind("until", Instant.now(clock).minus(KEPT))
-                .then()
+        return sql.execute(
+                        "delete from dialog_turn where at < $1", clock.instant().minus(KEPT))
                 .onErrorResume(problem -> {
                     LOG.warn("Old turns could not be forgotten yet, trying again", problem);
                     return Mono.empty();
@@ -71,28 +67,21 @@ public class DialogHistory {
 
     /** The turns since some moment, each resident's together and in order; the latest residents first, {@code limit} of them. */
     public Flux<Turn> since(Instant since, int limit) {
-        return database.sql("""
+        return sql.query(Row.class, """
                         select t.* from dialog_turn t join (
-                            select resident_id, max(id) as latest from dialog_turn where at >= :since
-                            group by resident_id order by latest desc limit :limit) r on r.resident_id = t.resident_id
-                        where t.at >= :since order by r.latest desc, t.id""")
-                .bind("since", since)
-                .bind("limit", limit)
-                .map(DialogHistory::row)
-                .all()
+                            select resident_id, max(id) as latest from dialog_turn where at >= $1
+                            group by resident_id order by latest desc limit $2) r on r.resident_id = t.resident_id
+                        where t.at >= $1 order by r.latest desc, t.id""", since, limit)
                 .publishOn(Schedulers.boundedElastic())
                 .flatMapSequential(row -> Mono.justOrEmpty(turn(row)));
     }
 
     /** The turns of the resident's last conversation, in order. */
     public Flux<Turn> lastOf(String openId) {
-        return database.sql("""
+        return sql.query(Row.class, """
                         select t.* from dialog_turn t join resident r on r.id = t.resident_id
-                        where r.open_id = :open_id and t.id >= (
-                            select max(id) from dialog_turn where resident_id = r.id and first) order by t.id""")
-                .bind("open_id", openId)
-                .map(DialogHistory::row)
-                .all()
+                        where r.open_id = $1 and t.id >= (
+                            select max(id) from dialog_turn where resident_id = r.id and first) order by t.id""", openId)
                 .publishOn(Schedulers.boundedElastic())
                 .flatMapSequential(row -> Mono.justOrEmpty(turn(row)));
     }
@@ -105,18 +94,6 @@ public class DialogHistory {
             String dialog,
             String trace,
             String state) {}
-
-    private static Row row(io.r2dbc.spi.Readable row) {
-        String[] deeds = row.get("deeds", String[].class);
-        return new Row(
-                row.get("resident_id", Long.class),
-                row.get("first", Boolean.class),
-                row.get("inputs", String.class),
-                deeds == null ? List.of() : List.of(deeds),
-                row.get("dialog", String.class),
-                row.get("trace", String.class),
-                row.get("state", String.class));
-    }
 
     /** Empty for a turn that was written in a form that is no longer read. */
     private static Optional<Turn> turn(Row row) {
@@ -170,24 +147,14 @@ public class DialogHistory {
 
     /** How many conversations ended in each dialog since some moment, and how: {@code done}, {@code person}, {@code cancelled}, {@code put-by}. */
     public Mono<Map<String, Map<String, Long>>> endings(Instant since) {
-        return database.sql("""
-                        select case when ending = 'done' or dialog_before = '' then dialog else dialog_before end as dialog, ending,
-                            count(*) as times
-                        from dialog_turn where at >= :since and ending <> '' group by 1, 2""")
-                .bind("since", since)
-                .map(row -> new Count(
-                        row.get("dialog", String.class),
-                        "",
-                        row.get("ending", String.class),
-                        row.get("times", Long.class)))
-                .all()
-                .collectMultimap(Count::dialog)
-                .map(all -> {
-                    Map<String, Map<String, Long>> byDialog = new java.util.HashMap<>();
-                    all.forEach((dialog, counts) ->
-                            counts.forEach(count -> byDialog.computeIfAbsent(dialog, key -> new java.util.HashMap<>())
-                                    .put(count.what(), count.times())));
-                    return byDialog;
-                });
+        return sql.query(Count.class, """
+                        select case when ending = 'done' or dialog_before = '' then dialog else dialog_before end as dialog, ending as what, '' as step, count(*) as times
+                        from dialog_turn where at >= $1 and ending <> '' group by 1, 2""", since).collectMultimap(Count::dialog).map(all -> {
+            Map<String, Map<String, Long>> byDialog = new java.util.HashMap<>();
+            all.forEach((dialog, counts) ->
+                    counts.forEach(count -> byDialog.computeIfAbsent(dialog, key -> new java.util.HashMap<>())
+                            .put(count.what(), count.times())));
+            return byDialog;
+        });
     }
 }

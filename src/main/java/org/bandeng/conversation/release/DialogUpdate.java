@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.bandeng.data.Sql;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.yaml.ProblemsException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Component;
 
 /**
@@ -29,10 +29,10 @@ public class DialogUpdate {
 
     private static final Logger LOG = LoggerFactory.getLogger(DialogUpdate.class);
 
-    private final DatabaseClient database;
+    private final Sql sql;
 
-    public DialogUpdate(DatabaseClient database) {
-        this.database = database;
+    public DialogUpdate(Sql sql) {
+        this.sql = sql;
     }
 
     /** The text of a file; both tell whether it ever came with the program. */
@@ -104,29 +104,24 @@ public class DialogUpdate {
     }
 
     private Set<Shipped> before() {
-        return Set.copyOf(database.sql("select file, revision from shipped_dialog")
-                .map(row -> new Shipped(row.get("file", String.class), row.get("revision", String.class)))
-                .all()
+        return Set.copyOf(sql.query(Shipped.class, "select file, revision from shipped_dialog")
                 .collect(Collectors.toSet())
                 .block());
     }
 
     /** Whoever published an old text again on a page has a reason. */
     private Set<String> publishedByStaff() {
-        return Set.copyOf(database.sql("""
+        return Set.copyOf(
+                sql.query(String.class, """
                         select file from dialog_version where staff_id is not null
-                          and id in (select max(id) from dialog_version group by file)""")
-                .mapValue(String.class)
-                .all()
-                .collect(Collectors.toSet())
-                .block());
+                          and id in (select max(id) from dialog_version group by file)""").collect(Collectors.toSet()).block());
     }
 
     private void remember(List<Shipped> shipped) {
-        database.sql("insert into shipped_dialog select * from unnest(:files, :revisions) on conflict do nothing")
-                .bind("files", shipped.stream().map(Shipped::file).toArray(String[]::new))
-                .bind("revisions", shipped.stream().map(Shipped::revision).toArray(String[]::new))
-                .then()
+        sql.execute(
+                        "insert into shipped_dialog select * from unnest($1, $2) on conflict do nothing",
+                        shipped.stream().map(Shipped::file).toArray(String[]::new),
+                        shipped.stream().map(Shipped::revision).toArray(String[]::new))
                 .block();
     }
 }

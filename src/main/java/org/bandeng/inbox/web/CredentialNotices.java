@@ -3,7 +3,6 @@ package org.bandeng.inbox.web;
 import java.time.Duration;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
-import org.bandeng.data.Rows;
 import org.bandeng.ui.Times;
 import org.bandeng.web.AuditLog;
 import org.bandeng.web.StaffUser;
@@ -39,7 +38,6 @@ class CredentialNotices {
     Mono<Void> fill(StaffUser user, Model model) {
         return audit.credentialChanges(user.id(), times.now().minus(SHOWN))
                 .take(MOST)
-                .transform(Rows::readAll)
                 .concatMap(entry ->
                         who(entry).map(who -> new Notice(entry.subject().endsWith("end"), times.show(entry.at()), who)))
                 .collectList()

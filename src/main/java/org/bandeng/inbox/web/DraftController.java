@@ -1,13 +1,12 @@
 package org.bandeng.inbox.web;
 
 import java.time.Clock;
-import java.time.Instant;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
+import org.bandeng.data.Sql;
 import org.bandeng.web.StaffUser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
-import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.security.core.annotation.AuthenticationPrincipal;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.ModelAttribute;
@@ -24,11 +23,11 @@ class DraftController {
     /** Longer than what can be sent: who must shorten it should not lose it. */
     private static final int LONGEST = 5_000;
 
-    private final DatabaseClient database;
+    private final Sql sql;
     private final Clock clock;
 
-    DraftController(DatabaseClient database, Clock clock) {
-        this.database = database;
+    DraftController(Sql sql, Clock clock) {
+        this.sql = sql;
         this.clock = clock;
     }
 
@@ -43,30 +42,23 @@ class DraftController {
         if (text.isBlank()) {
             return drop(user.id(), new ResidentId(id));
         }
-        return database.sql("""
-                        insert into reply_draft (staff_id, resident_id, content, at) values (:staff, :resident, :content, :now)
-                        on conflict (staff_id, resident_id) do update set content = excluded.content, at = excluded.at""")
-                .bind("staff", user.id().value())
-                .bind("resident", id)
-                .bind("content", text.length() > LONGEST ? text.substring(0, LONGEST) : text)
-                .bind("now", Instant.now(clock))
-                .then();
+        return sql.execute(
+                """
+                        insert into reply_draft (staff_id, resident_id, content, at) values ($1, $2, $3, $4)
+                        on conflict (staff_id, resident_id) do update set content = excluded.content, at = excluded.at""", user.id(), id, text.length() > LONGEST ? text.substring(0, LONGEST) : text, clock.instant());
     }
 
     /** What somebody had begun; empty: nothing. */
     Mono<String> of(StaffId staff, ResidentId resident) {
-        return database.sql("select content from reply_draft where staff_id = :staff and resident_id = :resident")
-                .bind("staff", staff.value())
-                .bind("resident", resident.value())
-                .mapValue(String.class)
-                .one();
+        return sql.queryFirst(
+                String.class,
+                "select content from reply_draft where staff_id = $1 and resident_id = $2",
+                staff,
+                resident);
     }
 
     /** It was sent. */
     Mono<Void> drop(StaffId staff, ResidentId resident) {
-        return database.sql("delete from reply_draft where staff_id = :staff and resident_id = :resident")
-                .bind("staff", staff.value())
-                .bind("resident", resident.value())
-                .then();
+        return sql.execute("delete from reply_draft where staff_id = $1 and resident_id = $2", staff, resident);
     }
 }

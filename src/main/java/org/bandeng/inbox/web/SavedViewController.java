@@ -1,9 +1,9 @@
 package org.bandeng.inbox.web;
 
 import org.bandeng.community.StaffId;
+import org.bandeng.data.Sql;
 import org.bandeng.web.StaffUser;
 import org.jspecify.annotations.Nullable;
-import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.security.core.annotation.AuthenticationPrincipal;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.ModelAttribute;
@@ -20,10 +20,10 @@ class SavedViewController {
     private static final int LONGEST_QUERY = 1_000;
     private static final int MOST = 100;
 
-    private final DatabaseClient database;
+    private final Sql sql;
 
-    SavedViewController(DatabaseClient database) {
-        this.database = database;
+    SavedViewController(Sql sql) {
+        this.sql = sql;
     }
 
     /**
@@ -38,12 +38,11 @@ class SavedViewController {
 
     /** All of somebody's, in the order in which they were saved. */
     Flux<SavedView> of(StaffId staff) {
-        return database.sql("select id, name, query from saved_view where staff_id = :staff order by id limit :most")
-                .bind("staff", staff.value())
-                .bind("most", MOST)
-                .map(row -> new SavedView(
-                        row.get("id", Long.class), row.get("name", String.class), row.get("query", String.class)))
-                .all();
+        return sql.query(
+                SavedView.class,
+                "select id, name, query from saved_view where staff_id = $1 order by id limit $2",
+                staff,
+                MOST);
     }
 
     /** Keeps the list that is shown; the same name again means the new one. */
@@ -56,23 +55,15 @@ class SavedViewController {
                 && query.length() <= LONGEST_QUERY
                 && (query.isEmpty() || query.startsWith("?"));
         return fits
-                ? database.sql("""
-                                insert into saved_view (staff_id, name, query) values (:staff, :name, :query)
-                                on conflict (staff_id, name) do update set query = excluded.query""")
-                        .bind("staff", user.id().value())
-                        .bind("name", name)
-                        .bind("query", query)
-                        .then()
-                        .thenReturn("redirect:/inbox" + query)
+                ? sql.execute("""
+                                insert into saved_view (staff_id, name, query) values ($1, $2, $3)
+                                on conflict (staff_id, name) do update set query = excluded.query""", user.id(), name, query).thenReturn("redirect:/inbox" + query)
                 : Mono.just("redirect:/inbox");
     }
 
     @PostMapping("/inbox/views/{id}/delete")
     Mono<String> delete(@AuthenticationPrincipal StaffUser user, @PathVariable long id) {
-        return database.sql("delete from saved_view where id = :id and staff_id = :staff")
-                .bind("id", id)
-                .bind("staff", user.id().value())
-                .then()
+        return sql.execute("delete from saved_view where id = $1 and staff_id = $2", id, user.id())
                 .thenReturn("redirect:/inbox");
     }
 }

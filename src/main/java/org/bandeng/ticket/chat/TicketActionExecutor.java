@@ -178,7 +178,7 @@ class TicketActionExecutor implements DialogActionExecutor {
     private Mono<Boolean> reachesStaff(Ticket ticket) {
         return transcript
                 .notificationsToStaff(ticket.id().value())
-                .concatMap(each -> relay.canReach(each.getKey(), each.getValue()))
+                .concatMap(each -> relay.canReach(each.resident(), each.notice()))
                 .reduce(false, Boolean::logicalOr);
     }
 

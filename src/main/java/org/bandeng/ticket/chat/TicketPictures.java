@@ -1,10 +1,10 @@
 package org.bandeng.ticket.chat;
 
 import org.bandeng.community.ResidentId;
+import org.bandeng.data.Sql;
 import org.bandeng.ticket.ResolutionPhotos;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketId;
-import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -13,39 +13,31 @@ import reactor.core.publisher.Mono;
 @Repository
 class TicketPictures implements ResolutionPhotos {
 
-    private final DatabaseClient database;
+    private final Sql sql;
 
-    TicketPictures(DatabaseClient database) {
-        this.database = database;
+    TicketPictures(Sql sql) {
+        this.sql = sql;
     }
 
     /** Staff sent it to the resident, or somebody who works on tickets sent it from their WeChat. */
     @Override
     public Mono<Boolean> isShown(Ticket ticket) {
-        return database.sql("""
+        return sql.queryFirst(Boolean.class, """
                         select exists (
                             select 1 from message m join media e on e.id = m.media_id
-                            where m.ticket_id = :ticket and e.kind in ('image', 'video') and e.status <> 'lost'
+                            where m.ticket_id = $1 and e.kind in ('image', 'video') and e.status <> 'lost'
                               and (m.author = 'staff' or m.direction = 'in' and exists (
                                   select 1 from staff s where s.resident_id = m.resident_id))
-                              and m.created_at >= (select max(at) from ticket_event where ticket_id = :ticket and type = 'accept'))""")
-                .bind("ticket", ticket.id().value())
-                .mapValue(Boolean.class)
-                .one();
+                              and m.created_at >= (select max(at) from ticket_event where ticket_id = $1 and type = 'accept'))""", ticket.id());
     }
 
     /** Residents' pictures of a ticket that somebody was not shown yet, the latest first. */
     Flux<Long> newFor(ResidentId who, TicketId ticket, int limit) {
-        return database.sql("""
+        return sql.query(Long.class, """
                         select e.id from message m join media e on e.id = m.media_id
-                        where m.ticket_id = :ticket and m.direction = 'in' and m.resident_id <> :who
+                        where m.ticket_id = $1 and m.direction = 'in' and m.resident_id <> $2
                           and e.kind = 'image' and e.status = 'stored'
-                          and not exists (select 1 from message shown where shown.resident_id = :who and shown.media_id = e.id)
-                        order by m.id desc limit :limit""")
-                .bind("ticket", ticket.value())
-                .bind("who", who.value())
-                .bind("limit", limit)
-                .mapValue(Long.class)
-                .all();
+                          and not exists (select 1 from message shown where shown.resident_id = $2 and shown.media_id = e.id)
+                        order by m.id desc limit $3""", ticket, who, limit);
     }
 }

@@ -1,6 +1,5 @@
 package org.bandeng.ticket.issue;
 
-import io.r2dbc.spi.Readable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bandeng.nlu.PersonalData;
@@ -17,10 +16,6 @@ record ComparedWords(String words, String summary) {
     private static final Pattern CHOSEN = Pattern.compile("^([^，：]{1,12})[，：].*", Pattern.DOTALL);
 
     private static final int LONGEST = 300;
-
-    static ComparedWords of(Readable ticket) {
-        return new ComparedWords(ticket.get("words", String.class), ticket.get("summary", String.class));
-    }
 
     /** What was chosen and what the resident began with, without what tells who it was. */
     String text() {

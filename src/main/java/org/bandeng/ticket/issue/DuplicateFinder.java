@@ -1,6 +1,5 @@
 package org.bandeng.ticket.issue;
 
-import io.r2dbc.spi.Readable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -9,7 +8,8 @@ import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.data.DueJob;
-import org.bandeng.data.Rows;
+import org.bandeng.data.Sql;
+import org.bandeng.data.SqlParameters;
 import org.bandeng.nlu.IncrementalClustering;
 import org.bandeng.nlu.TextVector;
 import org.bandeng.nlu.TextVectorizer;
@@ -20,7 +20,6 @@ import org.bandeng.ticket.TicketListener;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Flux;
@@ -51,14 +50,13 @@ class DuplicateFinder implements TicketListener {
               and not t.words_forgotten and t.opened_at between :since and :until and %s
             order by t.opened_at desc limit :limit""";
 
-    private final DatabaseClient database;
+    private final Sql sql;
     private final PlaceRepository places;
     private final Comparison comparison;
     private final TransactionalOperator transaction;
 
-    DuplicateFinder(
-            DatabaseClient database, PlaceRepository places, Comparison comparison, TransactionalOperator transaction) {
-        this.database = database;
+    DuplicateFinder(Sql sql, PlaceRepository places, Comparison comparison, TransactionalOperator transaction) {
+        this.sql = sql;
         this.places = places;
         this.comparison = comparison;
         this.transaction = transaction;
@@ -72,11 +70,7 @@ class DuplicateFinder implements TicketListener {
     @Override
     public Mono<Void> onEvent(Ticket ticket, TicketEvent event) {
         boolean other = event.action() == TicketAction.RECATEGORIZE || event.action() == TicketAction.RELOCATE;
-        return other
-                ? database.sql("update ticket set issue_id = null where id = :id")
-                        .bind("id", ticket.id().value())
-                        .then()
-                : Mono.empty();
+        return other ? sql.execute("update ticket set issue_id = null where id = $1", ticket.id()) : Mono.empty();
     }
 
     @DueJob
@@ -94,22 +88,10 @@ class DuplicateFinder implements TicketListener {
     }
 
     private Flux<Fresh> fresh() {
-        return database.sql(
-                        "select t.id, t.category, t.place_id, t.opened_at, t.words, t.summary from ticket t where t.issue_id is null and not t.words_forgotten order by t.id desc limit :limit")
-                .bind("limit", AT_ONCE)
-                .map(DuplicateFinder::row)
-                .all()
-                .transform(Rows::readAll);
-    }
-
-    private static Fresh row(Readable row) {
-        Long place = row.get("place_id", Long.class);
-        return new Fresh(
-                row.get("id", Long.class),
-                row.get("category", String.class),
-                place == null ? null : new PlaceId(place),
-                row.get("opened_at", Instant.class),
-                ComparedWords.of(row));
+        return sql.query(
+                Fresh.class,
+                "select t.id, t.category, t.place_id, t.opened_at, t.words, t.summary from ticket t where t.issue_id is null and not t.words_forgotten order by t.id desc limit $1",
+                AT_ONCE);
     }
 
     /** Each by itself: one that cannot be settled must not keep the others waiting. */
@@ -123,10 +105,7 @@ class DuplicateFinder implements TicketListener {
     }
 
     private Mono<Boolean> mine() {
-        return database.sql("select pg_try_advisory_xact_lock(:key)")
-                .bind("key", LOCK)
-                .mapValue(Boolean.class)
-                .one();
+        return sql.queryFirst(Boolean.class, "select pg_try_advisory_xact_lock($1)", LOCK);
     }
 
     private Mono<Long> settle(Fresh ticket, PlaceDirectory directory) {
@@ -152,25 +131,17 @@ class DuplicateFinder implements TicketListener {
     private Flux<Candidate> candidates(Fresh ticket, PlaceDirectory directory) {
         Place place =
                 ticket.place() == null ? null : directory.place(ticket.place()).orElse(null);
-        DatabaseClient.GenericExecuteSpec query = place == null
-                ? database.sql(CANDIDATES.formatted("t.place_id is null"))
-                : database.sql(CANDIDATES.formatted("t.place_id = any(:places)"))
-                        .bind(
-                                "places",
-                                Nearby.of(
-                                                place,
-                                                directory,
-                                                comparison.spreads(
-                                                        ticket.category(),
-                                                        ticket.words().text()))
-                                        .toArray(Long[]::new));
-        return query.bind("id", ticket.id())
-                .bind("category", ticket.category())
-                .bind("since", ticket.openedAt().minus(LASTS))
-                .bind("until", ticket.openedAt().plus(LASTS))
-                .bind("limit", COMPARED)
-                .map(row -> new Candidate(row.get("issue_id", Long.class), ComparedWords.of(row)))
-                .all();
+        boolean spreads = comparison.spreads(ticket.category(), ticket.words().text());
+        return sql.query(
+                Candidate.class,
+                CANDIDATES.formatted(place == null ? "t.place_id is null" : "t.place_id = any(:places::bigint[])"),
+                new SqlParameters()
+                        .with("places", place == null ? null : Nearby.of(place, directory, spreads))
+                        .with("id", ticket.id())
+                        .with("category", ticket.category())
+                        .with("since", ticket.openedAt().minus(LASTS))
+                        .with("until", ticket.openedAt().plus(LASTS))
+                        .with("limit", COMPARED));
     }
 
     private Mono<Long> write(Fresh ticket, List<Long> issues) {
@@ -180,32 +151,27 @@ class DuplicateFinder implements TicketListener {
     }
 
     private Mono<Long> number() {
-        return database.sql("select nextval('issue_serial')")
-                .mapValue(Long.class)
-                .one();
+        return sql.queryFirst(Long.class, "select nextval('issue_serial')");
     }
 
     /** Not if it was put right, or its words forgotten, meanwhile. */
     private Mono<Boolean> put(Fresh ticket, long issue) {
-        return database.sql("""
-                        update ticket set issue_id = :issue
-                        where id = :id and issue_id is null and category = :category and not words_forgotten
-                          and place_id is not distinct from nullif(:place, 0)""")
-                .bind("issue", issue)
-                .bind("id", ticket.id())
-                .bind("category", ticket.category())
-                .bind("place", ticket.place() == null ? 0L : ticket.place().value())
-                .fetch()
-                .rowsUpdated()
+        return sql.update(
+                        """
+                        update ticket set issue_id = $1
+                        where id = $2 and issue_id is null and category = $3 and not words_forgotten
+                          and place_id is not distinct from nullif($4, 0)""",
+                        issue,
+                        ticket.id(),
+                        ticket.category(),
+                        ticket.place() == null ? 0L : ticket.place().value())
                 .map(rows -> rows == 1);
     }
 
     private Mono<Void> merge(List<Long> issues, long one) {
         return issues.size() < 2
                 ? Mono.empty()
-                : database.sql("update ticket set issue_id = :issue where issue_id = any(:others)")
-                        .bind("issue", one)
-                        .bind("others", issues.toArray(Long[]::new))
-                        .then();
+                : sql.execute(
+                        "update ticket set issue_id = $1 where issue_id = any($2)", one, issues.toArray(Long[]::new));
     }
 }

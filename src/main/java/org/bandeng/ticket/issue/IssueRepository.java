@@ -3,10 +3,9 @@ package org.bandeng.ticket.issue;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import org.bandeng.data.Rows;
+import org.bandeng.data.Sql;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketRepository;
-import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -18,12 +17,12 @@ public class IssueRepository {
     private static final Duration SHOWN = Duration.ofDays(60);
     private static final int TICKETS = 50;
 
-    private final DatabaseClient database;
+    private final Sql sql;
     private final TicketRepository tickets;
     private final Clock clock;
 
-    IssueRepository(DatabaseClient database, TicketRepository tickets, Clock clock) {
-        this.database = database;
+    IssueRepository(Sql sql, TicketRepository tickets, Clock clock) {
+        this.sql = sql;
         this.tickets = tickets;
         this.clock = clock;
     }
@@ -32,10 +31,10 @@ public class IssueRepository {
 
     /** The problems of the last two months that more than one resident reported or follows, the hottest first. */
     public Flux<Issue> hottest(int limit) {
-        return database.sql("""
+        return sql.query(Row.class, """
                         with recent as (
                             select t.id, t.issue_id, t.resident_id, t.open, t.opened_at from ticket t
-                            where t.opened_at > :since and t.issue_id is not null and t.status <> 'withdrawn'),
+                            where t.opened_at > $1 and t.issue_id is not null and t.status <> 'withdrawn'),
                         several as (
                             select issue_id, count(*) as reports, min(opened_at) as first, max(opened_at) as latest,
                                 count(*) filter (where recent.open) as open
@@ -48,23 +47,10 @@ public class IssueRepository {
                                 join ticket_follower f on f.ticket_id = r.id),
                         heat as (
                             select issue_id, count(distinct resident_id) as people,
-                                sum(power(0.5, extract(epoch from (:now - since)) / 604800)) as heat
+                                sum(power(0.5, extract(epoch from ($2 - since)) / 604800)) as heat
                             from concerned group by issue_id)
-                        select s.*, h.people, h.heat::float8 as heat from several s join heat h using (issue_id)
-                        order by h.heat desc, s.issue_id desc limit :limit""")
-                .bind("since", Instant.now(clock).minus(SHOWN))
-                .bind("now", Instant.now(clock))
-                .bind("limit", limit)
-                .map(row -> new Row(
-                        row.get("issue_id", Long.class),
-                        row.get("reports", Long.class),
-                        row.get("people", Long.class),
-                        row.get("open", Long.class),
-                        row.get("first", Instant.class),
-                        row.get("latest", Instant.class),
-                        row.get("heat", Double.class)))
-                .all()
-                .transform(Rows::readAll)
+                        select issue_id as id, reports as count, open, first as from, latest as to, h.people, h.heat::float8 as heat from several s join heat h using (issue_id)
+                        order by h.heat desc, s.issue_id desc limit $3""", clock.instant().minus(SHOWN), clock.instant(), limit)
                 .concatMap(this::issue);
     }
 
@@ -78,10 +64,7 @@ public class IssueRepository {
 
     /** The other tickets about the same problem as one, oldest first. */
     public Flux<Ticket> besides(Ticket ticket) {
-        return database.sql("select coalesce(issue_id, 0) from ticket where id = :id")
-                .bind("id", ticket.id().value())
-                .mapValue(Long.class)
-                .one()
+        return sql.queryFirst(Long.class, "select coalesce(issue_id, 0) from ticket where id = $1", ticket.id())
                 .filter(issue -> issue > 0)
                 .flatMapMany(issue -> tickets.ofIssue(issue, Instant.now(clock).minus(SHOWN), TICKETS))
                 .filter(other -> !other.id().equals(ticket.id()));

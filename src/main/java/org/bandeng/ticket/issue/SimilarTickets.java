@@ -2,7 +2,6 @@ package org.bandeng.ticket.issue;
 
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -10,13 +9,14 @@ import java.util.regex.Pattern;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.ResidentId;
+import org.bandeng.data.Sql;
+import org.bandeng.data.SqlParameters;
 import org.bandeng.nlu.PersonalData;
 import org.bandeng.nlu.TextVector;
 import org.bandeng.nlu.TextVectorizer;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRepository;
-import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -43,13 +43,13 @@ public class SimilarTickets {
     private static final Pattern INDOORS =
             Pattern.compile("我家(?![门楼这那])|家里|屋里|马桶|厨房|卫生间|卧室|客厅|单元[0-9]{3,4}+(?!室?(?:门|的?楼道))");
 
-    private final DatabaseClient database;
+    private final Sql sql;
     private final TicketRepository tickets;
     private final Comparison comparison;
     private final Clock clock;
 
-    SimilarTickets(DatabaseClient database, TicketRepository tickets, Comparison comparison, Clock clock) {
-        this.database = database;
+    SimilarTickets(Sql sql, TicketRepository tickets, Comparison comparison, Clock clock) {
+        this.sql = sql;
         this.tickets = tickets;
         this.comparison = comparison;
         this.clock = clock;
@@ -69,22 +69,20 @@ public class SimilarTickets {
             ResidentId resident, String category, Place place, PlaceDirectory directory, String words) {
         boolean spreads = comparison.spreads(category, words);
         Long[] places = Nearby.of(place, directory, spreads).toArray(Long[]::new);
-        return database.sql("""
+        return sql.query(
+                        Open.class,
+                        """
                         select t.number, t.words, t.summary, t.place_id = :place as here from ticket t
                         where t.category = :category and t.place_id = any(:places) and t.resident_id <> :resident
                           and t.open and t.opened_at > :since
-                        order by t.place_id = :place desc, t.id desc limit :limit""")
-                .bind("category", category)
-                .bind("places", places)
-                .bind("place", place.id().value())
-                .bind("resident", resident.value())
-                .bind("since", Instant.now(clock).minus(RECENT))
-                .bind("limit", LOOKED_AT)
-                .map(row -> new Open(
-                        new TicketNumber(row.get("number", Long.class)),
-                        row.get("here", Boolean.class),
-                        ComparedWords.of(row)))
-                .all()
+                        order by t.place_id = :place desc, t.id desc limit :limit""",
+                        new SqlParameters()
+                                .with("category", category)
+                                .with("places", places)
+                                .with("place", place.id())
+                                .with("resident", resident)
+                                .with("since", clock.instant().minus(RECENT))
+                                .with("limit", LOOKED_AT))
                 .filter(open ->
                         spreads || !areDifferentFlats(words, open.words().words()))
                 .collectList()

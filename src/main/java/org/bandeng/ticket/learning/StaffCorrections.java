@@ -1,20 +1,18 @@
 package org.bandeng.ticket.learning;
 
-import io.r2dbc.spi.Readable;
 import java.time.Clock;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.StaffId;
 import org.bandeng.conversation.release.LearnedExamplesSource;
+import org.bandeng.data.Sql;
+import org.bandeng.data.SqlParameters;
 import org.bandeng.nlu.LearnedExamples;
 import org.bandeng.nlu.PersonalData;
 import org.bandeng.ticket.Ticket;
-import org.bandeng.ticket.TicketNumber;
 import org.jspecify.annotations.Nullable;
-import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -30,14 +28,14 @@ public class StaffCorrections implements LearnedExamplesSource {
     private static final int TELLING = 4;
 
     private static final String SELECT = """
-            select l.id, l.words, l.category, l.place_id, t.number, l.staff_id, l.learned_at, l.withdrawn_by
+            select l.id, l.words, coalesce(l.category, '') as category, l.place_id, t.number as ticket, l.staff_id, l.learned_at, l.withdrawn_by
             from lesson l join ticket t on t.id = l.ticket_id\s""";
 
-    private final DatabaseClient database;
+    private final Sql sql;
     private final Clock clock;
 
-    StaffCorrections(DatabaseClient database, Clock clock) {
-        this.database = database;
+    StaffCorrections(Sql sql, Clock clock) {
+        this.sql = sql;
         this.clock = clock;
     }
 
@@ -59,44 +57,38 @@ public class StaffCorrections implements LearnedExamplesSource {
         if (words.isEmpty()) {
             return Mono.empty();
         }
-        return database.sql("""
+        return sql.execute(
+                """
                         insert into lesson (words, category, place_id, ticket_id, staff_id, learned_at)
-                        values (:words, nullif(:category, ''), nullif(:place, 0), :ticket, :staff, :now)""")
-                .bind("words", words)
-                .bind("category", category == null ? "" : category)
-                .bind("place", place == null ? 0L : place.value())
-                .bind("ticket", ticket.id().value())
-                .bind("staff", staff.value())
-                .bind("now", Instant.now(clock))
-                .then();
+                        values (:words, nullif(:category, ''), nullif(:place, 0), :ticket, :staff, :now)""",
+                new SqlParameters()
+                        .with("words", words)
+                        .with("category", category == null ? "" : category)
+                        .with("place", place == null ? 0L : place.value())
+                        .with("ticket", ticket.id())
+                        .with("staff", staff)
+                        .with("now", clock.instant()));
     }
 
     /** Takes a lesson back; false if that was done before, or there is none. */
     public Mono<Boolean> withdraw(long id, StaffId staff) {
-        return database.sql(
-                        "update lesson set withdrawn_at = :now, withdrawn_by = :staff where id = :id and withdrawn_at is null")
-                .bind("now", Instant.now(clock))
-                .bind("staff", staff.value())
-                .bind("id", id)
-                .fetch()
-                .rowsUpdated()
+        return sql.update(
+                        "update lesson set withdrawn_at = $1, withdrawn_by = $2 where id = $3 and withdrawn_at is null",
+                        clock.instant(),
+                        staff,
+                        id)
                 .map(rows -> rows == 1);
     }
 
     /** The latest lessons, also those that were withdrawn. */
     public Flux<StaffCorrection> latest(int limit) {
-        return database.sql(SELECT + "order by l.id desc limit :limit")
-                .bind("limit", limit)
-                .map(StaffCorrections::lesson)
-                .all();
+        return sql.query(StaffCorrection.class, SELECT + "order by l.id desc limit $1", limit);
     }
 
     /** What counts now, for the understanding. */
     @Override
     public Mono<LearnedExamples> taught() {
-        return database.sql(SELECT + "where l.withdrawn_at is null order by l.id")
-                .map(StaffCorrections::lesson)
-                .all()
+        return sql.query(StaffCorrection.class, SELECT + "where l.withdrawn_at is null order by l.id")
                 .collectList()
                 .map(StaffCorrections::asTaught);
     }
@@ -112,20 +104,5 @@ public class StaffCorrections implements LearnedExamplesSource {
                         .stream())
                 .toList();
         return new LearnedExamples(examples, names);
-    }
-
-    private static StaffCorrection lesson(Readable row) {
-        String category = row.get("category", String.class);
-        Long place = row.get("place_id", Long.class);
-        Long withdrawnBy = row.get("withdrawn_by", Long.class);
-        return new StaffCorrection(
-                row.get("id", Long.class),
-                row.get("words", String.class),
-                category == null ? "" : category,
-                place == null ? null : new PlaceId(place),
-                new TicketNumber(row.get("number", Long.class)),
-                new StaffId(row.get("staff_id", Long.class)),
-                row.get("learned_at", Instant.class),
-                withdrawnBy == null ? null : new StaffId(withdrawnBy));
     }
 }

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
+import org.bandeng.data.Sql;
 import org.bandeng.ticket.TicketId;
-import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Mono;
 
@@ -18,10 +18,10 @@ public class Mentions {
 
     private static final Pattern E_MAIL = Pattern.compile("[\\w.+-]+@[\\w-]+\\.\\w");
 
-    private final DatabaseClient database;
+    private final Sql sql;
 
-    Mentions(DatabaseClient database) {
-        this.database = database;
+    Mentions(Sql sql) {
+        this.sql = sql;
     }
 
     /** Whether a text calls anybody, also by a nickname or a misspelt name; an e-mail address does not. */
@@ -59,12 +59,8 @@ public class Mentions {
 
     /** Notes that somebody was called to a ticket. */
     public Mono<Void> note(TicketId ticket, StaffId called, Instant at) {
-        return database.sql("""
-                        insert into ticket_mention (ticket_id, staff_id, at) values (:ticket, :staff, :at)
-                        on conflict (staff_id, ticket_id) do update set at = excluded.at""")
-                .bind("ticket", ticket.value())
-                .bind("staff", called.value())
-                .bind("at", at)
-                .then();
+        return sql.execute("""
+                        insert into ticket_mention (ticket_id, staff_id, at) values ($1, $2, $3)
+                        on conflict (staff_id, ticket_id) do update set at = excluded.at""", ticket, called, at);
     }
 }

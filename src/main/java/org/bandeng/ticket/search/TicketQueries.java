@@ -1,14 +1,12 @@
 package org.bandeng.ticket.search;
 
-import static org.bandeng.ticket.TicketRows.COLUMNS;
+import static org.bandeng.ticket.TicketRepository.COLUMNS;
 
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,12 +16,11 @@ import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.Scope;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.Sql;
+import org.bandeng.data.SqlParameters;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketId;
-import org.bandeng.ticket.TicketRows;
 import org.bandeng.ticket.TicketVisibility;
 import org.jspecify.annotations.Nullable;
-import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -40,14 +37,11 @@ public class TicketQueries {
 
     private static final int SHORTEST_NAME = 2;
     private static final int MOST_REPORTERS = 50;
-
-    private final DatabaseClient database;
     private final Clock clock;
     private final PhoneContacts contacts;
     private final Sql sql;
 
-    TicketQueries(DatabaseClient database, Clock clock, PhoneContacts contacts, Sql sql) {
-        this.database = database;
+    TicketQueries(Clock clock, PhoneContacts contacts, Sql sql) {
         this.clock = clock;
         this.contacts = contacts;
         this.sql = sql;
@@ -122,37 +116,35 @@ public class TicketQueries {
         }
         return words.length() < SHORTEST_NAME
                 ? Mono.just(List.of())
-                : database.sql(
-                                "select id from resident where name <> '' and name ilike :words or phone_hash = :phone order by id desc limit :most")
-                        .bind("words", like(words))
-                        .bind("most", MOST_REPORTERS)
-                        .bind("phone", contacts.hash(words))
-                        .mapValue(Long.class)
-                        .all()
+                : sql.query(
+                                Long.class,
+                                "select id from resident where name <> '' and name ilike $1 or phone_hash = $2 order by id desc limit $3",
+                                like(words),
+                                contacts.hash(words),
+                                MOST_REPORTERS)
                         .collectList();
     }
 
     private Flux<Ticket> rows(TicketFilter filter, People people, @Nullable TicketCursor after, int limit) {
-        Map<String, Object> values = new LinkedHashMap<>();
+        SqlParameters values = new SqlParameters();
         List<String> conditions = conditions(filter, people, values);
         if (after != null) {
             conditions.add(
                     filter.byDeadline()
                             ? "(due_at, id) > (:afterTime, :afterId)"
                             : "((urgent and open), updated_at, id) < (:afterFirst, :afterTime, :afterId)");
-            values.put("afterTime", after.at());
-            values.put("afterId", after.id().value());
+            values.with("afterTime", after.at());
+            values.with("afterId", after.id().value());
             if (!filter.byDeadline()) {
-                values.put("afterFirst", after.first());
+                values.with("afterFirst", after.first());
             }
         }
         String where = conditions.isEmpty() ? "" : " where " + String.join(" and ", conditions);
         String order = filter.byDeadline() ? FIRST_DUE_FIRST : ORDER;
-        return database.sql("select" + COLUMNS + "from ticket" + where + order + "limit :limit")
-                .bindValues(values)
-                .bind("limit", limit)
-                .map(TicketRows::ticket)
-                .all();
+        return sql.stream(
+                Ticket.class,
+                "select" + COLUMNS + "from ticket" + where + order + "limit :limit",
+                values.with("limit", limit));
     }
 
     /**
@@ -176,23 +168,24 @@ public class TicketQueries {
     /** Tickets opened in a span of time and not taken back, latest first. An urgent one counts from the start of its day, as it is published. */
     public Flux<Ticket> opened(Opened query) {
         String status = query.open() == null ? "" : query.open() ? " and open" : " and not open";
-        return database.sql("select" + COLUMNS + """
+        return sql.query(
+                Ticket.class,
+                "select" + COLUMNS + """
                         from ticket where opened_at between :from and :until + interval '1 day'
                             and case when urgent then date_trunc('day', opened_at, :zone) else opened_at end between :from and :until
                             and category = any(:categories)
-                          and status <> 'withdrawn'%s order by opened_at desc, id desc offset :offset limit :limit""".formatted(status))
-                .bind("from", query.from())
-                .bind("zone", clock.getZone().getId())
-                .bind("until", query.until())
-                .bind("categories", query.categories().toArray(String[]::new))
-                .bind("offset", query.offset())
-                .bind("limit", query.limit())
-                .map(TicketRows::ticket)
-                .all();
+                          and status <> 'withdrawn'%s order by opened_at desc, id desc offset :offset limit :limit""".formatted(status),
+                new SqlParameters()
+                        .with("from", query.from())
+                        .with("zone", clock.getZone().getId())
+                        .with("until", query.until())
+                        .with("categories", query.categories())
+                        .with("offset", query.offset())
+                        .with("limit", query.limit()));
     }
 
     /** Only what is asked for stands in the statement: each list has an index of its own. */
-    private List<String> conditions(TicketFilter filter, People people, Map<String, Object> values) {
+    private List<String> conditions(TicketFilter filter, People people, SqlParameters values) {
         List<String> conditions = new ArrayList<>();
         boolean whatever = filter.view() == TicketFilter.View.ALL || filter.view() == TicketFilter.View.MENTIONED;
         if (!whatever || filter.byDeadline()) {
@@ -203,62 +196,62 @@ public class TicketQueries {
         Scope places = filter.places();
         if (places != null && !places.isEverywhere()) {
             conditions.add("place_id = any(:places)");
-            values.put("places", places.ids());
+            values.with("places", places.ids());
         }
         if (filter.status() != null) {
             conditions.add("status = :status");
-            values.put("status", filter.status().stored());
+            values.with("status", filter.status().stored());
         }
         if (!filter.category().isEmpty()) {
             conditions.add("category = :category");
-            values.put("category", filter.category());
+            values.with("category", filter.category());
         }
         if (filter.assignee() != null) {
             conditions.add("assignee_id = :assignee");
-            values.put("assignee", filter.assignee().value());
+            values.with("assignee", filter.assignee().value());
         }
         if (filter.level() != null) {
             conditions.add("level = :level");
-            values.put("level", filter.level().code());
+            values.with("level", filter.level().code());
         }
         if (filter.mark() != null) {
             conditions.add("exists (select 1 from survey s where s.ticket_id = ticket.id and s.score = :mark)");
-            values.put("mark", filter.mark());
+            values.with("mark", filter.mark());
         }
         if (filter.from() != null) {
             conditions.add("opened_at >= :from");
-            values.put("from", filter.from());
+            values.with("from", filter.from());
         }
         if (filter.until() != null) {
             conditions.add("opened_at < :until");
-            values.put("until", filter.until());
+            values.with("until", filter.until());
         }
         if (!filter.tag().isEmpty()) {
             conditions.add("tags @> array[:tag]::text[]");
-            values.put("tag", filter.tag());
+            values.with("tag", filter.tag());
         }
         containing(filter.text(), people, conditions, values);
         return conditions;
     }
 
     private void part(
-            TicketFilter.View view, TicketVisibility visibility, List<String> conditions, Map<String, Object> values) {
+            TicketFilter.View view, TicketVisibility visibility, List<String> conditions, SqlParameters values) {
         switch (view) {
             case ALL, OPEN -> {}
             case UNASSIGNED -> conditions.add("assignee_id is null");
             case SOON -> {
                 conditions.add("due_at >= :now and remind_at is null");
-                values.put("now", Instant.now(clock));
+                values.with("now", Instant.now(clock));
             }
             case OVERDUE -> {
                 conditions.add("first_missed(ticket, :now) is not null");
-                values.put("now", Instant.now(clock));
+                values.with("now", Instant.now(clock));
             }
             case TO_ANSWER ->
                 conditions.add("resident_id in (select id from resident where with_staff_since is not null)");
             case MENTIONED -> {
                 conditions.add("id in (select ticket_id from ticket_mention where staff_id = :called)");
-                values.put(
+                values.with(
                         "called",
                         visibility.staff() == null ? 0L : visibility.staff().value());
             }
@@ -266,20 +259,20 @@ public class TicketQueries {
     }
 
     /** Whatever somebody has themselves they see, wherever it is. */
-    private static void seenBy(TicketVisibility visibility, List<String> conditions, Map<String, Object> values) {
+    private static void seenBy(TicketVisibility visibility, List<String> conditions, SqlParameters values) {
         if (visibility.scope().isEverywhere()) {
             return;
         }
         StaffId staff = visibility.staff();
         conditions.add(staff == null ? "place_id = any(:seen)" : "(place_id = any(:seen) or assignee_id = :me)");
-        values.put("seen", visibility.scope().ids());
+        values.with("seen", visibility.scope().ids());
         if (staff != null) {
-            values.put("me", staff.value());
+            values.with("me", staff.value());
         }
     }
 
     /** The index finds tickets with all pairs of signs of the words; whether they stand side by side is looked at then. */
-    private static void containing(String text, People people, List<String> conditions, Map<String, Object> values) {
+    private static void containing(String text, People people, List<String> conditions, SqlParameters values) {
         List<String> words = List.of(text.strip().split("\\s+")).stream()
                 .filter(word -> !word.isEmpty())
                 .toList();
@@ -288,7 +281,7 @@ public class TicketQueries {
         }
         List<String> all = new ArrayList<>();
         all.add("search @@ :terms::tsquery");
-        values.put(
+        values.with(
                 "terms",
                 words.stream()
                         .flatMap(word -> terms(word).stream())
@@ -298,7 +291,7 @@ public class TicketQueries {
         for (int i = 0; i < words.size(); i++) {
             all.add("(number::text like :word%1$d or place_text ilike :word%1$d or summary ilike :word%1$d)"
                     .formatted(i));
-            values.put("word" + i, like(words.get(i)));
+            values.with("word" + i, like(words.get(i)));
         }
         String inTheWords = String.join(" and ", all);
         if (people.reporters.isEmpty() && people.assignees.isEmpty()) {
@@ -306,8 +299,8 @@ public class TicketQueries {
         } else {
             conditions.add(
                     "(%s or resident_id = any(:reporters) or assignee_id = any(:assignees))".formatted(inTheWords));
-            values.put("reporters", people.reporters.toArray(Long[]::new));
-            values.put("assignees", people.assignees.toArray(Long[]::new));
+            values.with("reporters", people.reporters.toArray(Long[]::new));
+            values.with("assignees", people.assignees.toArray(Long[]::new));
         }
     }
 

@@ -1,12 +1,11 @@
 package org.bandeng.ticket.survey;
 
-import io.r2dbc.spi.Readable;
 import java.time.Clock;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.Map;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
+import org.bandeng.data.Sql;
 import org.bandeng.poll.Tally;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.IllegalTicketActionException;
@@ -22,7 +21,6 @@ import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketService;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Service;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -35,21 +33,17 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
     public static final int LOW = 2;
 
     private static final String SELECT = """
-            select s.id, t.number, s.asked_at, s.score, s.comment
+            select s.id, t.number as ticket, s.asked_at, s.score, s.comment
             from survey s join ticket t on t.id = s.ticket_id\s""";
 
-    private final DatabaseClient database;
+    private final Sql sql;
     private final TicketRepository tickets;
     private final ObjectProvider<TicketService> ticketService;
     private final Clock clock;
 
     /** @param ticketService looked up late, because the desk in turn tells this listener */
-    SurveyService(
-            DatabaseClient database,
-            TicketRepository tickets,
-            ObjectProvider<TicketService> ticketService,
-            Clock clock) {
-        this.database = database;
+    SurveyService(Sql sql, TicketRepository tickets, ObjectProvider<TicketService> ticketService, Clock clock) {
+        this.sql = sql;
         this.tickets = tickets;
         this.ticketService = ticketService;
         this.clock = clock;
@@ -69,50 +63,36 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
         if (event.action() != TicketAction.RESOLVE) {
             return Mono.empty();
         }
-        return database.sql("""
+        return sql.execute("""
                         insert into survey (ticket_id, resident_id, asked_at)
-                        select :ticket, resident_id, :now from (
-                            select resident_id from ticket where id = :ticket
-                            union select resident_id from ticket_follower where ticket_id = :ticket) reporter
+                        select $1, resident_id, $2 from (
+                            select resident_id from ticket where id = $1
+                            union select resident_id from ticket_follower where ticket_id = $1) reporter
                         where exists (select 1 from resident r where r.id = resident_id and r.erased_at is null)
-                        order by resident_id""")
-                .bind("ticket", ticket.id().value())
-                .bind("now", event.at())
-                .then();
+                        order by resident_id""", ticket.id(), event.at());
     }
 
     /** What is worked on again nobody is asked about; they are when it is resolved again. */
     private Mono<Void> withdraw(Ticket ticket) {
-        return database.sql("delete from survey where ticket_id = :ticket and score is null")
-                .bind("ticket", ticket.id().value())
-                .then();
+        return sql.execute("delete from survey where ticket_id = $1 and score is null", ticket.id());
     }
 
     @Override
     public Mono<Tally> of(Ticket ticket) {
-        return database.sql("""
-                        select count(*) as asked, count(*) filter (where score > :low) as fixed,
-                            count(*) filter (where score <= :low) as not_fixed
-                        from survey where ticket_id = :ticket
-                          and asked_at = (select max(asked_at) from survey where ticket_id = :ticket)""")
-                .bind("low", low(ticket))
-                .bind("ticket", ticket.id().value())
-                .map(row -> new Tally(
-                        row.get("asked", Integer.class),
-                        row.get("fixed", Integer.class),
-                        row.get("not_fixed", Integer.class)))
-                .one();
+        return sql.queryFirst(Tally.class, """
+                        select count(*) as asked, count(*) filter (where score > $1) as fixed,
+                            count(*) filter (where score <= $1) as not_fixed
+                        from survey where ticket_id = $2
+                          and asked_at = (select max(asked_at) from survey where ticket_id = $2)""", low(ticket), ticket.id());
     }
 
     /** The unanswered survey of the resident's ticket. */
     public Mono<Survey> open(ResidentId resident, TicketNumber ticket) {
-        return database.sql(
-                        SELECT
-                                + "where s.resident_id = :resident and t.number = :number and s.score is null order by s.id desc limit 1")
-                .bind("resident", resident.value())
-                .bind("number", ticket.value())
-                .map(SurveyService::survey)
-                .one();
+        return sql.queryFirst(
+                Survey.class,
+                SELECT + "where s.resident_id = $1 and t.number = $2 and s.score is null order by s.id desc limit 1",
+                resident,
+                ticket);
     }
 
     /** Who was asked about the last resolution and has not answered. */
@@ -122,45 +102,31 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
 
     /** Whose low mark was the last one; empty: nobody gave one. */
     public Mono<ResidentId> lastDiscontent(TicketId ticket) {
-        return database.sql("""
-                        select resident_id from survey where ticket_id = :ticket and score <= :low
-                        order by answered_at desc limit 1""")
-                .bind("ticket", ticket.value())
-                .bind("low", LOW)
-                .mapValue(Long.class)
-                .one()
-                .map(ResidentId::new);
+        return sql.queryFirst(ResidentId.class, """
+                        select resident_id from survey where ticket_id = $1 and score <= $2
+                        order by answered_at desc limit 1""", ticket, LOW);
     }
 
     private Flux<ResidentId> lastAsked(TicketId ticket, String which) {
-        return database.sql("""
-                        select resident_id from survey where ticket_id = :ticket
-                          and asked_at = (select max(asked_at) from survey where ticket_id = :ticket) and %s
-                        order by id""".formatted(which))
-                .bind("ticket", ticket.value())
-                .mapValue(Long.class)
-                .all()
-                .map(ResidentId::new);
+        return sql.query(ResidentId.class, """
+                        select resident_id from survey where ticket_id = $1
+                          and asked_at = (select max(asked_at) from survey where ticket_id = $1) and %s
+                        order by id""".formatted(which), ticket);
     }
 
     /** The last marks of some tickets, by number; tickets without a mark are not in it. */
     public Mono<Map<TicketNumber, Integer>> marks(Collection<TicketNumber> tickets) {
-        Long[] numbers = tickets.stream().map(TicketNumber::value).toArray(Long[]::new);
-        return database.sql("""
+
+        return sql.query(Score.class, """
                         select distinct on (t.number) t.number, s.score from survey s join ticket t on t.id = s.ticket_id
-                        where t.number = any(:numbers) and s.score is not null order by t.number, s.id desc""")
-                .bind("numbers", numbers)
-                .map(row -> Map.entry(new TicketNumber(row.get("number", Long.class)), row.get("score", Integer.class)))
-                .all()
-                .collectMap(Map.Entry::getKey, Map.Entry::getValue);
+                        where t.number = any($1::bigint[]) and s.score is not null order by t.number, s.id desc""", tickets).collectMap(Score::number, Score::score);
     }
+
+    private record Score(TicketNumber number, int score) {}
 
     /** The surveys of a ticket, latest first. */
     public Flux<Survey> ofTicket(TicketId ticket) {
-        return database.sql(SELECT + "where s.ticket_id = :ticket order by s.id desc")
-                .bind("ticket", ticket.value())
-                .map(SurveyService::survey)
-                .all();
+        return sql.query(Survey.class, SELECT + "where s.ticket_id = $1 order by s.id desc", ticket);
     }
 
     /**
@@ -170,16 +136,10 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
      * @return what the mark led to; empty if there is no open survey of that resident for the ticket
      */
     public Mono<Rated> rate(ResidentId resident, TicketNumber ticket, int score) {
-        return database.sql("""
-                        update survey s set score = :score, answered_at = :now from ticket t
-                        where t.id = s.ticket_id and t.number = :number and s.resident_id = :resident and s.score is null
-                          and s.asked_at = (select max(asked_at) from survey where ticket_id = t.id)""")
-                .bind("score", score)
-                .bind("now", Instant.now(clock))
-                .bind("number", ticket.value())
-                .bind("resident", resident.value())
-                .fetch()
-                .rowsUpdated()
+        return sql.update("""
+                        update survey s set score = $1, answered_at = $2 from ticket t
+                        where t.id = s.ticket_id and t.number = $3 and s.resident_id = $4 and s.score is null
+                          and s.asked_at = (select max(asked_at) from survey where ticket_id = t.id)""", score, clock.instant(), ticket, resident)
                 .filter(rows -> rows > 0)
                 .flatMap(rows -> tickets.byNumber(ticket))
                 .flatMap(rated ->
@@ -192,18 +152,12 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
      * @return as {@link #rate}; empty also if it was that member of the staff who resolved the ticket
      */
     public Mono<Rated> rateFor(TicketNumber ticket, int score, StaffId staff) {
-        return database.sql("""
-                        update survey s set score = :score, answered_at = :now from ticket t
-                        where t.id = s.ticket_id and t.number = :number and s.resident_id = t.resident_id and s.score is null
+        return sql.update("""
+                        update survey s set score = $1, answered_at = $2 from ticket t
+                        where t.id = s.ticket_id and t.number = $3 and s.resident_id = t.resident_id and s.score is null
                           and s.asked_at = (select max(asked_at) from survey where ticket_id = t.id)
                           and exists (select 1 from resident r where r.id = t.resident_id and r.open_id like 'caller-%')
-                          and not exists (select 1 from ticket_event e where e.ticket_id = t.id and e.type = 'resolve' and e.staff_id = :staff)""")
-                .bind("score", score)
-                .bind("now", Instant.now(clock))
-                .bind("number", ticket.value())
-                .bind("staff", staff.value())
-                .fetch()
-                .rowsUpdated()
+                          and not exists (select 1 from ticket_event e where e.ticket_id = t.id and e.type = 'resolve' and e.staff_id = $4)""", score, clock.instant(), ticket, staff)
                 .filter(rows -> rows > 0)
                 .flatMap(rows -> tickets.byNumber(ticket))
                 .flatMap(rated -> moveOn(rated, Actor.staff(staff), score));
@@ -219,15 +173,11 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
 
     /** Adds free words to the last mark that the resident gave the ticket. */
     public Mono<Void> remark(ResidentId resident, TicketNumber ticket, String words) {
-        return database.sql("""
-                        update survey set comment = :words where id = (
+        return sql.execute("""
+                        update survey set comment = $1 where id = (
                             select s.id from survey s join ticket t on t.id = s.ticket_id
-                            where t.number = :number and s.resident_id = :resident and s.score is not null
-                            order by s.answered_at desc limit 1)""")
-                .bind("words", words)
-                .bind("number", ticket.value())
-                .bind("resident", resident.value())
-                .then();
+                            where t.number = $2 and s.resident_id = $3 and s.score is not null
+                            order by s.answered_at desc limit 1)""", words, ticket, resident);
     }
 
     /** The ticket may have moved on since it was asked about; then the mark alone is kept. */
@@ -245,14 +195,5 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
                 .map(moved -> new Rated(low, moved.status().isOpen()))
                 .onErrorResume(IllegalTicketActionException.class, moved -> Mono.empty())
                 .defaultIfEmpty(new Rated(low, false));
-    }
-
-    private static Survey survey(Readable row) {
-        return new Survey(
-                row.get("id", Long.class),
-                new TicketNumber(row.get("number", Long.class)),
-                row.get("asked_at", Instant.class),
-                row.get("score", Integer.class),
-                row.get("comment", String.class));
     }
 }

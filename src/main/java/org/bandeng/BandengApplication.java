@@ -19,12 +19,12 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 import org.springframework.boot.context.properties.bind.BindException;
 
-/** Starts Bandeng: the webhook, the staff inbox and, without a WeChat account, the sandbox; or runs one command and ends. */
+/** Starts the webhook, the staff inbox and, without a WeChat account, the sandbox. Alternatively runs one command and exits. */
 @SpringBootApplication
 @ConfigurationPropertiesScan
 public class BandengApplication {
 
-    /** What is thrown for a wrong setting, script or directory file. */
+    /** The exceptions that indicate an invalid setting, script or directory file. */
     private static final Set<Class<?>> WRONG_CONFIGURATION =
             Set.of(BindException.class, ProblemsException.class, DirectoryMistakesException.class);
 
@@ -51,16 +51,16 @@ public class BandengApplication {
         giveMemoryBack();
     }
 
-    /** The start needs much more memory than the work after it. Java gives it back to the machine here or never. */
+    /** Shrinks the heap, because startup needs far more memory than normal operation. The JVM would not release it later. */
     private static void giveMemoryBack() {
         HotSpotDiagnosticMXBean java = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-        // The parts of the heap, in per cent, that it keeps although they are free; by default 40 to 70.
+        // The percentage of the heap that the JVM keeps free; the default is 40 to 70.
         java.setVMOption("MinHeapFreeRatio", "10");
         java.setVMOption("MaxHeapFreeRatio", "20");
         System.gc();
     }
 
-    /** A command runs beside a program that serves, perhaps with the same arguments, so it takes no port that anybody knows. */
+    /** Builds the arguments for a command. It uses a random port, because a server may be running with the same arguments. */
     private static String[] with(String[] args, String command) {
         return Stream.concat(
                         Arrays.stream(args)

@@ -7,7 +7,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.scheduling.annotation.EnableScheduling;
 
-/** The one clock that everybody asks, in the community's zone, so that a test can move it. */
+/** Provides the single clock, in the community's time zone. All code uses it, so tests can control time. */
 @Configuration(proxyBeanMethods = false)
 @EnableScheduling
 class ClockConfiguration {

@@ -16,7 +16,7 @@ import org.springframework.context.annotation.Configuration;
 import reactor.core.publisher.Mono;
 import reactor.util.retry.Retry;
 
-/** Opens the first connections to PostgreSQL before anybody needs one, and notices when it no longer answers. */
+/** Warms up the PostgreSQL connection pool and detects an unresponsive database. */
 @Configuration(proxyBeanMethods = false)
 class DatabaseConfiguration {
 
@@ -24,13 +24,13 @@ class DatabaseConfiguration {
 
     private static final Duration BETWEEN_TRIES = Duration.ofMillis(500);
 
-    /** Each may take as long as {@code spring.r2dbc.pool.max-create-connection-time}: two minutes in all. */
+    /** Each attempt may take up to {@code spring.r2dbc.pool.max-create-connection-time}: two minutes in total. */
     private static final int TRIES = 25;
 
     /** Load balancers give up after some seconds, too. */
     private static final Duration HEALTH_LIMIT = Duration.ofSeconds(4);
 
-    /** Spring's own waits for ever when PostgreSQL hangs while a connection is idle. */
+    /** Adds a timeout. Spring's own indicator waits forever if PostgreSQL hangs while a connection is idle. */
     @Bean
     static ReactiveHealthIndicator r2dbcHealthIndicator(ConnectionFactory connections) {
         ReactiveHealthIndicator unlimited = new ConnectionFactoryHealthIndicator(connections);
@@ -43,8 +43,8 @@ class DatabaseConfiguration {
     }
 
     /**
-     * While it starts, a slow machine takes longer for a connection than a resident's message may wait for one
-     * ({@code spring.r2dbc.pool.max-acquire-time}). That must not end the start.
+     * Warms up the pool with retries. During startup, a slow machine may need longer to connect than a resident's message may
+     * wait ({@code spring.r2dbc.pool.max-acquire-time}). That must not abort startup.
      */
     @Bean
     static BeanPostProcessor openFirstConnections() {
@@ -52,7 +52,7 @@ class DatabaseConfiguration {
             @Override
             public Object postProcessAfterInitialization(Object bean, String name) {
                 if (bean instanceof ConnectionPool pool) {
-                    // Blocks the starting thread alone: nothing is served yet.
+                    // This blocks only the startup thread. No requests are served yet.
                     pool.warmup()
                             .retryWhen(Retry.fixedDelay(TRIES, BETWEEN_TRIES)
                                     .filter(DatabaseConfiguration::isSlow)

@@ -1,8 +1,8 @@
 package org.bandeng;
 
 /**
- * Starts {@link BandengApplication} if this Java can run it, and else says which one is needed. It is compiled for Java 8: an older Java
- * would answer with a stack trace about class file versions.
+ * Starts {@link BandengApplication}, or reports the required Java version if this one is too old. It is compiled for Java 8,
+ * because an old JVM would otherwise print a stack trace about class file versions.
  */
 public final class Launcher {
 
@@ -12,7 +12,7 @@ public final class Launcher {
 
     public static void main(String[] args) throws Exception {
         String version = System.getProperty("java.specification.version");
-        // Up to Java 8 it is called 1.8.
+        // Up to Java 8, the version has the form 1.8.
         if (Integer.parseInt(version.replaceFirst("^1\\.", "")) < NEEDED) {
             System.err.println("Bandeng cannot start. It needs Java " + NEEDED + " or newer, and this is Java "
                     + version + ". Install a newer one, or set JAVA_HOME and PATH to it.");

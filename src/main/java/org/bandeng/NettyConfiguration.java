@@ -5,11 +5,11 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.http.client.ReactorResourceFactory;
 
-/** Netty's threads and connections, which belong to this program alone and not to the whole JVM, and end with it. */
+/** Gives the application its own Netty threads and connections instead of the JVM-wide ones, so that they stop with it. */
 @Configuration(proxyBeanMethods = false)
 class NettyConfiguration {
 
-    /** By then the server has been drained; nobody needs the default of two more seconds of quiet. */
+    /** The server is already drained, so the default quiet period of two seconds is unnecessary. */
     private static final Duration QUIET = Duration.ofMillis(100);
 
     private static final Duration LONGEST = Duration.ofSeconds(5);

@@ -11,15 +11,15 @@ import org.springframework.boot.data.redis.autoconfigure.LettuceClientOptionsBui
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** How Lettuce sends commands and hands on what Redis answers. */
+/** Configures how Lettuce sends commands and publishes responses. */
 @Configuration(proxyBeanMethods = false)
 class RedisConfiguration {
 
     private static final int THREADS = 8;
 
     /**
-     * On threads of their own: otherwise whatever follows an answer, such as the rendering of a page, runs on the one thread
-     * that reads from Redis, and every other command times out meanwhile.
+     * Publishes responses on separate threads. Otherwise downstream work, such as page rendering, blocks the single Redis I/O
+     * thread and other commands time out.
      */
     @Bean
     LettuceClientOptionsBuilderCustomizer publishOnScheduler() {
@@ -27,23 +27,23 @@ class RedisConfiguration {
     }
 
     /**
-     * More of those threads than there are cores: the first rendering of a page takes long on a small machine, and two of them at
-     * once would keep everybody's commands waiting until they time out.
+     * Uses more threads than a small machine has cores. A page's first rendering is slow there, and two at once would make all
+     * commands time out.
      */
     @Bean
     ClientResourcesBuilderCustomizer threadsForAnswers() {
         return resources -> resources.computationThreadPoolSize(THREADS);
     }
 
-    /** Commands of the same moment share one write to the socket, and Redis wakes up once for them. */
+    /** Batches concurrent commands into one socket write, so that Redis wakes up only once. */
     @Bean
     ClientResourcesBuilderCustomizer channelHandlers(DataRedisProperties redis) {
         return resources -> resources.nettyCustomizer(new NettyCustomizer() {
             @Override
             public void afterChannelInitialized(Channel channel) {
                 if (redis.getSentinel() != null) {
-                    // Lettuce asks the sentinels for the master only when it connects, and a master that hangs closes
-                    // nothing.
+                    // Lettuce asks the sentinels for the master only when it connects, and a hung master never closes
+                    // the connection.
                     channel.pipeline().addFirst(new ResponseTimeoutHandler(Duration.ofSeconds(5)));
                 }
                 channel.pipeline()

@@ -1,4 +1,4 @@
-/** The back end of a community's WeChat official account; every package below is one room of the house. */
+/** The back end of a community's WeChat official account. Each subpackage is one module. */
 @NullMarked
 package org.bandeng;
 

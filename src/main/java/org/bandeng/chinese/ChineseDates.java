@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads and writes days as people say them. */
+/** Parses and formats colloquial Chinese dates. */
 public final class ChineseDates {
 
     private static final String WEEKDAYS = "一二三四五六日";
@@ -21,7 +21,7 @@ public final class ChineseDates {
             + "|半)(?<unit>天|周|个?星期|个?礼拜|个月)(?!一次)|(?<word>今天|明天|后天|下个?月底|月底|年底))(?:[之以]?[前内])?");
 
     private ChineseDates() {}
-    /** Returns the last day that the words name, counted from today; empty if they name none, or one that does not exist. */
+    /** Returns the last date mentioned in the text, relative to today. Returns empty if there is none or a date is invalid. */
     public static Optional<LocalDate> find(String words, LocalDate today) {
         Matcher found = DAY.matcher(words);
         LocalDate day = null;
@@ -68,15 +68,15 @@ public final class ChineseDates {
         };
     }
 
-    /** 周三. */
+    /** Formats as 周三. */
     public static String format(DayOfWeek weekday) {
         return "周" + WEEKDAYS.charAt(weekday.getValue() - 1);
     }
-    /** 12月5日（周六）. */
+    /** Formats as 12月5日（周六）. */
     public static String format(LocalDate day) {
         return "%d月%d日（%s）".formatted(day.getMonthValue(), day.getDayOfMonth(), format(day.getDayOfWeek()));
     }
-    /** 12月5日（周六）9:00. */
+    /** Formats as 12月5日（周六）9:00. */
     public static String format(LocalDateTime time) {
         return "%s%d:%02d".formatted(format(time.toLocalDate()), time.getHour(), time.getMinute());
     }

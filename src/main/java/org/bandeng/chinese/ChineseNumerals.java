@@ -1,13 +1,13 @@
 package org.bandeng.chinese;
 
-/** Numbers below a thousand as they are spoken: 三, 十二, 二百五, 五零一. */
+/** Parses Chinese numerals below a thousand: 三, 十二, 二百五, 五零一. */
 public final class ChineseNumerals {
 
     private static final String DIGITS = "零一二三四五六七八九";
 
     private ChineseNumerals() {}
 
-    /** What a numeral of those signs is worth. */
+    /** Returns the value of a Chinese numeral. */
     public static long value(String numeral) {
         String plain = numeral.replace('两', '二').replace('〇', '零');
         if (!plain.contains("十") && !plain.contains("百")) {
@@ -26,7 +26,7 @@ public final class ChineseNumerals {
         return sum + digit;
     }
 
-    /** Reads a few digits, or a numeral. */
+    /** Parses Arabic digits or a Chinese numeral. */
     public static int parse(String text) {
         return text.matches("[0-9]+") ? Integer.parseInt(text) : (int) value(text);
     }

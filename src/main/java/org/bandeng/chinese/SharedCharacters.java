@@ -5,16 +5,19 @@ import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Finds which of several texts somebody means who repeats some of its characters: 信箱的那个 means 信报箱的锁坏了. */
+/** Selects one of several texts by the characters that it shares with a message: 信箱的那个 selects 信报箱的锁坏了. */
 public final class SharedCharacters {
 
-    /** These are in most sentences and tell none from another. */
+    /** Characters that are too common to distinguish texts. */
     private static final String COMMON =
             "的一是不了在有我你他她它们这那个件条项事说要就都也还又没好坏修换弄搞报给把被让请去来到上下里面边头点些什么怎哪用过着得地吧吗呢啊呀嘛哦啦和跟与从对为以可能会想看人家号楼单元层室幸福管今天打自己先取消撤派时间刚才回";
 
     private SharedCharacters() {}
 
-    /** The index of the only text with characters of the words that no other has; empty: there is none, or there are several. */
+    /**
+     * Returns the index of the text that shares a character with the message that no other text has. Returns empty if no text
+     * or several texts do.
+     */
     public static OptionalInt only(String words, List<String> texts) {
         List<Integer> telling = words.codePoints()
                 .filter(Character::isIdeographic)

@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/** How words sound, without tones: voice messages come as text with wrong characters of the right sound. */
+/** Converts text to pinyin without tones, because transcribed voice messages contain wrong characters with the right sound. */
 public final class Sounds {
 
-    /** The vowels and consonants that many speakers, and so the recognition, do not keep apart. */
+    /** Sounds that many speakers, and therefore speech recognition, confuse. */
     private static final String[][] ALIKE = {{"zh", "z"}, {"ch", "c"}, {"sh", "s"}, {"ng", "n"}};
 
-    /** There are some thousand characters in use. */
+    /** An unbounded cache: only a few thousand characters are in use. */
     private static final Map<Character, List<String>> KNOWN = new ConcurrentHashMap<>();
 
     private static final IPinyinContext WITHOUT_TONES =
@@ -23,15 +23,14 @@ public final class Sounds {
 
     private Sounds() {}
 
-    /** The usual syllables of plain words, each between blanks: {@code " lou dao "}. */
+    /** Returns the most common syllable of each character, surrounded by spaces: {@code " lou dao "}. */
     public static String of(String plain) {
         return plain.chars().mapToObj(character -> one((char) character)).collect(Collectors.joining(" ", " ", " "));
     }
 
-    /** Every syllable that a character can stand for, the most usual first. */
+    /** Returns all syllables of a character, the most common first. */
     public static List<String> of(char character) {
-        // The library's table of characters alone: PinyinHelper loads tables of phrases and tones besides, 50 MB of
-        // memory.
+        // Use only the library's character table. PinyinHelper also loads phrase and tone tables, which take 50 MB.
         return KNOWN.computeIfAbsent(
                 character, unknown -> PinyinTones.defaults().toneList(String.valueOf(unknown), WITHOUT_TONES).stream()
                         .map(Sounds::alike)

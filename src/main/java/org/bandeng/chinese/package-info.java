@@ -1,4 +1,4 @@
-/** The Chinese language as residents write and speak it; knows nothing of communities, dialogs or tickets. */
+/** Utilities for colloquial Chinese. They do not depend on communities, dialogs or tickets. */
 @ApplicationModule(allowedDependencies = {})
 @NullMarked
 package org.bandeng.chinese;

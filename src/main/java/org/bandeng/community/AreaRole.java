@@ -3,13 +3,13 @@ package org.bandeng.community;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What somebody is for a part of the community: 红管家 of a unit, 网格长 of a grid, 物业维修 of a compound.
+ * A staff member's role in an area: 红管家 of a unit, 网格长 of a grid, 物业维修 of a compound.
  *
- * @param role as {@code routing.yaml} calls it
- * @param place which place; null: see {@code grid}
- * @param grid which grid; null, and no place either: the whole community
- * @param rank 1: is asked first; 2: stands in, and so on
- * @param duty when they are on duty
+ * @param role the role's name in {@code routing.yaml}
+ * @param place the place covered; null if {@code grid} defines the area
+ * @param grid the grid covered; if both place and grid are null, the role covers the whole community
+ * @param rank 1 is asked first, 2 is the substitute, and so on
+ * @param duty the duty hours
  */
 public record AreaRole(
         StaffMember holder,

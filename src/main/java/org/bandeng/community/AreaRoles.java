@@ -16,11 +16,11 @@ import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Who is what for which part of the community, kept in the database and read through a short-lived copy. */
+/** Stores area roles and reads them through a short-lived cache. */
 @Repository
 public class AreaRoles {
 
-    /** How long a change at another instance may stay unseen here. */
+    /** The longest time until a change on another instance becomes visible here. */
     private static final Duration MAX_AGE = Duration.ofSeconds(10);
 
     private static final String ALL = "all";
@@ -32,22 +32,22 @@ public class AreaRoles {
         this.sql = sql;
     }
 
-    /** All posts of those who work here now, at most ten seconds old. */
+    /** Returns the area roles of all active staff. The result is at most ten seconds old. */
     public Mono<RoleAssignments> crew() {
         return copy.get(ALL);
     }
 
-    /** Reads them again. */
+    /** Invalidates the cache on subscription. */
     public Mono<Void> refresh() {
         return Mono.fromRunnable(this::changed);
     }
 
-    /** Looks again next time. */
+    /** Invalidates the cache. */
     public void changed() {
         copy.invalidate(ALL);
     }
 
-    /** All posts as a file would have them. */
+    /** Returns the area roles of active staff as rows of a people file. */
     public Flux<PeopleFile.Row> rows() {
         return sql.query(PeopleFile.Row.class, """
                         with recursive place_name as (
@@ -65,7 +65,7 @@ public class AreaRoles {
                         where s.left_at is null order by s.id, p.id""", Grid.SEPARATOR);
     }
 
-    /** Gives each person of the rows the posts that the rows name for them, and no other; whoever is in no row keeps theirs. */
+    /** Replaces the area roles of each person in the rows. Other people keep their roles. */
     public Mono<Void> save(List<PeopleFile.Row> rows, PlaceDirectory directory) {
         Map<String, PlaceId> places = new HashMap<>();
         directory.places().forEach(place -> places.put(place.fullName(), place.id()));
@@ -82,7 +82,7 @@ public class AreaRoles {
                 .doFinally(end -> changed());
     }
 
-    /** Who has left stays so: an old file must not bring anybody back. */
+    /** Updates or inserts a staff member. An old file must not reactivate a member who has left. */
     private Mono<Long> person(PeopleFile.Row row) {
         return sql.queryFirst(Long.class, """
                         update staff set name = $1, code = coalesce(code, $2) where id = (

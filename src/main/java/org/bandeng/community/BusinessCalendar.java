@@ -22,15 +22,15 @@ import org.bandeng.yaml.YamlFile;
 import org.bandeng.yaml.YamlMap;
 
 /**
- * When the office is open: hours of the week, public holidays, and the weekends that are worked instead (调休).
+ * The office's opening times: weekly hours, public holidays and make-up workdays (调休).
  *
- * @param week hours by day of the week; a day without any is free
- * @param holidays days that are free whatever day of the week they are
- * @param workdays days that are worked like a Monday whatever day of the week they are
+ * @param week the hours by weekday; the office is closed on a day without hours
+ * @param holidays days on which the office is closed, regardless of the weekday
+ * @param workdays days that have Monday's hours, regardless of the weekday
  */
 public record BusinessCalendar(Map<DayOfWeek, List<Hours>> week, Set<LocalDate> holidays, Set<LocalDate> workdays) {
 
-    /** Nobody plans so far ahead. */
+    /** How far ahead to search for the next opening. */
     private static final int DAYS_AHEAD = 30;
 
     private static final List<String> NUMERALS = List.of("一", "二", "三", "四", "五", "六", "[日天]");
@@ -43,7 +43,7 @@ public record BusinessCalendar(Map<DayOfWeek, List<Hours>> week, Set<LocalDate> 
         workdays = Set.copyOf(workdays);
     }
 
-    /** From one time of a day to a later one. */
+    /** A time range within one day. */
     public record Hours(LocalTime from, LocalTime to) {
         boolean has(LocalTime time) {
             return !time.isBefore(from) && time.isBefore(to);
@@ -55,7 +55,7 @@ public record BusinessCalendar(Map<DayOfWeek, List<Hours>> week, Set<LocalDate> 
         }
     }
 
-    /** Always open: what a community without a calendar has. */
+    /** Returns a calendar that is always open, the default for a community without one. */
     public static BusinessCalendar always() {
         Map<DayOfWeek, List<Hours>> week = new HashMap<>();
         for (DayOfWeek day : DayOfWeek.values()) {
@@ -64,12 +64,12 @@ public record BusinessCalendar(Map<DayOfWeek, List<Hours>> week, Set<LocalDate> 
         return new BusinessCalendar(week, Set.of(), Set.of());
     }
 
-    /** Whether it is ever open on an ordinary week. */
+    /** Returns whether an ordinary week has any opening hours. */
     public boolean hasHours() {
         return week.values().stream().anyMatch(hours -> !hours.isEmpty());
     }
 
-    /** The hours of a day, holidays and make-up workdays considered. */
+    /** Returns a day's hours, allowing for holidays and make-up workdays. */
     public List<Hours> hoursOn(LocalDate day) {
         if (workdays.contains(day)) {
             return week.getOrDefault(DayOfWeek.MONDAY, List.of());
@@ -81,7 +81,7 @@ public record BusinessCalendar(Map<DayOfWeek, List<Hours>> week, Set<LocalDate> 
         return hoursOn(now.toLocalDate()).stream().anyMatch(hours -> hours.has(now.toLocalTime()));
     }
 
-    /** When the office opens next, after a moment at which it is closed; empty: not within a month. */
+    /** Returns when the closed office opens next; empty if it does not open within 30 days. */
     public Optional<LocalDateTime> opensNext(LocalDateTime now) {
         for (int ahead = 0; ahead <= DAYS_AHEAD; ahead++) {
             LocalDate day = now.toLocalDate().plusDays(ahead);
@@ -96,7 +96,7 @@ public record BusinessCalendar(Map<DayOfWeek, List<Hours>> week, Set<LocalDate> 
         return Optional.empty();
     }
 
-    /** When it opens next, as people say it: 明天9:00, 10月8日9:00; empty: not within a month. */
+    /** Formats the next opening time: 明天9:00, 10月8日9:00. Returns an empty string if there is none within 30 days. */
     public String opensNextInWords(LocalDateTime now) {
         return opensNext(now)
                 .map(opens -> day(opens, now) + spoken(opens.toLocalTime()))
@@ -112,7 +112,7 @@ public record BusinessCalendar(Map<DayOfWeek, List<Hours>> week, Set<LocalDate> 
         return time.getHour() + (time.getMinute() < 10 ? ":0" : ":") + time.getMinute();
     }
 
-    /** The hours of an ordinary week in words: 周一至周五 09:00–12:00、14:00–17:30. */
+    /** Formats the hours of an ordinary week: 周一至周五 9:00–12:00、14:00–17:30. */
     public String inWords() {
         List<String> parts = new ArrayList<>();
         int from = 0;
@@ -129,7 +129,7 @@ public record BusinessCalendar(Map<DayOfWeek, List<Hours>> week, Set<LocalDate> 
         return String.join("，", parts);
     }
 
-    /** The days in that span on which the office keeps other hours than the day of the week would have it, in order. */
+    /** Returns the holidays and make-up workdays in an inclusive date range, in order. */
     public List<LocalDate> unusualDays(LocalDate from, LocalDate until) {
         return Stream.concat(holidays.stream(), workdays.stream())
                 .filter(day -> !day.isBefore(from) && !day.isAfter(until))
@@ -149,7 +149,7 @@ public record BusinessCalendar(Map<DayOfWeek, List<Hours>> week, Set<LocalDate> 
     /**
      * Reads {@code calendar.yaml}.
      *
-     * @param problems what is wrong in it is added here
+     * @param problems receives the errors found in the file
      */
     public static BusinessCalendar read(String name, String text, List<Problem> problems) {
         YamlFile file = new YamlFile(name);
@@ -204,9 +204,9 @@ public record BusinessCalendar(Map<DayOfWeek, List<Hours>> week, Set<LocalDate> 
     }
 
     /**
-     * Reads hours of duty as a directory file has them: {@code mon-fri 8:00-12:00 14:00-18:00; sat 9:00-12:00}.
+     * Parses duty hours from a directory file: {@code mon-fri 8:00-12:00 14:00-18:00; sat 9:00-12:00}.
      *
-     * @return always, if the text is empty; empty, if it cannot be read
+     * @return an always-open calendar for blank text; empty for invalid text
      */
     public static Optional<BusinessCalendar> ofDuty(String text) {
         if (text.isBlank()) {
@@ -230,7 +230,7 @@ public record BusinessCalendar(Map<DayOfWeek, List<Hours>> week, Set<LocalDate> 
         return Optional.of(new BusinessCalendar(week, Set.of(), Set.of()));
     }
 
-    /** 周一至周五 8:00-12:00；周六 9:00-12:00 as mon-fri 8:00-12:00; sat 9:00-12:00. */
+    /** Converts 周一至周五 8:00-12:00；周六 9:00-12:00 to mon-fri 8:00-12:00; sat 9:00-12:00. */
     private static String inLatin(String text) {
         String latin = text.replace('；', ';').replaceAll("[至到—~～]", "-");
         for (int day = 0; day < DAYS.size(); day++) {
@@ -272,7 +272,7 @@ public record BusinessCalendar(Map<DayOfWeek, List<Hours>> week, Set<LocalDate> 
                 : LocalTime.of(hour, Integer.parseInt(parts[1]));
     }
 
-    /** Days such as 10-01 or spans such as 10-01..10-07. */
+    /** Parses days such as 10-01 and ranges such as 10-01..10-07. */
     private static List<LocalDate> dates(YamlMap year, String key, String number) {
         List<LocalDate> dates = new ArrayList<>();
         for (String each : year.texts(key)) {

@@ -6,11 +6,11 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Whose back end this is.
+ * Settings of the community that this installation serves.
  *
- * @param name as residents know it, such as 幸福里社区
- * @param office who answers for what no place's office answers for
- * @param importFiles directory files to take in at every start; set as {@code bandeng.community.import}
+ * @param name the name that residents know, such as 幸福里社区
+ * @param office the office that is responsible when a place has none
+ * @param importFiles directory files to import at every start; set as {@code bandeng.community.import}
  */
 @ConfigurationProperties("bandeng.community")
 public record CommunityProperties(
@@ -20,7 +20,7 @@ public record CommunityProperties(
         @org.springframework.boot.context.properties.bind.Name("import") @DefaultValue({})
         List<Path> importFiles) {
 
-    /** What it is called before somebody names it. */
+    /** The default community name. */
     public static final String UNNAMED = "社区";
 
     public CommunityProperties {

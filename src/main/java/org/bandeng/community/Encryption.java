@@ -13,7 +13,7 @@ import org.springframework.security.crypto.encrypt.Encryptors;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-/** Keeps words in a table unreadable to who has that table alone; the key is in another one. */
+/** Encrypts text columns. The key is stored in another table, so a copy of one table is not enough to read them. */
 public final class Encryption {
 
     private static final int KEY_BYTES = 32;
@@ -24,13 +24,13 @@ public final class Encryption {
     private final AtomicReference<@Nullable BytesEncryptor> encryptor = new AtomicReference<>();
     private volatile byte[] hashKey = {};
 
-    /** @param name of the key among the {@link Secrets} */
+    /** @param name the key's name in {@link Secrets} */
     public Encryption(Secrets secrets, String name) {
         this.secrets = secrets;
         this.name = name;
     }
 
-    /** Fetches the key, or makes it when there is none; nothing can be read or written before. */
+    /** Loads or creates the key. Must complete before any encryption or decryption. */
     public Mono<Void> ready() {
         return secrets.key(name, KEY_BYTES + SALT_BYTES)
                 .publishOn(Schedulers.boundedElastic())
@@ -62,7 +62,7 @@ public final class Encryption {
         return Encryptors.stronger(key.substring(0, salt), key.substring(salt));
     }
 
-    /** Returns a keyed hash, by which equal words are found without decrypting them. */
+    /** Returns a keyed hash for finding equal values without decrypting them. */
     public String hash(String words) {
         return HexFormat.of().formatHex(hmac(hashKey, words));
     }

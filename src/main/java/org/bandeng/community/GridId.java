@@ -1,4 +1,4 @@
 package org.bandeng.community;
 
-/** Our own id of a branch, grid or micro-grid. */
+/** The database id of a branch, grid or micro-grid. */
 public record GridId(long value) {}

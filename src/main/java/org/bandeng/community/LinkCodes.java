@@ -12,16 +12,14 @@ import org.bandeng.data.Sql;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Mono;
 
-/**
- * Codes by which those who work here bind their own WeChat. A code is good once and for a week; what is kept is its hash.
- */
+/** Codes with which staff link their own WeChat. A code works once and expires after a week. Only its hash is stored. */
 @Repository
 public class LinkCodes {
 
-    /** For how long a code is good. */
+    /** How long a code is valid. */
     public static final Duration LIFE = Duration.ofDays(7);
 
-    /** Without signs that are taken for each other when read out. */
+    /** Omits characters that are easily confused when read out. */
     private static final String SIGNS = "ABCDEFGHJKMNPQRSTUVWXYZ23456789";
 
     private static final int LENGTH = 8;
@@ -36,7 +34,7 @@ public class LinkCodes {
         this.clock = clock;
     }
 
-    /** A new code for somebody, as it is read out: K7FM-9Q2T. The one before is good no longer. */
+    /** Issues a code such as K7FM-9Q2T and invalidates the staff member's previous code. */
     public Mono<String> invite(StaffId staff) {
         String code = randomCode();
         return sql.update(
@@ -49,9 +47,9 @@ public class LinkCodes {
     }
 
     /**
-     * Binds the WeChat of whoever has a code.
+     * Links a resident's WeChat to the staff member for whom the code was issued.
      *
-     * @return who they are; empty if the code is not good, or the WeChat is somebody else's already
+     * @return the staff member; empty if the code is invalid or the WeChat is linked to another member
      */
     public Mono<StaffMember> accept(ResidentId resident, String code) {
         return sql.queryFirst(StaffMember.class, """
@@ -72,7 +70,7 @@ public class LinkCodes {
         }
     }
 
-    /** Eight random capitals and digits that can be read out. */
+    /** Generates eight random capitals and digits that are easy to read out. */
     public String randomCode() {
         return RandomCodes.of(SIGNS, LENGTH);
     }

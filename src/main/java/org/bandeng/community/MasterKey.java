@@ -17,15 +17,15 @@ import org.springframework.security.crypto.encrypt.Encryptors;
 import org.springframework.stereotype.Component;
 
 /**
- * The key that the program's other keys are encrypted with. It stands in a setting or in a file, never in the database: whoever has a copy of
- * the database alone can read no telephone number in it.
+ * The key that encrypts the application's other keys. It comes from a setting or a file, never from the database. A copy of the
+ * database alone therefore reveals no phone numbers.
  */
 @Component
 class MasterKey {
 
     private static final int KEY_BYTES = 32;
 
-    /** Each encrypted text has a random part of its own; this one only has to be there. */
+    /** The API requires a salt. A fixed one is enough, because each ciphertext has its own random part. */
     private static final String SALT = "62616e64656e67";
 
     private final Path file;
@@ -33,8 +33,8 @@ class MasterKey {
     private final Optional<BytesEncryptor> previous;
 
     /**
-     * @param setting the key; empty: that of the file in the data directory, which is made when it is not there
-     * @param former the key before that, while it is being changed; empty: there was none
+     * @param setting the key; if empty, the key file in the data directory is used, and created if missing
+     * @param former the previous key during a key rotation; otherwise empty
      */
     MasterKey(
             @Value("${bandeng.master-key:}") String setting,
@@ -67,10 +67,10 @@ class MasterKey {
         Path part = Files.createTempFile(folder, "master-key", ".part", ownOnly);
         Files.writeString(part, HexFormat.of().formatHex(key) + "\n");
         try {
-            // Another instance on the same folder may be quicker; a link is made whole or not at all.
+            // Another instance may share this folder and get there first. Creating a link is atomic.
             Files.createLink(file, part);
         } catch (FileAlreadyExistsException e) {
-            // Its key counts.
+            // Use the other instance's key.
         } finally {
             Files.delete(part);
         }
@@ -81,9 +81,9 @@ class MasterKey {
     }
 
     /**
-     * Opens what {@link #encrypt} made.
+     * Decrypts the output of {@link #encrypt}.
      *
-     * @throws CannotStartException if it was made with another key
+     * @throws CannotStartException if neither the current nor the previous key fits
      */
     byte[] decrypt(String encrypted) {
         byte[] bytes = HexFormat.of().parseHex(encrypted);
@@ -95,7 +95,7 @@ class MasterKey {
                                 .formatted(file)));
     }
 
-    /** Whether it was made with the current key. */
+    /** Returns whether the value was encrypted with the current key. */
     boolean isCurrent(String encrypted) {
         return opened(current, HexFormat.of().parseHex(encrypted)).isPresent();
     }

@@ -4,15 +4,15 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
- * WeChat's name of one resident at one official account. Personal data: never to be logged.
+ * WeChat's id of a resident at one official account. It is personal data and must never be logged.
  *
- * @param value as WeChat sends it
+ * @param value the id as WeChat sends it
  */
 public record OpenId(String value) {
 
     public static final String OFFICE = "caller-office-";
 
-    /** Openids have 28 characters; this is room enough and a bound for keys. */
+    /** Openids have 28 characters. The limit of 64 leaves room and bounds the length of keys. */
     private static final Pattern FORM = Pattern.compile("[A-Za-z0-9_-]{1,64}");
 
     public OpenId {
@@ -23,23 +23,23 @@ public record OpenId(String value) {
 
     private static final String CALLER = "caller-";
 
-    /** Stands in for the name of somebody who has no WeChat. */
+    /** Creates a placeholder id for a resident without WeChat. */
     static OpenId ofCaller(UUID id) {
         return new OpenId(CALLER + id);
     }
 
-    /** Whether it is nobody's at WeChat: they rang up, or somebody reported for them. */
+    /** Returns whether this is a placeholder for a reporter without WeChat, who phoned or had somebody else report. */
     public boolean isCaller() {
         return value.startsWith(CALLER);
     }
 
-    /** Without the value, so that it gets into no log by mistake. */
+    /** Omits the value, so that it is not logged by mistake. */
     @Override
     public String toString() {
         return "OpenId[…]";
     }
 
-    /** Whether it stands for the office itself and not for a person. */
+    /** Returns whether this id represents an office instead of a person. */
     public boolean isOffice() {
         return value.startsWith(OFFICE);
     }

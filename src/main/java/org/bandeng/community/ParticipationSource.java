@@ -7,10 +7,10 @@ import reactor.core.publisher.Flux;
 public interface ParticipationSource {
 
     /**
-     * One thing that a resident did.
+     * One action of a resident.
      *
-     * @param action its text is the notice {@code mine-ACTION}
-     * @param path its page; empty: it has none
+     * @param action selects the notification text {@code mine-ACTION}
+     * @param path the path of its page; empty if it has none
      */
     record Participation(String action, String title, String path, Instant at) {}
 

@@ -11,13 +11,13 @@ import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Mono;
 
 /**
- * Those who report without WeChat: they ring up, or somebody reports for them. Their telephone numbers are encrypted; the key is
- * not in the table that they are in.
+ * Stores contact details, including those of residents without WeChat, who phone or have somebody else report. Phone numbers
+ * are encrypted with a key from another table.
  */
 @Repository
 public class PhoneContacts {
 
-    /** For how long they are known: they cannot say themselves that they want to be forgotten. */
+    /** The retention period. These residents cannot request erasure themselves. */
     public static final Duration KEPT = Duration.ofDays(365);
 
     private final Clock clock;
@@ -30,7 +30,7 @@ public class PhoneContacts {
         this.sql = sql;
     }
 
-    /** Fetches the key, or makes it when there is none; nobody can be added or found before. */
+    /** Loads or creates the key. Must complete before contacts are added or read. */
     public Mono<Void> ready() {
         // Earlier releases stored no hashes.
         return encryption
@@ -42,10 +42,10 @@ public class PhoneContacts {
     }
 
     /**
-     * Somebody new. They are forgotten after a year.
+     * Adds a resident without WeChat, who is erased after a year.
      *
-     * @param name what to call them; may be empty
-     * @param phone where to ring them back; may be empty
+     * @param name how to address the resident; may be empty
+     * @param phone the call-back number; may be empty
      */
     public Mono<ResidentId> add(String name, String phone) {
         return Mono.defer(() -> sql.queryFirst(
@@ -62,13 +62,13 @@ public class PhoneContacts {
     }
 
     /**
-     * Somebody without WeChat.
+     * A resident's name and phone number.
      *
-     * @param phone in full; empty: not known
+     * @param phone the unmasked number; empty if unknown
      */
     public record Caller(String name, String phone) {
 
-        /** As it is shown to who need not ring: 138****5678. */
+        /** Masks the number for staff who do not need to call: 138****5678. */
         public String masked() {
             return phone.length() < 7
                     ? phone
@@ -97,7 +97,7 @@ public class PhoneContacts {
                 .map(row -> new Caller(row.name, row.phone == null ? "" : encryption.decrypted(row.phone)));
     }
 
-    /** Changes a contact card. An erased resident and an office stay as they are. */
+    /** Updates a resident's name and phone number. Ignores erased residents and offices. */
     public Mono<Void> update(ResidentId resident, String name, String phone) {
         return sql.execute(
                 "update resident set name = $2, phone = $3, phone_hash = nullif($4, '') where id = $1 and erased_at is null and not starts_with(open_id, $5)",
@@ -120,7 +120,7 @@ public class PhoneContacts {
                 .replaceFirst("^(?:00)?86(?=1[0-9]{10}$)", "");
     }
 
-    /** Adds a reporter that is no person, such as a forum. Nobody notifies it, and it is never erased. */
+    /** Adds a reporter that is not a person, such as a forum. It is never notified or erased. */
     public Mono<ResidentId> addOffice(String name) {
         return sql.queryFirst(
                 ResidentId.class,

@@ -4,15 +4,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A place of the community.
+ * A place in the community.
  *
- * @param parent the place it is in; null for a compound
- * @param name as on the sign: 幸福里, 3号楼, 2单元, 东门
- * @param fullName with the places around it: 幸福里3号楼2单元
- * @param aliases what people call it besides
- * @param position on the map; null: not known
- * @param grid the smallest part of the grid that it is in; null: in none
- * @param office who answers for it; empty if nobody was named for it or any place around it
+ * @param parent the enclosing place; null for a compound
+ * @param name the name on the sign: 幸福里, 3号楼, 2单元, 东门
+ * @param fullName the name including the enclosing places: 幸福里3号楼2单元
+ * @param aliases other names that people use
+ * @param position the map position; null if unknown
+ * @param grid the smallest grid that contains it; null if none does
+ * @param office the responsible office; empty if neither this place nor an enclosing one has any
  */
 public record Place(
         PlaceId id,
@@ -29,17 +29,17 @@ public record Place(
         aliases = List.copyOf(aliases);
     }
 
-    /** The same, called by other names. */
+    /** Returns a copy with different aliases. */
     public Place with(List<String> otherAliases) {
         return new Place(id, parent, kind, name, fullName, otherAliases, position, grid, office);
     }
 
-    /** What a place is. */
+    /** The type of a place. */
     public enum Kind {
         COMPOUND,
         BUILDING,
         UNIT,
-        /** A gate, a garage, a square: anything with a name of its own. */
+        /** Any other named place, such as a gate, a garage or a square. */
         SPOT
     }
 }

@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** All places as they were at one moment. */
+/** A snapshot of all places and grids. */
 public final class PlaceDirectory {
 
     private final Map<PlaceId, Place> places = new LinkedHashMap<>();
@@ -37,7 +37,7 @@ public final class PlaceDirectory {
         return Optional.ofNullable(grids.get(id));
     }
 
-    /** The parts of the grid that a place is in, from the smallest to the largest. */
+    /** Returns the grids that contain a place, smallest first. */
     public List<Grid> gridsOf(Place place) {
         List<Grid> around = new ArrayList<>();
         Optional<Grid> at = Optional.ofNullable(place.grid()).flatMap(this::grid);
@@ -48,7 +48,7 @@ public final class PlaceDirectory {
         return around;
     }
 
-    /** A place and those around it, from the smallest to the largest. */
+    /** Returns a place and its enclosing places, smallest first. */
     public List<Place> around(Place place) {
         List<Place> around = new ArrayList<>();
         Optional<Place> at = Optional.of(place);
@@ -73,7 +73,7 @@ public final class PlaceDirectory {
                 .toList();
     }
 
-    /** The places with a position, from the nearest to the farthest. */
+    /** Returns the places that have a position, nearest first. */
     public List<Place> nearest(Position from) {
         return places.values().stream()
                 .filter(place -> place.position() != null)
@@ -82,7 +82,7 @@ public final class PlaceDirectory {
                 .toList();
     }
 
-    /** The compound that a place is in; a compound itself. */
+    /** Returns the compound that contains a place, or the place itself if it is a compound. */
     public Place compoundOf(Place place) {
         return Optional.ofNullable(place.parent())
                 .flatMap(this::place)
@@ -99,7 +99,7 @@ public final class PlaceDirectory {
                         .isPresent();
     }
 
-    /** Whether a place is in an area. The area null is the whole community, and contains unknown places too. */
+    /** Returns whether a place is in an area. A null area means the whole community, including unknown places. */
     public boolean contains(@Nullable PlaceId area, @Nullable PlaceId id) {
         return area == null
                 || Optional.ofNullable(id).flatMap(this::place).stream()
@@ -107,12 +107,12 @@ public final class PlaceDirectory {
                         .anyMatch(each -> each.id().equals(area));
     }
 
-    /** The full name of a place; empty for null or an unknown place. */
+    /** Returns a place's full name; empty for null or an unknown place. */
     public String nameOf(@Nullable PlaceId id) {
         return Optional.ofNullable(id).flatMap(this::place).map(Place::fullName).orElse("");
     }
 
-    /** The building that a place is or is in; null if it is outdoors or unknown. */
+    /** Returns the building that is or contains the place; null if the place is outdoors or unknown. */
     public @Nullable PlaceId buildingOf(@Nullable PlaceId id) {
         return Optional.ofNullable(id).flatMap(this::place).stream()
                 .flatMap(place -> around(place).stream())

@@ -17,11 +17,11 @@ import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** The places of the community, kept in the database and read through a short-lived copy. */
+/** Stores the community's places and reads them through a short-lived cache. */
 @Repository
 public class PlaceRepository {
 
-    /** How long another instance's import may stay unseen here. */
+    /** The longest time until an import on another instance becomes visible here. */
     private static final Duration MAX_AGE = Duration.ofMinutes(1);
 
     private static final String ALL = "all";
@@ -33,22 +33,22 @@ public class PlaceRepository {
         this.sql = sql;
     }
 
-    /** All places, at most a minute old. */
+    /** Returns all places. The result is at most a minute old. */
     public Mono<PlaceDirectory> directory() {
         return copy.get(ALL);
     }
 
-    /** As they are at this moment. */
+    /** Loads all places, bypassing the cache. */
     public Mono<PlaceDirectory> fresh() {
         return load();
     }
 
-    /** Looks again next time. */
+    /** Invalidates the cache. */
     public void changed() {
         copy.invalidate(ALL);
     }
 
-    /** Adds what is new and changes what differs; places that the rows do not name stay as they are. */
+    /** Inserts or updates the places in the rows. Other places remain unchanged. */
     public Mono<Void> save(List<DirectoryFile.Row> rows) {
         return Flux.fromIterable(rows).concatMap(this::save).then().doFinally(end -> changed());
     }
@@ -57,7 +57,7 @@ public class PlaceRepository {
         return grid(row.grid()).flatMap(grid -> save(row, grid));
     }
 
-    /** The smallest part of a grid; 0: none is named. */
+    /** Upserts a path of grids and returns the id of the smallest; 0 for an empty path. */
     private Mono<Long> grid(List<String> names) {
         Mono<Long> parent = Mono.just(0L);
         for (int depth = 0; depth < names.size(); depth++) {
@@ -113,7 +113,7 @@ public class PlaceRepository {
                                 row.position() == null ? null : row.position().latitude()));
     }
 
-    /** All places as a file would have them: with what was said of each itself. */
+    /** Returns all places as file rows, without values inherited from enclosing places. */
     public Mono<List<DirectoryFile.Row>> rows() {
         return load().zipWith(own().collectMap(Stored::id)).map(both -> both.getT1().places().stream()
                 .filter(place -> both.getT2().containsKey(place.id().value()))

@@ -15,7 +15,7 @@ public record Position(double longitude, double latitude) {
     private static final Pattern WRITTEN = Pattern.compile("(-?[0-9]{1,3}\\.[0-9]+)[ ,，]+(-?[0-9]{1,2}\\.[0-9]+)");
     private static final double EARTH_RADIUS_METRES = 6_371_000;
 
-    /** Reads {@code 113.0100 28.2000}: longitude first, as maps in China copy it; empty if it is none. */
+    /** Parses {@code 113.0100 28.2000}; empty if invalid. The longitude comes first, as copied from maps in China. */
     public static Optional<Position> parse(String text) {
         Matcher written = WRITTEN.matcher(text.strip());
         if (!written.matches()) {
@@ -28,7 +28,7 @@ public record Position(double longitude, double latitude) {
                 : Optional.empty();
     }
 
-    /** The distance over ground. */
+    /** Returns the ground distance in metres. */
     public double metresTo(Position other) {
         double north = Math.toRadians(other.latitude - latitude);
         double east =

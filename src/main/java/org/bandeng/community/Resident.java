@@ -4,14 +4,14 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Somebody who follows the official account.
+ * A resident, usually a follower of the official account.
  *
  * @param account the gh_ id of the account that they follow
  * @param followed false after an unsubscribe
- * @param home where they live; null: not known
- * @param homeRoom the room there, such as 501; empty: not known
- * @param isErased whether they were forgotten, and nothing but their tickets is left
- * @param withStaffSince since when a person answers them instead of the bot; null: the bot does
+ * @param home where they live; null if unknown
+ * @param homeRoom the room number, such as 501; empty if unknown
+ * @param isErased whether their personal data was erased, leaving only their tickets
+ * @param withStaffSince when staff took over the conversation; null while the bot answers
  */
 public record Resident(
         ResidentId id,

@@ -1,4 +1,4 @@
 package org.bandeng.community;
 
-/** Our own id of a resident. */
+/** The database id of a resident. */
 public record ResidentId(long value) {}

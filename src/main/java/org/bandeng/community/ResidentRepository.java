@@ -8,7 +8,7 @@ import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** All residents who ever wrote or followed. */
+/** Stores all residents who ever sent a message or followed the account. */
 @Repository
 public class ResidentRepository {
 
@@ -16,15 +16,15 @@ public class ResidentRepository {
     public static final String COLUMNS =
             " id, open_id, account, followed, home_id, home_room, with_staff_since, erased_at is not null as is_erased ";
 
-    /** Which residents can be written to at all: those who have WeChat and are not forgotten. */
+    /** SQL condition for residents who can receive messages: they have WeChat and are not erased. */
     public static final String IN_WECHAT = "erased_at is null and open_id not like 'caller-%'";
 
-    /** For who cannot know the last token: always the next one. */
+    /** Requests the next fencing token, for callers that cannot know the last one. */
     public static final long NEXT_FENCE = 0;
 
     /**
-     * Finds or adds the resident and locks the row until the transaction ends; no row if a later turn has already been here. Whoever
-     * does something that only a follower can is kept, whatever was to be erased.
+     * Upserts the resident and locks the row until the transaction ends. Affects no row if a later turn has already run. An
+     * action that only a follower can perform cancels a scheduled erasure.
      */
     public static final String TAKE_TURN = """
             insert into resident (open_id, account, followed, turn_fence, last_message_at)
@@ -45,9 +45,10 @@ public class ResidentRepository {
     }
 
     /**
-     * The resident, known or new, with the row locked until the transaction ends.
+     * Finds or adds the resident and locks the row until the transaction ends.
      *
-     * @param fence the turn's fencing token; empty if a later turn has already been here, so that this one must not act
+     * @param fence the turn's fencing token
+     * @return empty if a later turn has already run; this turn must then do nothing
      */
     public Mono<Resident> takeTurn(OpenId openId, String account, long fence) {
         return sql.queryFirst(
@@ -65,26 +66,26 @@ public class ResidentRepository {
         return sql.queryFirst(Resident.class, "select" + COLUMNS + "from resident where id = $1", id);
     }
 
-    /** The resident with that openid, if they ever wrote or followed. */
+    /** Finds a resident by openid; empty if they never sent a message or followed. */
     public Mono<Resident> named(OpenId openId) {
         return sql.queryFirst(Resident.class, "select" + COLUMNS + "from resident where open_id = $1", openId);
     }
 
     /**
-     * Locks the resident's row until the transaction ends. Whatever changes something of a resident's begins with it, as turns
-     * do, so that two never wait for each other.
+     * Locks the resident's row until the transaction ends. To prevent deadlocks, every change to a resident's data takes this
+     * lock first, as turns do.
      */
     public Mono<Void> lock(ResidentId id) {
         return sql.execute("select 1 from resident where id = $1 for no key update", id);
     }
 
-    /** Locks the row if nobody else has; empty if somebody has, who is at work for this resident now. */
+    /** Locks the resident's row without waiting; empty if another transaction holds the lock. */
     public Mono<ResidentId> tryLock(ResidentId id) {
         return sql.queryFirst(
                 ResidentId.class, "select id from resident where id = $1 for no key update skip locked", id);
     }
 
-    /** From now on a person answers. */
+    /** Hands the conversation over to staff. */
     public Mono<Void> handOver(ResidentId id) {
         return sql.execute(
                 "update resident set with_staff_since = coalesce(with_staff_since, $1) where id = $2",
@@ -92,7 +93,7 @@ public class ResidentRepository {
                 id);
     }
 
-    /** From now on the bot answers; false if it did already. */
+    /** Hands the conversation back to the bot. Returns false if the bot already had it. */
     public Mono<Boolean> handBack(ResidentId id) {
         return sql.update(
                         "update resident set with_staff_since = null where id = $1 and with_staff_since is not null",
@@ -100,22 +101,22 @@ public class ResidentRepository {
                 .map(rows -> rows > 0);
     }
 
-    /** Notes where the resident lives. */
+    /** Stores the resident's home address. */
     public Mono<Void> livesAt(ResidentId id, PlaceId home, String room) {
         return sql.execute("update resident set home_id = $1, home_room = $2 where id = $3", home, room, id);
     }
 
-    /** From that moment on what is held about the resident is to be deleted, unless they come back before. */
+    /** Schedules the erasure of the resident's data. It is cancelled if the resident returns earlier. */
     public Mono<Void> eraseFrom(ResidentId id, Instant when) {
         return sql.execute("update resident set erase_at = $1 where id = $2 and erased_at is null", when, id);
     }
 
-    /** Notes that the resident no longer follows the account and cannot be written to. */
+    /** Records that the resident has unfollowed the account and cannot receive messages. */
     public Mono<Void> unfollowed(ResidentId id) {
         return sql.execute("update resident set followed = false where id = $1", id);
     }
 
-    /** Returns up to 20 residents whose time of erasure has come. */
+    /** Returns up to 20 residents who are due for erasure. */
     public Flux<ResidentId> dueForErasure() {
         return sql.query(
                 ResidentId.class,
@@ -132,7 +133,7 @@ public class ResidentRepository {
                 clock.instant());
     }
 
-    /** Leaves a row without a person, to which tickets still refer. */
+    /** Removes the personal data but keeps the row, because tickets refer to it. */
     public Mono<Void> anonymize(ResidentId id) {
         return sql.execute("""
                 with unlinked as (update staff set resident_id = null where resident_id = $1)

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/** Whether what happens at a place is somebody's business. */
+/** Decides whether a staff member is responsible for a place. */
 @Component
 public class Responsibility {
 
@@ -17,9 +17,9 @@ public class Responsibility {
     }
 
     /**
-     * A steward has what their area roles reach, somebody with a desk what they see of the community.
+     * Checks a steward's area roles, or the scope of any other staff member.
      *
-     * @param id null: the whole community, or nowhere in the directory
+     * @param id null for the whole community or a place outside the directory
      */
     public Mono<Boolean> has(StaffMember member, @Nullable PlaceId id, PlaceDirectory directory) {
         if (member.role() == StaffMember.Role.STEWARD) {

@@ -10,13 +10,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** All posts as they were at one moment. */
+/** A snapshot of all area roles. */
 public final class RoleAssignments {
 
-    /** Nobody has any post. */
+    /** A snapshot without any roles. */
     public static final RoleAssignments NOBODY = new RoleAssignments(List.of());
 
-    /** How far a post's part of the community reaches, from the smallest to the largest. */
+    /** The area types, smallest first. */
     private static final List<Enum<?>> SIZES = List.of(
             Place.Kind.SPOT,
             Place.Kind.UNIT,
@@ -34,10 +34,10 @@ public final class RoleAssignments {
     }
 
     /**
-     * Who with such a post can be asked now about a place: of the nearest part of the community first, there by rank. Whoever
-     * cannot be told, because neither their WeChat is bound nor have they an account, is not among them.
+     * Returns the on-duty holders of a role for a place, ordered by smallest area, then by rank. Omits staff who have neither a
+     * linked WeChat nor an account, because they cannot be notified.
      *
-     * @param place null: not known; then only who is there for the whole community
+     * @param place null if unknown; only community-wide roles match then
      */
     public List<StaffMember> asked(String role, @Nullable Place place, PlaceDirectory directory, LocalDateTime now) {
         return posts(role)
@@ -53,7 +53,7 @@ public final class RoleAssignments {
                 .toList();
     }
 
-    /** Everybody who is anything there and could be told, the nearest first. */
+    /** Returns all reachable staff whose roles cover a place, smallest area first. */
     public List<StaffMember> around(@Nullable Place place, PlaceDirectory directory) {
         return byRole.values().stream()
                 .flatMap(List::stream)
@@ -67,7 +67,7 @@ public final class RoleAssignments {
                 .toList();
     }
 
-    /** All posts, those of one person together. */
+    /** Returns all area roles, ordered by holder. */
     public List<AreaRole> posts() {
         return byRole.values().stream()
                 .flatMap(List::stream)
@@ -75,7 +75,7 @@ public final class RoleAssignments {
                 .toList();
     }
 
-    /** The places of a kind for which nobody has such a post, not even for a larger part of the community. */
+    /** Returns the places of a kind that no holder of the role covers, even through a larger area. */
     public List<Place> without(String role, Place.Kind kind, PlaceDirectory directory) {
         return directory.ofKind(kind).stream()
                 .filter(place -> posts(role)
@@ -83,7 +83,7 @@ public final class RoleAssignments {
                 .toList();
     }
 
-    /** What somebody is, and where. */
+    /** Returns a staff member's area roles. */
     public List<AreaRole> of(StaffId staff) {
         return byRole.values().stream()
                 .flatMap(List::stream)
@@ -95,7 +95,7 @@ public final class RoleAssignments {
         return byRole.getOrDefault(role, List.of()).stream();
     }
 
-    /** How large the part of a post is; empty if the place is not in it. */
+    /** Returns the size rank of the role's area; empty if the place is outside it. */
     private static Optional<Integer> reach(AreaRole areaRole, @Nullable Place place, PlaceDirectory directory) {
         if (areaRole.place() == null && areaRole.grid() == null) {
             return Optional.of(SIZES.size());

@@ -3,10 +3,10 @@ package org.bandeng.community;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The part of the community that somebody sees: all of it, or some places. */
+/** The places that a staff member may see: the whole community or a subset. */
 public final class Scope {
 
-    /** The whole community, and what is nowhere known. */
+    /** The whole community, including unknown places. */
     public static final Scope EVERYWHERE = new Scope(null);
 
     private final @Nullable Set<PlaceId> places;
@@ -15,7 +15,7 @@ public final class Scope {
         this.places = places;
     }
 
-    /** Only these places. What is nowhere known is in no such scope. */
+    /** Creates a scope limited to these places. It excludes unknown places. */
     public static Scope of(Set<PlaceId> places) {
         return new Scope(Set.copyOf(places));
     }
@@ -24,12 +24,12 @@ public final class Scope {
         return places == null;
     }
 
-    /** @param place null: not known */
+    /** @param place null if unknown */
     public boolean contains(@Nullable PlaceId place) {
         return places == null || place != null && places.contains(place);
     }
 
-    /** The places, for a statement; of the whole community none is named. */
+    /** Returns the place ids as an SQL parameter; empty for the whole community. */
     public Long[] ids() {
         return places == null
                 ? new Long[0]

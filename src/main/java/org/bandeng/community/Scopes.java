@@ -15,11 +15,11 @@ import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Which part of the community each member of the staff sees. */
+/** Stores which places each staff member may see. */
 @Repository
 public class Scopes {
 
-    /** How long a change at another instance may stay unseen here. */
+    /** The longest time until a change on another instance becomes visible here. */
     private static final Duration MAX_AGE = Duration.ofSeconds(5);
 
     private final Sql sql;
@@ -33,7 +33,7 @@ public class Scopes {
         this.transaction = transaction;
     }
 
-    /** What somebody sees, as it was at most five seconds ago. */
+    /** Returns a staff member's scope. The result is at most five seconds old. */
     public Mono<Scope> of(StaffId staff) {
         return copy.get(staff);
     }
@@ -43,7 +43,7 @@ public class Scopes {
                 .map(both -> both.getT1().isEmpty() ? Scope.EVERYWHERE : scope(both.getT1(), both.getT2()));
     }
 
-    /** A part: the id of a place, or of a part of the grid. */
+    /** A place id or a grid id; the other is 0. */
     private record Part(long place, long grid) {}
 
     private record StaffPart(StaffId staff, Part part) {}
@@ -67,7 +67,7 @@ public class Scopes {
                 .collect(Collectors.toSet()));
     }
 
-    /** The full names of the parts that each of the staff sees; who is not in it sees everything. */
+    /** Returns the full names of the areas that each staff member may see. Members missing from the map see everything. */
     public Mono<Map<StaffId, List<String>>> names() {
         return Mono.zip(
                         sql.query(
@@ -90,7 +90,7 @@ public class Scopes {
                 .map(Grid::fullName));
     }
 
-    /** Those of the names that there is no place and no part of the grid of. */
+    /** Returns the names that match neither a place nor a grid. */
     public Mono<List<String>> unknown(List<String> names) {
         return places.directory().map(directory -> names.stream()
                 .filter(name -> part(name, directory).isEmpty())
@@ -98,10 +98,10 @@ public class Scopes {
     }
 
     /**
-     * Narrows what somebody sees.
+     * Replaces a staff member's scope.
      *
-     * @param names full names of places or parts of the grid; none: they see everything
-     * @return those of the names that there is nothing of; then nothing was changed
+     * @param names full names of places or grids; empty for the whole community
+     * @return the unknown names; if there are any, nothing was changed
      */
     public Mono<List<String>> narrow(StaffId staff, List<String> names) {
         return places.directory().flatMap(directory -> {

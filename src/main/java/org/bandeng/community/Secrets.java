@@ -6,11 +6,11 @@ import org.bandeng.data.Sql;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Mono;
 
-/** Keys that the program made for itself, shared by all instances; each is encrypted with the {@link MasterKey}. */
+/** Stores generated keys that all instances share. Each is encrypted with the {@link MasterKey}. */
 @Repository
 public class Secrets {
 
-    /** Before a key that is encrypted; those of earlier releases were not. */
+    /** The prefix of an encrypted key. Earlier releases stored keys unencrypted. */
     private static final String ENCRYPTED = "encrypted:";
 
     private final Sql sql;
@@ -22,10 +22,10 @@ public class Secrets {
     }
 
     /**
-     * A key; made when it is asked for the first time.
+     * Returns a key, generating it on first use.
      *
-     * @param name what it is for
-     * @param bytes how long it is
+     * @param name the key's purpose
+     * @param bytes the key's length
      */
     public Mono<byte[]> key(String name, int bytes) {
         return Mono.defer(() -> {
@@ -39,7 +39,7 @@ public class Secrets {
         });
     }
 
-    /** A key that is not encrypted, or with the previous master key, is now encrypted with the current one. */
+    /** Decodes a stored key. Re-encrypts it with the current master key if it was unencrypted or used the previous one. */
     private Mono<byte[]> opened(String name, String value) {
         boolean encrypted = value.startsWith(ENCRYPTED);
         String text = encrypted ? value.substring(ENCRYPTED.length()) : value;

@@ -1,4 +1,4 @@
 package org.bandeng.community;
 
-/** Our own id of a member of the staff. */
+/** The database id of a staff member. */
 public record StaffId(long value) {}

@@ -4,11 +4,11 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Somebody who works on what residents report.
+ * A person who works on residents' tickets.
  *
- * @param username for the login; empty: they have no account
- * @param name as residents and colleagues see it
- * @param weChat their own WeChat, by which they are told and answer; null: not bound
+ * @param username the login name; empty if they have no account
+ * @param name the name that residents and colleagues see
+ * @param weChat their own WeChat, used for notifications and replies; null if not linked
  */
 public record StaffMember(
         StaffId id,
@@ -17,17 +17,17 @@ public record StaffMember(
         Role role,
         @Nullable ResidentId weChat) {
 
-    /** What a member of the staff may do: each what those before may, too. */
+    /** A permission level. Each role includes the permissions of the roles before it. */
     public enum Role {
-        /** What was given to them, in WeChat: 红管家, 志愿者, 师傅. */
+        /** Works on assigned tickets in WeChat: 红管家, 志愿者, 师傅. */
         STEWARD,
-        /** Look at tickets and figures of their part of the community; no telephone numbers, no change. */
+        /** Views tickets and statistics within their scope. Cannot see phone numbers or change anything. */
         VIEWER,
-        /** Work on tickets, and talk to residents. */
+        /** Works on tickets and talks to residents. */
         HANDLER,
-        /** Say who works on what, put right what it is and where, register for who rings up. */
+        /** Assigns tickets, corrects their category and place, and registers phone reports. */
         DISPATCHER,
-        /** Accounts, the directory, and how the program is set up. */
+        /** Manages accounts, the directory and settings. */
         ADMIN;
 
         /** The name in the database and in message keys. */
@@ -35,13 +35,13 @@ public record StaffMember(
             return name().toLowerCase(Locale.ROOT);
         }
 
-        /** Whether they may do what the other may. */
+        /** Returns whether this role includes the other role's permissions. */
         public boolean isAtLeast(Role other) {
             return compareTo(other) >= 0;
         }
     }
 
-    /** Whether anything given to them would be seen. */
+    /** Returns whether the member can be notified, through WeChat or an account. */
     public boolean canBeTold() {
         return weChat != null || !username.isEmpty();
     }

@@ -14,14 +14,14 @@ import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Who works here, and their accounts. Passwords come and go as hashes only; the keys of second factors are encrypted. */
+/** Stores staff members and their accounts. It handles passwords only as hashes and encrypts TOTP keys. */
 @Repository
 public class StaffRepository {
 
     static final String COLUMNS =
             " id, coalesce(username, '') as username, name, role, password_hash, resident_id as we_chat, credentials_version as credentials, totp_key is not null as second_factor ";
 
-    /** Bytes of a key that an earlier release kept as it was. An encrypted one is longer. */
+    /** The length in bytes of an unencrypted key from an earlier release. An encrypted key is longer. */
     private static final int PLAIN_TOTP_KEY = 20;
 
     private final Sql sql;
@@ -35,8 +35,8 @@ public class StaffRepository {
     }
 
     /**
-     * Fetches the key that the keys of second factors are encrypted with, and encrypts those that an earlier release left in plain text.
-     * No second factor can be read or changed before.
+     * Loads the encryption key and encrypts TOTP keys that an earlier release stored in plain text. Must complete before TOTP
+     * keys are read or changed.
      */
     public Mono<Void> ready() {
         return totpKeys.ready()
@@ -59,14 +59,14 @@ public class StaffRepository {
         return totpKeys.encrypted(HexFormat.of().formatHex(totpKey));
     }
 
-    /** A member of the staff with the hash of the password, and what a session of theirs rests on. */
+    /** A staff member with their password hash and authentication state. */
     public record Account(StaffMember member, String passwordHash, Standing standing) {}
 
     /**
-     * What a session rests on: it ends when that is no longer so.
+     * An account's authentication state. Its sessions end when this changes.
      *
-     * @param credentials goes up with each change of password, second factor or role
-     * @param secondFactor whether they have one
+     * @param credentials a version that increases with each change of password, second factor or role
+     * @param secondFactor whether a second factor is set up
      */
     public record Standing(StaffMember.Role role, long credentials, boolean secondFactor) {}
 
@@ -79,61 +79,61 @@ public class StaffRepository {
         return sql.queryFirst(StaffMember.class, "select" + COLUMNS + "from staff where id = $1", id);
     }
 
-    /** Everybody who ever worked here: history names them still. */
+    /** Returns all staff, including former members, who still appear in the history. */
     public Flux<StaffMember> all() {
         return sql.query(StaffMember.class, "select" + COLUMNS + "from staff order by id");
     }
 
-    /** Everybody who works here now. */
+    /** Returns all active staff. */
     public Flux<StaffMember> present() {
         return sql.query(StaffMember.class, "select" + COLUMNS + "from staff where left_at is null order by id");
     }
 
-    /** Notes that somebody works here no longer: they cannot log in, and nothing is given to them. */
+    /** Deactivates a staff member, who can then neither log in nor receive assignments. */
     public Mono<Void> left(StaffId id) {
         return sql.execute("""
                         update staff set left_at = $1, resident_id = null, invitation = null, invited_until = null
                         where id = $2 and left_at is null""", clock.instant(), id);
     }
 
-    /** Those who left since then, the latest first. */
+    /** Returns the staff who have left since the given time, most recent first. */
     public Flux<StaffMember> leftSince(Instant since) {
         return sql.query(
                 StaffMember.class, "select" + COLUMNS + "from staff where left_at >= $1 order by left_at desc", since);
     }
 
-    /** Takes back that somebody left; their WeChat has to be bound again. */
+    /** Reactivates a staff member, who must link their WeChat again. */
     public Mono<Void> returned(StaffId id) {
         return sql.execute("""
                         update staff set left_at = null, credentials_version = credentials_version + 1
                         where id = $1 and left_at is not null""", id);
     }
 
-    /** Whether somebody works here now. */
+    /** Returns whether the staff member exists and has not left. */
     public Mono<Boolean> isHere(StaffId id) {
         return sql.queryFirst(
                 Boolean.class, "select exists (select 1 from staff where id = $1 and left_at is null)", id);
     }
 
-    /** The key of somebody's second factor; empty: they have none. */
+    /** Returns a staff member's TOTP key; empty if they have none. */
     public Mono<byte[]> totpKey(StaffId id) {
         return sql.queryFirst(ByteBuffer.class, "select totp_key from staff where id = $1 and totp_key is not null", id)
                 .map(kept -> HexFormat.of().parseHex(totpKeys.decrypted(kept)));
     }
 
-    /** Those who have a second factor. */
+    /** Returns the ids of staff who have a second factor. */
     public Mono<Set<StaffId>> withSecondFactor() {
         return sql.query(StaffId.class, "select id from staff where totp_key is not null")
                 .collect(Collectors.toSet());
     }
 
-    /** Notes that a code was used; false: it, or a later one, was used before. */
+    /** Marks a TOTP time step as used. Returns false if this or a later step was already used. */
     public Mono<Boolean> useTotpStep(StaffId id, long step) {
         return sql.update("update staff set totp_last_step = $1 where id = $2 and totp_last_step < $1", step, id)
                 .map(rows -> rows > 0);
     }
 
-    /** Begins a second factor, or ends it with null. */
+    /** Sets the TOTP key. Null disables the second factor. */
     public Mono<Void> changeTotpKey(StaffId id, byte @Nullable [] key) {
         return sql.execute(
                 "update staff set totp_key = $1, credentials_version = credentials_version + 1 where id = $2",
@@ -141,32 +141,32 @@ public class StaffRepository {
                 id);
     }
 
-    /** What the sessions of somebody who works here now rest on; empty: they do not work here. */
+    /** Returns a staff member's authentication state; empty if the member is not active. */
     public Mono<Standing> standing(StaffId id) {
         return sql.queryFirst(Standing.class, "select" + COLUMNS + "from staff where id = $1 and left_at is null", id);
     }
 
-    /** Those who have an account. */
+    /** Returns the active staff who have an account. */
     public Flux<StaffMember> withAccounts() {
         return sql.query(
                 StaffMember.class,
                 "select" + COLUMNS + "from staff where username is not null and left_at is null order by id");
     }
 
-    /** Those with a desk who also bound their WeChat. */
+    /** Returns the active staff, except stewards, who have linked their WeChat. */
     public Flux<StaffMember> atDeskAndInWeChat() {
         return sql.query(StaffMember.class, "select" + COLUMNS + """
                         from staff where role <> 'steward' and resident_id is not null and left_at is null order by id""");
     }
 
-    /** Those of that name who can be told anything. */
+    /** Finds active staff with this name who have an account or a linked WeChat. */
     public Flux<StaffMember> named(String name, int limit) {
         return sql.query(StaffMember.class, "select" + COLUMNS + """
                         from staff where name = $1 and left_at is null and (username is not null or resident_id is not null)
                         order by id limit $2""", name, limit);
     }
 
-    /** Who somebody in WeChat is among those who work here; empty: nobody. */
+    /** Finds the active staff member linked to a resident's WeChat; empty if there is none. */
     public Mono<StaffMember> inWeChat(ResidentId resident) {
         return sql.queryFirst(
                 StaffMember.class,
@@ -181,14 +181,14 @@ public class StaffRepository {
                         values ($1, $2, $3, $4) returning""" + COLUMNS, username, name, role, passwordHash);
     }
 
-    /** Gives somebody with an account other rights; whoever is logged in has to log in again. */
+    /** Changes an account's role and invalidates its sessions. */
     public Mono<Void> changeRole(StaffId id, StaffMember.Role role) {
         return sql.execute("""
                         update staff set role = $1, credentials_version = credentials_version + 1
                         where id = $2 and username is not null and role <> $1""", role.code(), id);
     }
 
-    /** Gives somebody with an account another password; whoever is logged in with the old one has to log in again. */
+    /** Changes an account's password and invalidates its sessions. */
     public Mono<Void> changePassword(StaffId id, String passwordHash) {
         return sql.execute("""
                         update staff set password_hash = $1, credentials_version = credentials_version + 1

@@ -7,26 +7,26 @@ import java.time.LocalTime;
 import java.util.List;
 
 /**
- * Time as an office counts it: only while it is open.
+ * Calculates durations and deadlines that count only opening hours.
  *
- * @param calendar when that is
+ * @param calendar the opening hours
  */
 public record WorkingTime(BusinessCalendar calendar) {
 
-    /** A calendar that is shut for longer is a mistake; nobody's promise may depend on it. */
+    /** The search limit. A calendar that is closed for longer is misconfigured, and no deadline may depend on it. */
     private static final int DAYS_AHEAD = 400;
 
-    /** A day's hours end with it if they say so to the second: there is no 24:00 in {@link LocalTime}. */
+    /** Stands for the end of the day, because {@link LocalTime} has no 24:00. */
     private static final LocalTime LAST_SECOND = LocalTime.of(23, 59, 59);
 
     private record Span(LocalDateTime from, LocalDateTime to) {}
 
     /**
-     * The moment by which so much working time is over.
+     * Adds working time to a start time.
      *
-     * @param from the moment at which it begins to run, at any hour
-     * @param working not negative; zero: the first moment from then on at which the office is open
-     * @throws IllegalStateException if the office does not open so often within the next 400 days
+     * @param from the start, which may be outside opening hours
+     * @param working must not be negative; zero gives the first open moment at or after the start
+     * @throws IllegalStateException if the next 400 days have too little working time
      */
     public LocalDateTime deadline(LocalDateTime from, Duration working) {
         Duration left = working;
@@ -48,7 +48,7 @@ public record WorkingTime(BusinessCalendar calendar) {
                         .formatted(working, DAYS_AHEAD, from));
     }
 
-    /** How much working time lies between two moments; none if the second is not later. */
+    /** Returns the working time between two moments; zero if the second is not later. */
     public Duration between(LocalDateTime from, LocalDateTime to) {
         Duration sum = Duration.ZERO;
         for (LocalDate day = from.toLocalDate(); !day.isAfter(to.toLocalDate()); day = day.plusDays(1)) {

@@ -1,4 +1,4 @@
-/** Places, residents and staff: who lives, works and answers where. */
+/** Places, residents, staff and their areas of responsibility. */
 @ApplicationModule(allowedDependencies = {"data", "embedded", "text", "yaml"})
 @NullMarked
 package org.bandeng.community;

@@ -40,7 +40,7 @@ class ConversationDataStore implements PersonalDataStore {
                 "delete from message where id = any($1)");
     }
 
-    /** What could not be read belongs to nobody. */
+    /** Deletes old unreadable bodies that belong to no resident. */
     @Override
     public Mono<Void> expire(Instant before) {
         return sql.execute("delete from unreadable where message_id is null and received_at < $1", before);

@@ -4,7 +4,10 @@ import org.bandeng.community.OpenId;
 import org.bandeng.community.ResidentId;
 import reactor.core.publisher.Mono;
 
-/** Who may take a turn: each message once, one message of a resident at a time, in the order of arrival, on any number of instances. */
+/**
+ * A per-resident lock shared by all instances. It ensures that a resident's messages are processed once each, one at a time and
+ * in order of arrival.
+ */
 public interface ConversationLock {
 
     /**
@@ -14,31 +17,31 @@ public interface ConversationLock {
      */
     Mono<Turn> acquire(OpenId openId, String messageKey);
 
-    /** How a conversation stands, without waiting for a turn; while one is taken, as it was before it. */
+    /** Reads a conversation without locking it. During a turn, returns the state from before that turn. */
     Mono<StoredConversation> look(OpenId openId);
 
-    /** Keeps the lease of a turn that takes long; completes when the lease is lost. */
+    /** Renews the lease during a long turn. Completes when the lease is lost. */
     Mono<Void> renew(Acquired turn);
 
-    /** Ends the turn: keeps the state and the reply, lets the next message in, and tells open staff pages of the change. */
+    /** Ends the turn: stores the state and the reply, releases the lock and notifies open staff pages. */
     Mono<Void> commit(Acquired turn, ResidentId resident, StoredConversation state, Reply reply);
 
-    /** Ends a turn that came to nothing; the message may be delivered again. */
+    /** Releases the lock without storing anything. The message may be delivered again. */
     Mono<Void> release(Acquired turn);
 
-    /** What {@link #acquire} comes to. */
+    /** The result of {@link #acquire}. */
     sealed interface Turn {}
 
     /**
-     * It is this message's turn.
+     * This message holds the lock.
      *
-     * @param fence higher than that of any earlier turn of the resident
-     * @param lease proves that the turn is still ours
-     * @param pace how many turns the resident has had within some 20 seconds, with this one
+     * @param fence the fencing token, higher than that of any earlier turn of the resident
+     * @param lease proves ownership of the lock
+     * @param pace the resident's number of turns within about 20 seconds, including this one
      */
     record Acquired(OpenId openId, String messageKey, long fence, String lease, StoredConversation state, int pace)
             implements Turn {}
 
-    /** The message was taken before. */
+    /** The message has already been processed. */
     record AlreadyHandled(Reply reply) implements Turn {}
 }

@@ -7,19 +7,19 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * How conversations are held.
+ * Settings for conversations.
  *
- * @param stateLife how long a half-finished dialog can be taken up again
- * @param remindAfter how long after a question without an answer the resident is reminded, once
- * @param putByAfter how long after that the draft is put by; what can be registered without more is registered then
- * @param staffLease how long after the last word of the staff the bot answers again
- * @param replyGrace how long a webhook call and its repeats may fetch the reply before it is pushed; WeChat's repeats
- *     end after about 15 s
- * @param eraseAfterUnfollow how long after an unsubscribe what is held about the resident is deleted; coming back in that
- *     time keeps it
- * @param mostAtOnce how many messages of a resident are answered within 20 seconds; emergencies always are
- * @param tellFrom from when on in the morning all who live somewhere are told what is new; nobody is woken by it
- * @param tellUntil until when in the evening; what is new later waits for the morning
+ * @param stateLife how long an unfinished dialog can be resumed
+ * @param remindAfter the time from an unanswered question to its only reminder
+ * @param putByAfter the time from the reminder until the dialog is paused; a draft that is complete enough is registered then
+ * @param staffLease the time from the last staff message until the bot answers again
+ * @param replyGrace how long a webhook call and its retries may fetch the reply before it is pushed; WeChat stops retrying
+ *     after about 15 s
+ * @param eraseAfterUnfollow the time from unsubscribing until the resident's data is deleted; subscribing again cancels the
+ *     deletion
+ * @param mostAtOnce how many messages of a resident are answered within 20 seconds; emergencies are always answered
+ * @param tellFrom the earliest time of day for broadcasts, so that they wake nobody
+ * @param tellUntil the latest time of day for broadcasts; later ones wait until morning
  */
 @ConfigurationProperties("bandeng.conversation")
 public record ConversationProperties(
@@ -34,7 +34,7 @@ public record ConversationProperties(
         @DefaultValue("21:00") LocalTime tellUntil)
         implements BroadcastHours {
 
-    /** Whether all who live somewhere may be told something now. */
+    /** Returns whether broadcasts may be sent at this time. */
     @Override
     public boolean isDay(LocalTime now) {
         return !now.isBefore(tellFrom) && now.isBefore(tellUntil);

@@ -23,16 +23,16 @@ import org.springframework.stereotype.Service;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Mono;
 
-/** Takes residents' messages, each once and in order, and answers them. */
+/** Processes and answers residents' messages, once each and in order. */
 @Service
 public class ConversationService {
 
     private static final Logger LOG = LoggerFactory.getLogger(ConversationService.class);
 
-    /** How long a late call may take to be kept; with the patience it stays below the five seconds that WeChat waits. */
+    /** The timeout for storing a deferred call. Together with the reply timeout it stays below WeChat's limit of five seconds. */
     private static final Duration KEEPING = Duration.ofMillis(300);
 
-    /** Whatever hangs then is given up, so that its connections are free again; a turn takes some milliseconds. */
+    /** A turn is aborted after this time to free its connections. A normal turn takes a few milliseconds. */
     private static final Duration LONGEST_TURN = Duration.ofSeconds(20);
 
     private final ConversationLock conversationLock;
@@ -91,12 +91,12 @@ public class ConversationService {
     }
 
     /**
-     * Takes a message. The work begins with the first subscription and goes on when nobody waits for it any more; a
-     * reply that came too late for {@code patience} is pushed.
+     * Processes a message. Processing starts with the first subscription and continues if the subscriber cancels. A reply that
+     * is not ready within {@code patience} is pushed.
      *
-     * @param patience how long the platform's call may be kept waiting
-     * @param mail where the call is kept when that is over
-     * @return the reply to answer the call with; {@link Reply#NONE} if there is none (yet)
+     * @param patience how long the webhook call may wait
+     * @param mail stores the call when that time is up
+     * @return the reply to the call; {@link Reply#NONE} if there is none or it is not ready
      */
     public Mono<Reply> receive(InboundMessage inboundMessage, Duration patience, DeferredProcessing mail) {
         AtomicReference<Call> call = new AtomicReference<>(Call.WAITS);
@@ -129,7 +129,7 @@ public class ConversationService {
                         : work));
     }
 
-    /** What became of the platform's call: it is answered with the reply, or it was over before there was one. */
+    /** The state of the webhook call: waiting, answered with the reply, or timed out. */
     private enum Call {
         WAITS,
         ANSWERED,
@@ -137,10 +137,10 @@ public class ConversationService {
     }
 
     /**
-     * Nobody has answered the dialog's question for a while.
+     * Handles the timeout of an unanswered dialog question.
      *
-     * @param waits the message whose answer was that question; if another came since, nothing happens
-     * @param last whether the draft is now put by; else the resident is reminded
+     * @param waits the id of the message that the question replied to; nothing happens if a newer message has arrived
+     * @param last true to pause the dialog, false to remind the resident
      */
     Mono<Void> silence(Resident resident, long waits, boolean last) {
         String key = "silence|%d|%b".formatted(waits, last);
@@ -180,12 +180,12 @@ public class ConversationService {
                         .then(Mono.error(problem)));
     }
 
-    /** In the background: the call is not kept waiting for it. */
+    /** Shows the typing indicator in the background, so that the call does not wait. */
     private Mono<Void> showTyping(InboundMessage inboundMessage) {
         return Mono.fromRunnable(() -> relay.typing(inboundMessage.openId()).subscribe());
     }
 
-    /** Keeps a body of which not even the sender can be made out; staff may find out. Never fails. */
+    /** Stores a body whose sender cannot be identified, for staff to inspect. Never fails. */
     public Mono<Void> keepUnreadable(String raw) {
         return transcript.keepUnreadable(null, raw).onErrorResume(problem -> {
             LOG.error("An unreadable body could not be kept", problem);
@@ -193,7 +193,7 @@ public class ConversationService {
         });
     }
 
-    /** Makes sure that a reply which was written down before is not pushed as well as given back. */
+    /** Claims a stored reply for the webhook response, so that it is not also pushed. */
     private Mono<Reply> claim(Reply reply) {
         Long id = reply.messageId();
         if (id == null) {
@@ -245,7 +245,7 @@ public class ConversationService {
                         .map(opinion -> new Recognized(each, opinion, 0)));
     }
 
-    /** A voice with its words, if WeChat sent none and anybody else can make them out. */
+    /** Transcribes a voice message if WeChat sent no text and speech-to-text is available. */
     private Mono<InboundMessage> recognized(InboundMessage inboundMessage) {
         if (inboundMessage.content() instanceof InboundMessage.Content.Voice voice
                 && voice.recognition().isBlank()) {
@@ -258,14 +258,14 @@ public class ConversationService {
     }
 
     /**
-     * What came in.
+     * A message after transcription and fallback classification.
      *
-     * @param opinion what somebody outside takes it for
-     * @param tooMany how many messages came too fast, with this one; 0: it is answered
+     * @param opinion the fallback classifier's result
+     * @param tooMany the number of messages over the rate limit, including this one; 0 if it is answered normally
      */
     private record Recognized(InboundMessage incoming, FallbackClassifier.Opinion opinion, int tooMany) {}
 
-    /** Whether the resident writes faster than anybody can; whoever is in danger may. */
+    /** Returns whether the resident exceeds the rate limit. Emergencies are exempt. */
     private boolean isHurried(InboundMessage inboundMessage, ConversationLock.Acquired turn) {
         String words = inboundMessage.content().toRead() instanceof InboundMessage.Content.Text text ? text.text() : "";
         return turn.pace() > properties.mostAtOnce()
@@ -275,7 +275,7 @@ public class ConversationService {
                 && dialogs.release().understanding().alarm(words, 0).isEmpty();
     }
 
-    /** Says so once, and keeps the rest for the staff to see. */
+    /** Warns about the rate limit once. Further messages are only stored for staff to read. */
     private Mono<Taken> slowDown(MessageContext context, int tooMany) {
         return write(
                 context,
@@ -284,7 +284,7 @@ public class ConversationService {
                         : TurnResult.silent(context.before()));
     }
 
-    /** Answers words that change nothing but the conversation. Empty: these may change more, nothing has happened yet. */
+    /** Answers a text that changes only the conversation. Returns empty if the message needs a transaction. */
     private Mono<Taken> ordinary(Recognized recognized, ConversationLock.Acquired turn, PlaceDirectory directory) {
         InboundMessage inboundMessage = recognized.incoming();
         if (!(inboundMessage.content() instanceof InboundMessage.Content.Text)
@@ -303,8 +303,8 @@ public class ConversationService {
                         .map(id -> taken(context, result, id))))
                 .onErrorResume(MessageContext.TransactionMissingException.class, missing -> Mono.empty())
                 .onErrorResume(problem -> {
-                    // It may be the fault of another message of the same moment, and this one may even be stored: the
-                    // transaction finds out.
+                    // Another message in the batch may have caused the error, and this one may already be stored. The
+                    // transaction checks that.
                     LOG.warn("A message could not be taken with others and is taken by itself", problem);
                     return Mono.empty();
                 });
@@ -370,7 +370,7 @@ public class ConversationService {
 
     private Mono<Taken> write(MessageContext context, TurnResult turnResult) {
         PendingQuestions.Change question = pendingQuestions.after(context, turnResult.after());
-        // Whoever cannot be read cannot be answered passively either: the call gets "success", the notice goes by push.
+        // An unreadable message cannot get a passive reply. The call gets "success" and the reply is pushed.
         boolean push = context.content() instanceof InboundMessage.Content.Unreadable || context.messageId() == 0;
         if (!push || turnResult.reply().isEmpty()) {
             return turns.store(context, turnResult, question).map(id -> taken(context, turnResult, id));
@@ -382,7 +382,7 @@ public class ConversationService {
                 .thenReturn(taken(context, turnResult, 0));
     }
 
-    /** Redis is away: half a dialog may be lost, but not what the resident said, and a person will read it. */
+    /** Stores the message and hands it to staff while Redis is down. An unfinished dialog may be lost, but the message is not. */
     private Mono<Reply> takeWithoutState(InboundMessage inboundMessage, Throwable away) {
         LOG.warn("Redis does not answer; the message goes to the staff", away);
         return transaction.transactional(inboundMessageWriter
@@ -400,7 +400,7 @@ public class ConversationService {
         return residents.handOver(resident.id()).then(outbox.put(busy)).map(id -> new Reply(busy(), id));
     }
 
-    /** Whoever leaves, agrees or is reported on says no word that a dialog would be needed for. */
+    /** Handles events that need no dialog state: unsubscribing, consents and delivery reports. */
     private Mono<Reply> answerWithoutState(InboundMessageWriter.Arrival arrival, InboundMessage inboundMessage) {
         return places.directory()
                 .flatMap(directory -> answer(contextOf(
@@ -416,7 +416,7 @@ public class ConversationService {
         return dialogs.notices().say("busy", Map.of());
     }
 
-    /** Who waits for an answer is asked to say it again; what nobody waits for the platform brings again by itself. */
+    /** Asks a waiting resident to resend the message. For other events it passes the error on, so that WeChat retries. */
     private Mono<Reply> notSaved(InboundMessage inboundMessage, Throwable problem) {
         if (!follows(inboundMessage)) {
             return Mono.error(problem);
@@ -431,10 +431,14 @@ public class ConversationService {
                 || problem instanceof org.springframework.dao.QueryTimeoutException;
     }
 
-    /** @param again whether the message had been answered before */
+    /**
+     * A processed message.
+     *
+     * @param again whether the message had already been answered
+     */
     private record Taken(Resident resident, StoredConversation after, Reply reply, boolean again) {}
 
-    /** A reply that needs no database. */
+    /** Creates a reply without using the database. */
     private Reply unsaved(String notice) {
         return new Reply(dialogs.notices().say(notice, Map.of()), null);
     }

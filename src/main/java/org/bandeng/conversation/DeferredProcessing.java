@@ -3,18 +3,18 @@ package org.bandeng.conversation;
 import reactor.core.publisher.Mono;
 
 /**
- * What must not be forgotten about a call that is answered before its work is done: a program that dies in the work finds it
- * again. Whoever takes the calls implements it.
+ * The port that stores a webhook call which is acknowledged before it is processed, so that it survives a crash. The webhook
+ * adapter implements it.
  */
 public interface DeferredProcessing {
 
-    /** Keeps the call; the platform is told "success" only after that. */
+    /** Stores the call. WeChat gets "success" only after that. */
     Mono<Void> keep();
 
-    /** The work is done, the call can be forgotten. Does not fail. */
+    /** Deletes the stored call after processing. Never fails. */
     Mono<Void> taken();
 
-    /** For calls that are kept anyway. */
+    /** Does nothing; for calls that are already stored. */
     DeferredProcessing KEPT = new DeferredProcessing() {
         @Override
         public Mono<Void> keep() {

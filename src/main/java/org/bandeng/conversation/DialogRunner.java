@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/** Runs the engine until the conversation waits, and has its effects carried out on the way. */
+/** Runs the dialog engine and executes its actions until the conversation waits for input. */
 @Component
 public class DialogRunner {
 
@@ -40,13 +40,13 @@ public class DialogRunner {
         return take(context, Input.Event.of(event));
     }
 
-    /** Takes a turn. */
+    /** Runs one turn. */
     public Mono<TurnResult> take(MessageContext context, Input input) {
         Run run = new Run(context, context.facts(community.name()), Instant.now(clock));
         return go(run, run.turn(input)).map(run::outcome);
     }
 
-    /** Says what no dialog says, and asks again what a dialog had asked. */
+    /** Replies with a text from outside the dialogs, then repeats the pending question. */
     public Mono<TurnResult> say(MessageContext context, String text) {
         Run run = new Run(context, context.facts(community.name()), Instant.now(clock));
         return go(run, run.repeat(text)).map(run::outcome).map(TurnResult::unrecorded);
@@ -59,7 +59,7 @@ public class DialogRunner {
                 : actions.carryOut(action, run.context).flatMap(outcome -> go(run, run.next(action, outcome)));
     }
 
-    /** What has come together in one turn. */
+    /** Collects the inputs, actions and replies of one turn. */
     private final class Run {
 
         private final MessageContext context;
@@ -117,7 +117,7 @@ public class DialogRunner {
             return turn(outcome);
         }
 
-        /** The danger that began this turn, or the one before in which only the place was missing. */
+        /** Returns the emergency detected in the first input of this turn; empty if there is none. */
         private String alarm() {
             return !inputs.isEmpty() && inputs.get(0) instanceof Input.Words words
                     ? words.reading().alarm()
@@ -132,12 +132,12 @@ public class DialogRunner {
                     said, last.choices(), emergency == null ? after : after.during(emergency), record(last));
         }
 
-        /** A reminder does not change which message the waiting question answered. */
+        /** Returns the id of the message that the pending question replies to. A reminder does not change it. */
         private long waits() {
             return context.messageId() == 0 ? context.before().waits() : context.messageId();
         }
 
-        /** What is to be said first to who begins something. */
+        /** Returns the announcements for the dialogs that started in this turn. */
         private List<String> announcements() {
             Set<String> before =
                     context.talk().stack().stream().map(DialogFrame::dialog).collect(Collectors.toSet());

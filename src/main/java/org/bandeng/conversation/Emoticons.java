@@ -2,15 +2,15 @@ package org.bandeng.conversation;
 
 import java.util.regex.Pattern;
 
-/** Reads WeChat's codes for emoticons, such as {@code /:strong}. To a classifier they would be English words. */
+/** Decodes WeChat's emoticon codes, such as {@code /:strong}. A classifier would mistake them for English words. */
 final class Emoticons {
 
-    /** A name, or a few signs as in {@code /::)}. */
+    /** Matches a name, or a few symbols as in {@code /::)}. */
     private static final Pattern CODE = Pattern.compile("/:(?:[a-zA-Z]{1,10}|[!-~&&[^/0-9]]{1,5})");
 
     private Emoticons() {}
 
-    /** The text with a thumb for each thumb, which is a rating, and a neutral sign for any other emoticon. */
+    /** Replaces thumb codes with thumb emojis, which count as ratings, and other emoticons with a neutral symbol. */
     static String decoded(String text) {
         return CODE.matcher(text).replaceAll(code -> switch (code.group()) {
             case "/:strong" -> "👍";

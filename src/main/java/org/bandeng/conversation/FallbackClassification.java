@@ -21,14 +21,14 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/** Asks somebody outside, if there is anybody, about a message that nobody here is sure of. */
+/** Asks the fallback classifier, if one is configured, when the local classifier is unsure about a message. */
 @Component
 class FallbackClassification {
 
     /** A shorter message is an answer or a greeting. */
     private static final int WORTH_ASKING = 4;
 
-    /** What is more probable needs no other opinion. */
+    /** From this probability on, the local result needs no fallback. */
     private static final double SURE = 0.5;
 
     private final PublishedDialogs dialogs;
@@ -42,7 +42,7 @@ class FallbackClassification {
         this.outside = outside.getIfAvailable();
     }
 
-    /** What the message is taken for; {@link Opinion#NONE} if nobody was asked, or nobody knew. */
+    /** Classifies a message. Returns {@link Opinion#NONE} if the fallback classifier was not asked or had no answer. */
     Mono<Opinion> of(InboundMessage message, StoredConversation before, PlaceDirectory directory) {
         FallbackClassifier asked = outside;
         String words = words(message.content());
@@ -63,7 +63,7 @@ class FallbackClassification {
                 .switchIfEmpty(Mono.defer(() -> asked.classify(inquiry).defaultIfEmpty(Opinion.NONE)));
     }
 
-    /** Dangers are never left to others: they cannot wait, and nobody must be able to argue them away. */
+    /** Emergencies never go to the fallback classifier. They cannot wait, and it must not overrule them. */
     private boolean isUnclear(String words, ConversationState talk, PlaceDirectory directory) {
         DialogRelease release = dialogs.release();
         if (!release.understanding().alarm(words, 0).isEmpty()

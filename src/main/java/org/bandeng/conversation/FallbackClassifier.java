@@ -6,23 +6,23 @@ import org.bandeng.nlu.Intent;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
-/** Somebody outside who is asked what a resident means if the program is not sure itself; there is none by default. */
+/** An external classifier for messages that the local classifier is unsure about. None is configured by default. */
 public interface FallbackClassifier {
 
     /**
-     * Asks.
+     * Classifies a message.
      *
-     * @return empty: there was no answer in time, or none that was possible; never an error
+     * @return empty if no valid answer arrived in time; never an error
      */
     Mono<Opinion> classify(Inquiry inquiry);
 
     /**
-     * What is asked.
+     * A classification request.
      *
-     * @param words without names, addresses and numbers of people
-     * @param question what the bot has just asked for, such as 地点; empty: nothing
-     * @param intents what the resident can want
-     * @param matters what a report can be about: what each is for, by its name
+     * @param words the text without personal names, addresses and numbers
+     * @param question what the bot has just asked for, such as 地点; empty if nothing
+     * @param intents the possible intents
+     * @param matters the descriptions of the report categories, by name
      */
     record Inquiry(String words, String question, Set<Intent> intents, Map<String, String> matters) {
         public Inquiry {
@@ -32,14 +32,14 @@ public interface FallbackClassifier {
     }
 
     /**
-     * What the words are taken for.
+     * A classification result.
      *
-     * @param intent null: nobody was asked, or knew
-     * @param matter what a report is about; empty: it is none, or that is not known
+     * @param intent null if the classifier was not asked or had no answer
+     * @param matter the report category; empty if it is unknown or the message is not a report
      */
     record Opinion(@Nullable Intent intent, String matter) {
 
-        /** Nobody was asked, or knew. */
+        /** The classifier was not asked or had no answer. */
         static final Opinion NONE = new Opinion(null, "");
     }
 }

@@ -12,23 +12,23 @@ import org.bandeng.nlu.place.PlaceReading;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a resident lives.
+ * A resident's home address.
  *
- * @param name with the room, if it is known
+ * @param name includes the room, if it is known
  */
 public record HomeAddress(Place place, String name, PlaceDirectory directory) {
 
-    /** 3号楼西头墙角, 5号楼和6号楼当中. */
+    /** Matches outdoor locations, such as 3号楼西头墙角 or 5号楼和6号楼当中. */
     private static final Pattern OUTDOORS = Pattern.compile(
             "(?:楼|栋|幢|座)[^，,。]{0,3}(?:[东西南北]头|[东西南北前后外侧]面|[东西南北]侧|墙角|外墙|楼下|门口|旁边|边上|中间|当中|之间|对面|附近|背后|后头|前头|空地|路)");
 
     private static final Pattern AT_HOME = Pattern.compile("我家|我们家|咱家|家里|家门口|我们楼|我们单元|我住的");
 
     /**
-     * The home at a place, with its room.
+     * Creates the address of a room at a place.
      *
-     * @param id null: not known
-     * @return empty if it is not known, or no longer in the directory
+     * @param id null if the place is unknown
+     * @return empty if the place is unknown or no longer in the directory
      */
     public static Optional<HomeAddress> at(@Nullable PlaceId id, String room, PlaceDirectory placeDirectory) {
         return id == null
@@ -43,8 +43,8 @@ public record HomeAddress(Place place, String name, PlaceDirectory directory) {
     }
 
     /**
-     * The place in somebody's words, in the light of where they live: 我家, and a building or a door that could be several are
-     * theirs if theirs is among them.
+     * Resolves the place in a text using the resident's address. 我家 means their home. So does an ambiguous building or unit if
+     * one of the candidates contains their home.
      */
     static PlaceMatch match(String words, PlaceReading reading, @Nullable HomeAddress homeAddress) {
         PlaceMatch match = atHomeOrNot(words, reading, homeAddress);
@@ -73,7 +73,7 @@ public record HomeAddress(Place place, String name, PlaceDirectory directory) {
         return new PlaceMatch(List.of(new Candidate(String.valueOf(place.id().value()), said)), true, true);
     }
 
-    /** The places of a reading in the words of dialogs. */
+    /** Converts recognized places to the type that dialogs use. */
     static PlaceMatch match(PlaceReading reading) {
         List<Candidate> candidates = reading.places().stream()
                 .map(place -> new Candidate(String.valueOf(place.id().value()), place.fullName() + reading.detail()))

@@ -6,52 +6,52 @@ import org.bandeng.community.OpenId;
 import org.bandeng.notification.MessagingWindow;
 
 /**
- * One message or event from a resident.
+ * A message or event from a resident.
  *
  * @param account the account that it was sent to
- * @param key the same for every delivery of the same message, and for no other
- * @param sentAt when the platform says that it was sent
- * @param interaction what it allows the account to send
+ * @param key the deduplication key, unique per message and the same for every delivery
+ * @param sentAt the sending time according to WeChat
+ * @param interaction the messaging window that it opens
  */
 public record InboundMessage(
         OpenId openId, String account, String key, Instant sentAt, MessagingWindow interaction, Content content) {
 
-    /** Until when the account may write to the resident because of it; a clock of WeChat's that is ahead gives no more time. */
+    /** Returns the end of the messaging window that this message opens. A WeChat timestamp in the future does not extend it. */
     Instant windowEnds(Instant now) {
         return (sentAt.isBefore(now) ? sentAt : now).plus(interaction.window());
     }
 
-    /** The same message with other contents. */
+    /** Returns a copy with different content. */
     InboundMessage with(Content other) {
         return new InboundMessage(openId, account, key, sentAt, interaction, other);
     }
 
-    /** What came. */
+    /** The content of a message or event. */
     public sealed interface Content {
 
         /**
-         * What is read of it to understand it. Nobody needs more than {@value LONGEST} characters to say what is the matter, and no message
-         * may keep the program busy; staff see all of it.
+         * Returns the content to analyze, shortened to {@value LONGEST} characters. That is enough to describe a problem and
+         * limits the processing time. Staff see the full text.
          */
         default Content toRead() {
             return this;
         }
 
-        /** In characters. */
+        /** The maximum number of characters that are analyzed. */
         int LONGEST = 1_000;
 
         private static String toRead(String text) {
             int end = LONGEST / 5;
-            // What matters is said at the beginning, or in the end.
+            // The important parts are at the beginning or the end.
             return text.length() <= LONGEST
                     ? text
                     : text.substring(0, LONGEST - end) + "…" + text.substring(text.length() - end + 1);
         }
 
         /**
-         * Words, written, spoken or chosen from the account's menu.
+         * Text that was typed, spoken or chosen from the account's menu.
          *
-         * @param choice the id of the tapped answer or menu entry; empty if the words were typed
+         * @param choice the id of the tapped answer or menu entry; empty if the text was typed
          */
         record Text(String text, String choice) implements Content {
             @Override
@@ -63,14 +63,14 @@ public record InboundMessage(
         /**
          * A picture.
          *
-         * @param mediaId WeChat's id, good for three days
+         * @param mediaId WeChat's id, valid for three days
          */
         record Picture(String mediaId) implements Content {}
 
         /**
          * A voice message.
          *
-         * @param recognition what WeChat heard; empty if it did not listen
+         * @param recognition WeChat's transcription; empty if there is none
          */
         record Voice(String mediaId, String recognition) implements Content {
             @Override
@@ -82,7 +82,7 @@ public record InboundMessage(
         /**
          * A video.
          *
-         * @param mediaId WeChat's id, good for three days
+         * @param mediaId WeChat's id, valid for three days
          */
         record Video(String mediaId) implements Content {}
 
@@ -98,22 +98,22 @@ public record InboundMessage(
         }
 
         /**
-         * Began to follow the account.
+         * The resident subscribed to the account.
          *
-         * @param scene of the QR code that led here; empty: none did
+         * @param scene the scene of the scanned QR code; empty if none was scanned
          */
         record Subscribed(String scene) implements Content {}
 
-        /** Scanned one of the account's QR codes while following already. */
+        /** A subscriber scanned one of the account's QR codes. */
         record Scanned(String scene) implements Content {}
 
-        /** No longer follows the account. */
+        /** The resident unsubscribed from the account. */
         record Unsubscribed() implements Content {}
 
-        /** Withdrew the consent to the use of their data, or closed their WeChat account. */
+        /** The resident withdrew consent to the use of their data or closed their WeChat account. */
         record ConsentWithdrawn(String event) implements Content {}
 
-        /** Chose whether messages with some templates may come. */
+        /** The resident accepted or rejected message templates. */
         record TemplateChoices(List<TemplateChoice> choices) implements Content {
             public TemplateChoices {
                 choices = List.copyOf(choices);
@@ -122,7 +122,7 @@ public record InboundMessage(
 
         record TemplateChoice(String templateId, boolean accepted) {}
 
-        /** What became of messages that the platform had taken. */
+        /** Delivery results for messages that WeChat had accepted. */
         record DeliveryReports(List<DeliveryReport> reports) implements Content {
             public DeliveryReports {
                 reports = List.copyOf(reports);
@@ -130,30 +130,32 @@ public record InboundMessage(
         }
 
         /**
-         * @param platformId the platform's id of the message
-         * @param problem empty: it arrived
+         * The delivery result of one message.
+         *
+         * @param platformId WeChat's id of the message
+         * @param problem empty if the message arrived
          * @param refused whether the resident refuses messages of that kind
          */
         record DeliveryReport(String platformId, String problem, boolean refused) {}
 
         /**
-         * Something a resident sent that the bot cannot read, such as a file or a video.
+         * Content that the bot cannot read, such as a file.
          *
-         * @param description for the transcript
+         * @param description the text for the transcript
          */
         record Unsupported(String description) implements Content {}
 
         /**
-         * Something that nobody waits for an answer to, such as a tapped link of the menu.
+         * An event that needs no reply, such as a tapped menu link.
          *
-         * @param description for the transcript
+         * @param description the text for the transcript
          */
         record Silent(String description) implements Content {}
 
         /**
-         * A signed body that could not be read.
+         * A signed body that could not be parsed.
          *
-         * @param raw as it came
+         * @param raw the body as received
          */
         record Unreadable(String raw) implements Content {}
     }

@@ -14,14 +14,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Mono;
 
-/**
- * Writes down what residents send, together with what it changes for them: that they follow, and for how long they may be
- * written to, in the transaction of their turn.
- */
+/** Stores an inbound message and updates the sender's subscription status and messaging window, in the turn's transaction. */
 @Repository
 class InboundMessageWriter {
 
-    /** What the resident {@code sender} was told of, as {@link Subjects} has it. */
+    /** Selects the {@link Subjects} of the resident {@code sender}. */
     static final String SUBJECTS = """
             exists (select 1 from ticket where resident_id = sender.id)
                 or exists (select 1 from ticket_follower where resident_id = sender.id) as tickets,
@@ -58,11 +55,11 @@ class InboundMessageWriter {
     }
 
     /**
-     * A message that was written down.
+     * A stored inbound message.
      *
-     * @param messageId in the transcript; null: this very message was written down before
-     * @param media our id of its picture, voice or video; null: it has none
-     * @param subjects what else than something new it can be about
+     * @param messageId its id in the transcript; null if it is a duplicate
+     * @param media our id of its picture, voice or video; null if it has none
+     * @param subjects the earlier subjects that it may refer to
      */
     record Arrival(
             Resident resident,
@@ -71,21 +68,22 @@ class InboundMessageWriter {
             Subjects subjects) {}
 
     /**
-     * What a resident was told of, so that their words can be about it.
+     * The earlier subjects that a resident's message may refer to.
      *
-     * @param tickets whether any ticket concerns them
-     * @param questionUntil until when a question of a feature can be answered
+     * @param tickets whether the resident has reported or follows any ticket
+     * @param questionUntil the deadline for answering a feature's question
      */
     public record Subjects(boolean tickets, Instant questionUntil) {
 
-        /** They were told of nothing. */
+        /** No tickets and no questions. */
         static final Subjects NONE = new Subjects(false, Instant.MIN);
     }
 
     /**
-     * Writes a message down, and lets go what waited for its sender to do something.
+     * Stores a message and releases the outgoing messages that were held for its sender.
      *
-     * @param fence the turn's fencing token; empty if a later turn of the resident has already been here
+     * @param fence the turn's fencing token
+     * @return empty if a later turn of the resident has already been stored
      */
     Mono<Arrival> write(InboundMessage message, long fence) {
         Instant now = Instant.now(clock);
@@ -111,10 +109,14 @@ class InboundMessageWriter {
                         : Mono.just(written.arrival));
     }
 
-    /** @param held whether anything waits for the resident to do something */
+    /**
+     * The result of the insert.
+     *
+     * @param held whether outgoing messages are held for the resident
+     */
     private record Held(Arrival arrival, boolean held) {}
 
-    /** WeChat's id of a picture, voice or video; empty: it is none. */
+    /** Returns WeChat's id of a picture, voice or video; empty for other content. */
     private static String mediaId(Content content) {
         if (content instanceof Content.Picture picture) {
             return picture.mediaId();

@@ -30,12 +30,12 @@ import org.bandeng.text.Markup;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads residents' words for the dialogs.
+ * Converts a resident's text to dialog input.
  *
- * @param home where the resident lives; null: not known
- * @param now in the community's zone
- * @param opinion what somebody outside takes them for
- * @param reported whether the resident has reported anything yet; if not, nothing that they say is about that
+ * @param home the resident's address; null if unknown
+ * @param now the time in the community's zone
+ * @param opinion the fallback classifier's result
+ * @param reported whether the resident has an earlier report that the text could refer to
  */
 public record InputInterpreter(
         DialogRelease release,
@@ -45,20 +45,20 @@ public record InputInterpreter(
         FallbackClassifier.Opinion opinion,
         boolean reported) {
 
-    /** What somebody can want who has reported nothing. */
+    /** The possible intents of a resident who has reported nothing. */
     private static final Set<Intent> AT_FIRST =
             EnumSet.of(Intent.REPORT, Intent.QUESTION, Intent.PERSON, Intent.ADDRESS, Intent.THANKS, Intent.CHATTER);
 
-    /** What somebody can want besides who is just reporting something. */
+    /** The possible intents of a resident during their first report. */
     private static final Set<Intent> WHILE_REPORTING = EnumSet.complementOf(EnumSet.of(Intent.PROGRESS, Intent.UNDONE));
 
-    /** Whoever says this seldom cries for help by it. */
+    /** Intents that rarely accompany an emergency. */
     private static final Set<Intent> CALM =
             EnumSet.of(Intent.DONE, Intent.CORRECT, Intent.ADDRESS, Intent.PROGRESS, Intent.ADD);
 
     private static final Pattern TICKET = Pattern.compile("(?:编号|工单号?|单号)[:：\\s]*[0-9]{2,9}号?");
 
-    /** 我上礼拜报的那个事. */
+    /** Matches references to an earlier report, such as 我上礼拜报的那个事. */
     private static final Pattern REPORTED = Pattern.compile("(?:报|登记|反映|投诉)(?:的|过|了)|单子|工单|办完");
 
     private static final Pattern ADDRESS =
@@ -67,31 +67,31 @@ public record InputInterpreter(
     private static final double PROBABLE = 0.5;
     private static final double SURE = 0.9;
 
-    /** Who was asked outside is believed, but not as much as words that are clear. */
+    /** The probability assigned to a fallback result. It is trusted, but less than a clear local result. */
     private static final double AS_SAID_OUTSIDE = 0.7;
 
     private static final double CLEAR_ALARM = 0.65;
 
-    /** Nobody outside was asked. */
+    /** Creates an interpreter without a fallback result. */
     public InputInterpreter(
             DialogRelease release, PlaceDirectory directory, @Nullable HomeAddress home, LocalDateTime now) {
         this(release, directory, home, now, FallbackClassifier.Opinion.NONE, true);
     }
 
-    /** The same, in the light of whether the resident has reported anything yet. */
+    /** Returns a copy that knows whether the resident has reported anything. */
     InputInterpreter with(boolean hasReported) {
         return new InputInterpreter(release, directory, home, now, opinion, hasReported);
     }
 
-    /** What the resident wants with words, as far as that can be. */
+    /** Predicts the intent of a text among those possible in this situation. */
     public Prediction<Intent> intent(String text, boolean inDialog) {
         Set<Intent> possible = reported ? EnumSet.allOf(Intent.class) : inDialog ? WHILE_REPORTING : AT_FIRST;
-        // Which ticket is meant says nothing of what is wanted.
+        // A ticket number says nothing about the intent.
         String rest = TICKET.matcher(text).replaceAll("");
         Prediction<Intent> own = release.understanding().intent(rest.isBlank() ? text : rest, possible);
         if (!reported && !inDialog) {
             Prediction<Intent> any = release.understanding().intent(text, EnumSet.allOf(Intent.class));
-            // They reported it elsewhere, by telephone for one, or they say 算了 once more.
+            // The resident reported it elsewhere, for example by phone, or repeats 算了.
             boolean fits =
                     any.kind() == Intent.PROGRESS && REPORTED.matcher(text).find()
                             || any.kind() == Intent.CANCEL
@@ -107,15 +107,15 @@ public record InputInterpreter(
     }
 
     /**
-     * Reads words said at some point of a conversation.
+     * Interprets a text in the current state of a conversation.
      *
-     * @param tapped the id of the tapped answer; empty: typed
+     * @param tapped the id of the tapped answer; empty if the text was typed
      */
     public Input.Words interpret(String said, String tapped, ConversationState talk) {
         Input.Words interpreted = asWords(said, tapped, talk);
         boolean danger = !interpreted.reading().alarm().isEmpty()
                 || talk.stack().stream().anyMatch(state -> state.answers().containsKey("alarm"));
-        // Whoever comes to help finds the door; 3号楼 must stand in the ticket at once.
+        // In an emergency, 3号楼 is enough to open the ticket at once. The responder will find the unit.
         return danger
                 ? new Input.Words(
                         interpreted.text(),
@@ -134,7 +134,7 @@ public record InputInterpreter(
         Analysis analysis =
                 release.understanding().understand(right.orElse(text), directory, inMind(talk, right.isPresent()), now);
         if (right.isPresent()) {
-            // A danger may stand in what was not put right.
+            // The text outside the correction may describe an emergency.
             Analysis whole = release.understanding().understand(text, directory, null, now);
             analysis = analysis.with(whole.alarm(), whole.alarmProbability());
         }
@@ -142,7 +142,7 @@ public record InputInterpreter(
             return several(text, tapped, talk, analysis);
         }
         MessageAnalysis reading = reading(text, analysis, talk.top() != null);
-        // What is put right may not be where it is.
+        // The correction may not be about the place, so search the whole text for it.
         boolean elsewhere = right.isPresent() && !reading.place().named() && talk.top() == null;
         return new Input.Words(
                 text,
@@ -153,7 +153,10 @@ public record InputInterpreter(
                         : reading);
     }
 
-    /** 灯 and then 楼梯拐角那个 不亮了: what they are about is clear only together; what they want, from the answer. */
+    /**
+     * Analyzes a vague opening with its answer: 灯, then 楼梯拐角那个 不亮了. The answer counts alone if it starts an interrupting
+     * script.
+     */
     private MessageAnalysis together(String opened, String text) {
         MessageAnalysis answer = reading(text, release.understanding().understand(text, directory, null, now), true);
         boolean wantsElse = release.scripts()
@@ -168,16 +171,16 @@ public record InputInterpreter(
     }
 
     /**
-     * Reads words that put right where something is.
+     * Interprets a text that corrects a location.
      *
-     * @param before where it was said to be; null: nowhere in the directory
+     * @param before the previous location; null if it was not in the directory
      */
     public Input.Words correction(String said, @Nullable Place before) {
         String text = Markup.removed(said);
         Analysis analysis = release.understanding()
                 .understand(Corrections.affirmed(text), directory, before == null ? null : besides(before), now);
         MessageAnalysis messageAnalysis = reading(text, analysis, false);
-        // 看错了那是西门 我刚搬来: what sounds like a second correction may be none.
+        // An apparent second correction may not be one: 看错了那是西门 我刚搬来.
         PlaceMatch place = sameDoor(analysis.place(), before)
                 .orElseGet(() -> messageAnalysis.place().named()
                         ? messageAnalysis.place().outdoors()
@@ -212,7 +215,7 @@ public record InputInterpreter(
                 place(text, analysis),
                 time == null ? null : new TimeMatch(time.value(), time.text(), time.past()),
                 new ScriptChoice(release, opinion.matter()).of(text, analysis, intent, inDialog),
-                // 三楼拐角那个 must be clearer than a first message.
+                // An answer such as 三楼拐角那个 needs a higher probability than a first message to count as an emergency.
                 calm && analysis.alarmProbability() < CLEAR_ALARM || asksForHelpText(text)
                         ? ""
                         : release.advisedFor(analysis.alarm()),
@@ -226,7 +229,7 @@ public record InputInterpreter(
                 .isPresent();
     }
 
-    /** Before an office has imported its places, an address counts as it was said. */
+    /** Resolves the place. Until the office has imported its places, an address is accepted as written. */
     private PlaceMatch place(String text, Analysis analysis) {
         if (directory.places().isEmpty()) {
             Matcher address = ADDRESS.matcher(Corrections.affirmed(text));
@@ -237,7 +240,10 @@ public record InputInterpreter(
         return HomeAddress.match(text, analysis.place(), home);
     }
 
-    /** The first of several requests, under all the words, with the others beside it; a place told of one is that of all. */
+    /**
+     * Returns the full text with the analysis of its first request and the other requests attached. Requests that name no place
+     * inherit it from the full text.
+     */
     private Input.Words several(String text, String tapped, ConversationState talk, Analysis whole) {
         PlaceMatch place = HomeAddress.match(text, whole.place(), home);
         List<Input.Words> requests = whole.requests().stream()
@@ -253,7 +259,7 @@ public record InputInterpreter(
 
     private Input.Words one(String words, ConversationState talk) {
         Analysis analysis = release.understanding().understand(words, directory, inMind(talk, false), now);
-        // Nobody outside was asked about a part.
+        // The fallback result applies only to the whole message.
         return new Input.Words(
                 words,
                 "",
@@ -262,9 +268,9 @@ public record InputInterpreter(
     }
 
     /**
-     * A position shared from the map: the place that its label names, else the one that is near.
+     * Resolves a shared map position to the place in its label, or else to a nearby place.
      *
-     * @param position longitude and latitude in degrees, with a comma between
+     * @param position longitude and latitude in degrees, separated by a comma
      */
     public Input.Position position(String label, String position) {
         PlaceReading named =
@@ -277,7 +283,10 @@ public record InputInterpreter(
         return new Input.Position(label, position, HomeAddress.match(place));
     }
 
-    /** The place that the conversation speaks of: what is said next may be a part of it; if it is wrong, it is a neighbour of it. */
+    /**
+     * Returns the place under discussion, within which the next text is resolved. For a correction it includes the neighbouring
+     * units.
+     */
     private @Nullable Place inMind(ConversationState talk, boolean wrong) {
         String id = Engine.placeInMind(release.scripts(), talk);
         Place place = id.isEmpty()
@@ -286,7 +295,7 @@ public record InputInterpreter(
         return place == null || !wrong ? place : besides(place);
     }
 
-    /** Whoever named the wrong door probably means one beside it. */
+    /** Widens a unit to its building. A resident who named the wrong unit probably means a neighbouring one. */
     private Place besides(Place place) {
         return place.kind() != Place.Kind.UNIT || place.parent() == null
                 ? place

@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /**
- * One message being answered, with all that is known when it comes.
+ * The context in which one message is answered.
  *
- * @param messageId the message in the transcript; 0: nobody said anything, time has passed
- * @param media our id of its picture, voice or video; null: it is none
- * @param subjects what else than something new it can be about
- * @param interpreter reads words in the light of who says them and when
- * @param inTransaction whether the turn may change more than the conversation
+ * @param messageId the message's id in the transcript; 0 if a timeout triggered the turn
+ * @param media our id of its picture, voice or video; null if it has none
+ * @param subjects the earlier subjects that it may refer to
+ * @param interpreter interprets text for this resident and time
+ * @param inTransaction whether the turn may change data outside the conversation
  */
 public record MessageContext(
         Resident resident,
@@ -44,12 +44,12 @@ public record MessageContext(
         return new MessageContext(resident, other, content, messageId, media, subjects, interpreter, inTransaction);
     }
 
-    /** Changes more than the conversation; an error if the turn has no transaction, so that it is taken again in one. */
+    /** Runs work that changes data outside the conversation. Fails if the turn has no transaction, so that it is retried in one. */
     public <T> Mono<T> change(Supplier<Mono<T>> work) {
         return inTransaction ? Mono.defer(work) : Mono.error(new TransactionMissingException());
     }
 
-    /** A turn without a transaction was to change something. */
+    /** Signals that a turn tried to change data without a transaction. */
     static final class TransactionMissingException extends RuntimeException {
         TransactionMissingException() {
             super("The turn needs a transaction", null, false, false);
@@ -68,25 +68,25 @@ public record MessageContext(
         return interpreter.directory();
     }
 
-    /** What scripts may know in it. */
+    /** Returns the variables available to scripts. */
     public Variables facts(String community) {
         HomeAddress homeAddress = interpreter.home();
         Candidate candidate = homeAddress == null ? null : homeAddress.candidate();
         return release().facts(community, candidate, interpreter.now());
     }
 
-    /** Where the resident lives; null: that is not known, or it is no place of the directory. */
+    /** Returns the resident's home; null if it is unknown or not in the directory. */
     public @Nullable Place home() {
         HomeAddress homeAddress = interpreter.home();
         return homeAddress == null ? null : homeAddress.place();
     }
 
-    /** The place that words name; empty: none, or several could be meant. */
+    /** Finds the place named in a text; empty if there is none or it is ambiguous. */
     public Optional<Place> placeIn(String words) {
         return addressIn(words).map(HomeAddress::place);
     }
 
-    /** The place and the room that words name. A room alone is in the resident's own stairwell. */
+    /** Finds the place and room named in a text. A room number alone refers to the resident's own unit. */
     public Optional<HomeAddress> addressIn(String words) {
         Place own = home();
         String whole = own != null && words.matches("[0-9]{3,4}室?") ? own.fullName() + words : words;
@@ -107,7 +107,7 @@ public record MessageContext(
         return directory().nameOf(resident.home()) + resident.homeRoom();
     }
 
-    /** Whether words clearly report something that is broken. */
+    /** Returns whether a text clearly reports something broken. */
     public boolean isReport(String words) {
         return AnswerPatterns.namesTrouble(words)
                 && release().soundsLikeMatter(words)
@@ -116,7 +116,7 @@ public record MessageContext(
                         || placeIn(words).isPresent());
     }
 
-    /** Whether words sound like an emergency. */
+    /** Returns whether a text sounds like an emergency. */
     public boolean isDanger(String words) {
         return !interpreter
                 .interpret(words, "", ConversationState.EMPTY)
@@ -125,12 +125,12 @@ public record MessageContext(
                 .isEmpty();
     }
 
-    /** Whether a dialog has asked something. */
+    /** Returns whether a dialog is waiting for an answer. */
     public boolean isInDialog() {
         return talk().top() != null;
     }
 
-    /** Whether somebody is being asked about their work: what they say then is no report of their own, and no cry for help. */
+    /** Returns whether an assignee is being asked about their work. Their text then counts as neither a report nor an emergency. */
     public boolean isAtWork() {
         DialogFrame top = talk().top();
         return top != null

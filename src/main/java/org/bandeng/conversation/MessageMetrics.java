@@ -10,13 +10,13 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
 
 /**
- * Counts the messages that residents send. The program is unhealthy when most of them cannot be taken, as with a full disk of the database:
- * then the stores still answer, but nothing is written.
+ * Counts inbound messages and reports the application as unhealthy when they keep failing. This detects cases such as a full
+ * database disk, where the stores respond but cannot write.
  */
 @Component("messages")
 class MessageMetrics implements HealthIndicator {
 
-    /** One message that fails may be the message's fault. */
+    /** A single failure may be caused by the message itself. */
     private static final long ENOUGH = 3;
 
     private static final Duration LOOKED_AT = Duration.ofMinutes(1);
@@ -24,7 +24,6 @@ class MessageMetrics implements HealthIndicator {
     private final Timer duration;
     private final Counter failures;
 
-    /** How many failed one after the other. */
     private final AtomicLong inARow = new AtomicLong();
 
     private volatile long lastFailure;
@@ -41,20 +40,18 @@ class MessageMetrics implements HealthIndicator {
                 .register(meters);
     }
 
-    /** A message was taken. */
     void taken(Duration time) {
         duration.record(time);
         inARow.set(0);
     }
 
-    /** A message could not be taken. */
     void failed() {
         failures.increment();
         lastFailure = System.nanoTime();
         inARow.incrementAndGet();
     }
 
-    /** Down after several failures without a success between them, until one succeeds or none has failed for a minute. */
+    /** Reports down after several consecutive failures, until a message succeeds or none has failed for a minute. */
     @Override
     public Health health() {
         long failed = inARow.get();

@@ -9,7 +9,7 @@ import org.bandeng.dialog.MessageAnalysis;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/** Decides who handles a message: a feature's chat command, the handler of requests, a script for an event, or a person. */
+/** Routes a message to a feature's chat command, the request handler, an event script or staff. */
 @Component
 class MessageRouter {
 
@@ -56,12 +56,12 @@ class MessageRouter {
                         () -> handover.unlessStaff(messageContext, () -> dialogs.on("unsupported", messageContext))));
     }
 
-    /** Nobody has answered for a while. */
+    /** Handles the timeout of an unanswered question. */
     Mono<TurnResult> silence(MessageContext messageContext, boolean last) {
         return handover.unlessStaff(messageContext, () -> dialogs.take(messageContext, new Input.Silence(last)));
     }
 
-    /** A voice message without words: staff can listen to it, the bot asks for words. */
+    /** Handles a voice message without a transcription. Staff can listen to it; the bot asks for text. */
     private Mono<TurnResult> withoutWords(MessageContext messageContext) {
         Map<String, String> known = Map.of("inside", String.valueOf(messageContext.isInDialog()));
         return handover.unlessStaff(messageContext, () -> dialogs.take(messageContext, Input.Event.of("voice", known)));
@@ -100,7 +100,7 @@ class MessageRouter {
         });
     }
 
-    /** A survey, a list of requests or a person may have asked later than a feature did. */
+    /** Tries the chat commands. A question from a survey, a request list or staff may be newer than a feature's question. */
     private Mono<TurnResult> byCommand(MessageContext context, Input.Words input, Instant lastSurvey) {
         Instant otherQuestion =
                 context.resident().isWithStaff() || !context.before().shown().isEmpty() ? Instant.MAX : lastSurvey;
@@ -109,7 +109,7 @@ class MessageRouter {
                 : commands.words(context, input, otherQuestion).flatMap(handled -> withRest(context, handled));
     }
 
-    /** Answers what a command has left over, such as the report in 同意，另外楼道灯坏了. */
+    /** Answers the text that remains after a command, such as the report in 同意，另外楼道灯坏了. */
     private Mono<TurnResult> withRest(MessageContext context, ChatCommandHandler.Handled handled) {
         return handled.rest().isEmpty()
                 ? Mono.just(handled.result())

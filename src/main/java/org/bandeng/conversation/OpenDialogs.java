@@ -13,7 +13,7 @@ import org.bandeng.dialog.Script;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/** What the bot is talking about with a resident now: whoever takes over sees what was asked already, and what was answered. */
+/** Lists a resident's unfinished dialogs, so that staff who take over can see the questions and answers so far. */
 @Component
 public class OpenDialogs {
 
@@ -26,11 +26,11 @@ public class OpenDialogs {
     }
 
     /**
-     * A matter that the bot has not finished.
+     * An unfinished dialog.
      *
-     * @param title of the script
-     * @param asked what it waits to be told; empty: nothing
-     * @param waits whether it is the one that waits for the resident; else it waits for its turn, or was put by
+     * @param title the script's title
+     * @param asked the label of the pending question; empty if there is none
+     * @param waits true if the dialog waits for the resident, false if it is suspended or paused
      */
     public record Unfinished(String title, List<Known> known, String asked, boolean waits) {
         public Unfinished {
@@ -38,10 +38,10 @@ public class OpenDialogs {
         }
     }
 
-    /** What was answered: the label of the question, and the answer for people. */
+    /** The label of an answered question and the display text of its answer. */
     public record Known(String label, String text) {}
 
-    /** What is under way, the latest first. */
+    /** Returns the resident's unfinished dialogs, latest first. */
     public Mono<List<Unfinished>> of(OpenId resident) {
         return conversationLock.look(resident).map(stored -> unfinished(stored.talk()));
     }
@@ -54,7 +54,7 @@ public class OpenDialogs {
         return all;
     }
 
-    /** A script that there is no more tells nobody anything. */
+    /** Returns empty if the script no longer exists. */
     private Optional<Unfinished> unfinished(DialogFrame state, boolean waits) {
         return dialogs.scripts().named(state.dialog()).map(script -> {
             String step = waits && state.revision().equals(script.revision()) ? script.nameOf(state.at()) : "";

@@ -14,11 +14,11 @@ import reactor.core.publisher.Mono;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.annotation.JsonNaming;
 
-/** Residents whom a dialog has asked something: when to remind them, and when to put the draft by. */
+/** Tracks unanswered dialog questions: when to remind the resident and when to pause the dialog. */
 @Repository
 class PendingQuestions {
 
-    /** Nobody is reminded in the night. */
+    /** No reminders are sent at night. */
     private static final LocalTime MORNING = LocalTime.of(8, 30);
 
     private static final LocalTime EVENING = LocalTime.of(21, 0);
@@ -34,17 +34,17 @@ class PendingQuestions {
     }
 
     /**
-     * What a turn changes: a question waits now, or none does any more, or all is as before.
+     * A turn's effect on the pending question: set, cleared or unchanged.
      *
-     * @param askedIn the message whose answer the question was; null: none waits
-     * @param dueAt when somebody who says nothing is reminded, or the draft is put by; null: none waits
-     * @param reminded whether they were reminded
-     * @param answered whether the question that waited is over
+     * @param askedIn the id of the message that the question replies to; null if no question is pending
+     * @param dueAt when to remind the resident or pause the dialog; null if no question is pending
+     * @param reminded whether the resident has been reminded
+     * @param answered whether the pending question is cleared
      */
     @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
     record Change(@Nullable Long askedIn, @Nullable Instant dueAt, boolean reminded, boolean answered) {}
 
-    /** Whether a question waits after a turn, to be stored with it. */
+    /** Computes the change to the pending question, which is stored with the turn. */
     Change after(MessageContext context, StoredConversation after) {
         if (after.talk().top() == null) {
             return new Change(null, null, false, context.isInDialog());
@@ -68,12 +68,12 @@ class PendingQuestions {
                 : due;
     }
 
-    /** A wait that is over. */
+    /** A pending question that has timed out. */
     record Due(ResidentId resident, long message, boolean last) {}
 
     /**
-     * Takes waits that are over, each by one instance alone. They come again after {@code lease} unless the turn that
-     * they lead to has replaced them.
+     * Claims timed-out questions for this instance. They become due again after {@code lease} unless the resulting turn has
+     * replaced them.
      */
     Flux<Due> due(int limit, Duration lease) {
         Instant now = Instant.now(clock);
@@ -85,7 +85,7 @@ class PendingQuestions {
                         returning w.resident_id, w.message_id, w.last""", now, limit, now.plus(lease));
     }
 
-    /** The question is no longer waited for. */
+    /** Deletes a pending question. */
     Mono<Void> over(Due due) {
         return sql.execute(
                 "delete from conversation_wait where resident_id = $1 and message_id = $2 and last = $3",

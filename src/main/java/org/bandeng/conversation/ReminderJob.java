@@ -8,7 +8,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/** Reminds residents who have not answered, once, and then puts their drafts by. */
+/** Reminds residents of an unanswered question once, and later pauses the dialog. */
 @Component
 class ReminderJob {
 

@@ -3,14 +3,14 @@ package org.bandeng.conversation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to one inbound message.
+ * The reply to one inbound message.
  *
- * @param text empty: there is nothing to say
- * @param messageId the message in the outbox that it is; null: it is in no outbox, because nothing could be written
+ * @param text empty if there is no reply
+ * @param messageId its id in the outbox; null if it was not stored
  */
 public record Reply(String text, @Nullable Long messageId) {
 
-    /** Nothing to say. */
+    /** No reply. */
     public static final Reply NONE = new Reply("", null);
 
     public boolean isEmpty() {

@@ -8,35 +8,38 @@ import java.util.regex.Pattern;
 import org.bandeng.nlu.Intent;
 import org.bandeng.nlu.Prediction;
 
-/** What residents mean when they answer something that they were told, in the words of the {@code follow-up} script. */
+/** The intent of a resident's reply to a message of ours, as named in the {@code follow-up} script. */
 public enum ReplyIntent {
-    /** A mark from 1 to 5: 5, 五星, 满意. */
+    /** A rating from 1 to 5: 5, 五星, 满意. */
     MARK,
-    /** One of several things just shown: 第二个. */
+    /** A selection from the list just shown: 第二个. */
     CHOICE,
-    /** It is done: 好了, 灯亮了. */
+    /** The problem is fixed: 好了, 灯亮了. */
     DONE,
-    /** It is not done, though we said so, or nobody came: 没修好, 还是不亮. */
+    /** The problem is not fixed although we said so, or nobody came: 没修好, 还是不亮. */
     UNDONE,
-    /** When will it be done, please hurry: 还没来, 什么时候来, 催一下. */
+    /** A request for progress or speed: 还没来, 什么时候来, 催一下. */
     URGE,
-    /** They do not want it any more: 不用修了, 按错了. */
+    /** A withdrawal: 不用修了, 按错了. */
     CANCEL,
-    /** They said something wrong: 说错了 是西门. */
+    /** A correction: 说错了 是西门. */
     CORRECT,
-    /** 谢谢, 辛苦了. */
+    /** Thanks: 谢谢, 辛苦了. */
     THANKS,
-    /** A picture without words. */
+    /** A picture without text. */
     PICTURE,
-    /** Any other words. */
+    /** Any other text. */
     WORDS;
 
     private static final double PROBABLE = 0.5;
 
-    /** After a wrong withdrawal nobody comes. Less certain words are noted on the ticket, where staff read them. */
+    /**
+     * The threshold is high because nobody comes after a mistaken withdrawal. Less certain texts are noted on the ticket for
+     * staff.
+     */
     private static final double WITHDRAWS = 0.7;
 
-    /** 自己亮了 不用来了: who says so wants nobody to look whether it is true. */
+    /** Matches texts that call off the visit, even one to check the result: 自己亮了 不用来了. */
     private static final Pattern CALLED_OFF =
             Pattern.compile("不用(?:再)?(?:来|管|修|派|过来|跑|弄|处理|麻烦)|(?<!特)别(?:再|白)?(?:来|派|修|跑)|白跑|撤(?:了|掉|单)|取消");
 
@@ -68,10 +71,10 @@ public enum ReplyIntent {
                 Pattern.compile("(修好|好|亮|通|可以|能用|解决|处理好|处理|弄好|办好|搞定|恢复|正常|挪走|开走|清走|清理|换好|来水|来电|不漏|不堵|没问题|走)(啦|了)"));
     }
 
-    /** These last words leave no doubt. The reason before them does not matter. */
+    /** Matches closing phrases that clearly withdraw a report, whatever reason precedes them. */
     private static final Pattern NEVER_MIND = Pattern.compile("(?:当我?没[说报]过?|不麻烦你?您?们?了|不报了)[吧哈啊。！!]{0,3}$");
 
-    /** 先别取消, 别来太早, 明天再来, 再不修我不报了: they still want it. */
+    /** Matches texts that show the work is still wanted: 先别取消, 别来太早, 明天再来, 再不修我不报了. */
     private static final Pattern KEPT = Pattern.compile(
             "(?:别|不要|不用|不能|甭)(?:给我|急着|先)?(?:取消|撤)|别来(?:太|得)|没(?:说|有|想|让)要?(?:取消|撤)|不是要?(?:取消|撤)|等[明后]天|(?:今天|[上中下]午|晚上)[先就]?(?:别|不用)来|再不|的话|(?:明天|后天|改天|下午|晚点|周.)再?来");
 
@@ -80,16 +83,16 @@ public enum ReplyIntent {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Whether words say that something is not done, whatever mark they are besides. */
+    /** Returns whether a text says that the problem is not fixed, even if it also contains a rating. */
     public static boolean isUndone(String words) {
         Pattern undone = PATTERNS.get(UNDONE);
         return undone != null && undone.matcher(words).find();
     }
 
     /**
-     * What words mean to who was just told something.
+     * Determines the intent of a reply from patterns and the classifier.
      *
-     * @param intent what the resident probably wants with them
+     * @param intent the classifier's prediction
      */
     public static ReplyIntent of(String words, Prediction<Intent> intent) {
         ReplyIntent said = of(words);
@@ -114,7 +117,7 @@ public enum ReplyIntent {
         };
     }
 
-    /** Whether the words say that nobody need come, and the classifier leans the same way. */
+    /** Returns whether the text calls off the visit and the classifier tends to agree. */
     static boolean callsOff(String words, Prediction<Intent> intent) {
         return (intent.kind() == Intent.CANCEL || intent.kind() == Intent.DONE)
                 && (NEVER_MIND.matcher(words).find()
@@ -122,13 +125,13 @@ public enum ReplyIntent {
                 && !KEPT.matcher(words).find();
     }
 
-    /** Whether it works again without anybody of ours; 修好了 不用再来了 says that somebody has been there. */
+    /** Returns whether the visit is called off without our having repaired anything. 修好了 不用再来了 means that somebody has come. */
     private static boolean isCalledOff(String words) {
         return CALLED_OFF.matcher(words).find()
                 && (words.contains("自己") || !REPAIRED.matcher(words).find());
     }
 
-    /** What words mean by themselves. */
+    /** Determines the intent of a reply from patterns alone. */
     public static ReplyIntent of(String words) {
         String plain = LAST_SIGNS
                 .matcher(Normalizer.normalize(words, Normalizer.Form.NFKC).strip())

@@ -4,10 +4,13 @@ import java.time.Instant;
 import org.bandeng.dialog.Input;
 import reactor.core.publisher.Mono;
 
-/** The port for residents' requests. It gets what no chat command has taken, and decides whether that is about an earlier request or a new one. */
+/**
+ * The port for residents' requests. It receives messages that no chat command handled and decides whether they concern an
+ * earlier request or a new one.
+ */
 public interface RequestHandler {
 
-    /** Handles a tapped rating, or a command of somebody who works on requests; empty for anything else. */
+    /** Handles a tapped rating or an assignee's command. Returns empty for anything else. */
     Mono<TurnResult> command(MessageContext context, String words, String choice);
 
     /** Loads the recent requests of the sender. */
@@ -18,19 +21,19 @@ public interface RequestHandler {
 
         boolean isEmpty();
 
-        /** When the resident was last asked to rate one; {@link Instant#MIN}: never. */
+        /** Returns when the resident was last asked to rate a request; {@link Instant#MIN} if never. */
         Instant lastQuestion();
 
-        /** When an open one was last spoken of; {@link Instant#MIN}: never. */
+        /** Returns when an open request was last mentioned; {@link Instant#MIN} if never. */
         Instant lastNews();
 
-        /** Handles words that belong to an open emergency; empty if they do not. */
+        /** Handles a text about an open emergency. Returns empty for any other text. */
         Mono<TurnResult> emergency(MessageContext context, Input.Words input);
 
-        /** Handles any other words. It always answers. */
+        /** Handles any other text. Never returns empty. */
         Mono<TurnResult> words(MessageContext context, Input.Words input);
 
-        /** Handles a picture. It always answers. */
+        /** Handles a picture. Never returns empty. */
         Mono<TurnResult> picture(MessageContext context);
     }
 }

@@ -13,24 +13,24 @@ import org.bandeng.nlu.Intent;
 import org.bandeng.nlu.Prediction;
 
 /**
- * Chooses the script that a message is for. Whoever reports something gets the most probable one and is never asked for the office's
- * categories: staff put a wrong one right, and the program learns from that.
+ * Selects the script for a message. A report gets the most probable script, and the resident is never asked for a category.
+ * Staff correct mistakes, and the classifier learns from them.
  *
- * @param opinion what somebody outside takes the message to be about; empty: nobody was asked, or knew
+ * @param opinion the fallback classifier's category; empty if there is none
  */
 public record ScriptChoice(DialogRelease release, String opinion) {
 
-    /** From here on a wish for a person, for progress and the like is taken for one. */
+    /** The minimum probability for accepting an intent, such as a request for progress. */
     private static final double PROBABLE = 0.5;
 
-    /** Whoever is given to a person gets no answer until that person has time. */
+    /** A handover needs a higher probability, because the resident then gets no answer until staff have time. */
     private static final double QUITE_PROBABLE = 0.65;
 
-    /** What people say around an address; whoever says more reports something there. */
+    /** Matches an address and its usual filler words. Any further text indicates a report. */
     private static final Pattern AROUND_ADDRESS = Pattern.compile(
             "(?:[0-9一二三四五六七八九十]{1,3}+(?:号楼|栋|幢|座|单元|门|室|号)?+)++|以前|现在|刚刚|刚|地址|住址|门牌|登记|新家|家里|搬家|搬|到|去|来|住|在|我们|我|你们|你|她|他|的|了|啦|换|改|成|为|把|帮|给|是|记|一下|下|家|从|要|不|再|以后|麻烦|请|啊|哈|跟|说|声");
 
-    /** 想问下充电的事: they have not yet asked. */
+    /** Matches texts that only announce a question, such as 想问下充电的事. */
     private static final Pattern SUBJECT_ALONE = Pattern.compile(
             "(?:你好|您好)?[，,\\s]*我?[想要]?(?:问|咨询|打听|了解)(?:一?下|个)?.{0,6}(?:的?事|的?问题|的?情况)儿?[。.!！~]?|我?[想要]?请?(?:问问?|打听)(?:一?下)?[。.!！~]?");
 
@@ -41,32 +41,32 @@ public record ScriptChoice(DialogRelease release, String opinion) {
     private static final int SOMETHING = 2;
     private static final int MORE = 4;
 
-    /** What people say around what is wrong: 坏了好几天了也没人来 tells that something is, and not what. */
+    /** Matches filler words in reports. 坏了好几天了也没人来 says that something is wrong, but not what. */
     private static final Pattern AROUND_A_MATTER = Pattern.compile(
             "(?:好几天|好多天|[几两三]天|好久|多久|一直|老是|总是|到底|怎么回事|怎么办|怎么|没法待|没法住|受不了|问题|情况|东西|家里|这里|那里|这个|那个|我们|你们|他们|"
                     + "看一下|看看|一下|处理|解决|反映|帮忙|麻烦|严重|糟糕|着急|没有|没人|可以|需要|想要|您好|你好|能不能|不能用|用不了|不好使|出了?|坏|修|弄|搞|管|来|快|急|烦|"
                     + "我|你|您|他|她|它|这|那|家|人|事|个|件|点|天|又|还|也|都|就|太|真|很|好|是|有|没|不|行|能|要|想|说|跟|请|帮|给|把|被|在|去|到|过|了|的|得|着|呢|吗|吧|啊|呀|啦|嘛|哎|唉)++");
 
-    /** A question about something that also could be repaired must be a clear one. */
+    /** A question needs this probability if it could also be a repair request. */
     private static final double CLEAR = 0.8;
 
     private static final double CERTAIN = 0.93;
 
-    /** 不是规定周末不能施工吗 and 猫的问题归你们不 want something done. */
+    /** Matches questions that really request action: 不是规定周末不能施工吗, 猫的问题归你们不. */
     private static final Pattern RHETORICAL = Pattern.compile("(?<!是)不是.{2,20}[吗嘛么]|难道|凭什么|归不?归?你们|管不管|没人管");
 
     private static final Pattern CLAUSE = Pattern.compile("[，,。！!？?；;\\s]+");
 
-    /** Fewer letters say nothing by which anybody could be sent. */
+    /** A text with fewer letters says too little to dispatch anybody. */
     private static final int TELLING = 4;
 
-    /** What no script is for is asked about first, unless it says so much. */
+    /** A text that fits no script needs this many letters to go to the catch-all script without a clarifying question. */
     private static final int LONG = 8;
 
-    /** What is less probable is no better than the script for everything else. */
+    /** A less probable script is no better than the catch-all script. */
     private static final double POSSIBLE = 0.2;
 
-    /** The name of the script; empty: none. */
+    /** Returns the script's name; empty if none fits. */
     String of(String words, Analysis analysis, Prediction<Intent> intent, boolean inDialog) {
         if (inDialog && AnswerPatterns.isRefusal(words)) {
             return "";
@@ -131,7 +131,10 @@ public record ScriptChoice(DialogRelease release, String opinion) {
                 .orElse("");
     }
 
-    /** An office's small script gets the messages with its word. Something broken goes only to a script that sends somebody to a place. */
+    /**
+     * Finds an office's script with few examples by its keyword. Reports of something broken go only to scripts that ask for a
+     * place.
+     */
     private Optional<Script> ownScript(String words, Analysis analysis) {
         List<String> likely =
                 analysis.guesses().stream().map(Analysis.Guess::category).toList();
@@ -143,7 +146,10 @@ public record ScriptChoice(DialogRelease release, String opinion) {
                         script -> Math.floorMod(likely.indexOf(script.name()), likely.size() + 1)));
     }
 
-    /** 你找个师傅来 ends many a long report, and asks for no talk. */
+    /**
+     * Returns the probability that an intent needs. Many long reports end with 你找个师傅来, which does not ask for a chat with
+     * staff.
+     */
     private double needed(Intent intent, String words) {
         if (intent != Intent.PERSON) {
             return PROBABLE;
@@ -151,7 +157,10 @@ public record ScriptChoice(DialogRelease release, String opinion) {
         return letters(words) > SHORT || isProbablyMatter(words) ? CLEAR : QUITE_PROBABLE;
     }
 
-    /** The only matter that has a long word for itself (晾衣架): a new script is found although others have more examples. */
+    /**
+     * Finds the only report script whose long keyword (晾衣架) is in the text. A new script is thus found although others have
+     * more examples.
+     */
     private Optional<Script> named(String words) {
         List<Script> named = release.scripts().matters().stream()
                 .filter(script -> script.isNamedIn(words))
@@ -159,7 +168,7 @@ public record ScriptChoice(DialogRelease release, String opinion) {
         return named.size() == 1 ? Optional.of(named.get(0)) : Optional.empty();
     }
 
-    /** 师傅辛苦 路灯不亮 thanks somebody and reports something. */
+    /** Returns whether a text only says thanks. 师傅辛苦 路灯不亮 also reports something. */
     private boolean isNothingElse(String words) {
         String rest = POLITE.matcher(words).replaceAll("");
         return letters(rest) < SOMETHING
@@ -192,7 +201,7 @@ public record ScriptChoice(DialogRelease release, String opinion) {
                     case ADDRESS -> "address";
                     case CANCEL -> "cancel";
                     case THANKS -> inDialog || !isNothingElse(words) ? null : "thanks";
-                    // What is over before it was registered need not be.
+                    // A problem that is fixed before it is registered needs no ticket.
                     case DONE ->
                         inDialog && (intent.probability() >= CLEAR || ReplyIntent.callsOff(words, intent))
                                 ? "cancel"
@@ -201,7 +210,7 @@ public record ScriptChoice(DialogRelease release, String opinion) {
                 });
     }
 
-    /** 漏水 我住5号楼 tells where it leaks. */
+    /** Returns whether a text only gives an address. 漏水 我住5号楼 also reports a leak. */
     public boolean isJustAddress(String words) {
         String letters = words.replaceAll("[^\\p{L}\\p{N}]", "");
         String rest = AROUND_ADDRESS.matcher(letters).replaceAll("");
@@ -224,7 +233,7 @@ public record ScriptChoice(DialogRelease release, String opinion) {
                 || intent.kind() != Intent.ADDRESS && release.soundsLikeMatter(clause);
     }
 
-    /** Whether words say what is wrong. */
+    /** Returns whether a text says what is wrong. */
     private static boolean saysWhat(String words) {
         String letters = words.replaceAll("[^\\p{L}\\p{N}]", "");
         return letters.length() < MORE || !AROUND_A_MATTER.matcher(letters).matches();
@@ -239,7 +248,7 @@ public record ScriptChoice(DialogRelease release, String opinion) {
         return words.codePoints().filter(Character::isLetter).count();
     }
 
-    /** The most probable matter; the one for everything else only if no other comes near. */
+    /** Returns the most probable report script. Uses the catch-all script only if no other is probable enough. */
     private Optional<Script> best(Analysis analysis, boolean everythingElse) {
         return analysis.guesses().stream()
                 .filter(guess -> guess.probability() >= POSSIBLE)

@@ -2,14 +2,14 @@ package org.bandeng.conversation;
 
 import reactor.core.publisher.Mono;
 
-/** The words of a voice message that came without any; whoever can have voices listened to implements it. */
+/** The port that transcribes voice messages which arrive without text. */
 public interface SpeechToText {
 
     /**
-     * Listens to a voice.
+     * Transcribes a voice message.
      *
      * @param mediaId WeChat's id
-     * @return empty if nothing can be made of it; never an error
+     * @return empty if nothing was recognized; never an error
      */
     Mono<String> of(String mediaId);
 }

@@ -9,7 +9,7 @@ import org.bandeng.community.ResidentRepository;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/** Keeps the bot silent while a person answers the resident. */
+/** Keeps the bot silent while staff answer the resident. */
 @Component
 public class StaffHandover {
 
@@ -34,7 +34,7 @@ public class StaffHandover {
         this.clock = clock;
     }
 
-    /** Whether a person answers now; the lease of a person who has long been silent ends here. */
+    /** Returns whether staff are handling the conversation. Hands it back to the bot if their lease has expired. */
     private Mono<Boolean> answeredByStaff(MessageContext context) {
         Instant since = context.resident().withStaffSince();
         if (since == null) {
@@ -51,7 +51,7 @@ public class StaffHandover {
         return answeredByStaff(context).flatMap(staff -> staff ? waiting(context) : bot.get());
     }
 
-    /** Once a person has begun to talk in the middle of a dialog, the bot is silent: two must not ask at once. */
+    /** Runs the bot unless staff have written since the handover, so that the two never ask questions at once. */
     public Mono<TurnResult> unlessTakenOver(MessageContext context, Supplier<Mono<TurnResult>> bot) {
         Instant since = context.resident().withStaffSince();
         return answeredByStaff(context)
@@ -61,7 +61,7 @@ public class StaffHandover {
                 .flatMap(taken -> taken ? waiting(context) : bot.get());
     }
 
-    /** While a person answers, the bot only comforts, and not with every message. */
+    /** Sends an occasional holding reply until staff answer. */
     private Mono<TurnResult> waiting(MessageContext context) {
         Instant now = Instant.now(clock);
         Instant comforted = context.before().comfortedAt();

@@ -6,16 +6,16 @@ import org.bandeng.dialog.ConversationState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is kept of a conversation between two turns.
+ * The state of a conversation that is stored between turns.
  *
- * @param version of this form; a form that is not known is dropped, at the cost of a half-typed conversation
- * @param talk the dialogs under way
- * @param waits the message whose answer was the question that waits; 0: none waits
- * @param askedAt when that question was asked; null: none waits
- * @param comfortedAt when a resident who waits for a person was last told so; null: never
- * @param question what the resident has just asked and got an answer to; empty once anything else was said
- * @param shown the tickets that were just shown as a list, by number; empty once anything else was said
- * @param emergency the danger that they reported; null: none
+ * @param version the format version; a state with an unknown version is dropped, with its unfinished dialogs
+ * @param talk the open dialogs
+ * @param waits the id of the message that the pending question replies to; 0 if no question is pending
+ * @param askedAt when that question was asked; null if no question is pending
+ * @param comfortedAt when the resident last got a holding reply while waiting for staff; null if never
+ * @param question the resident's question that was just answered; empty after any other message
+ * @param shown the numbers of the tickets just listed; empty after any other message
+ * @param emergency the reported emergency; null if there is none
  */
 public record StoredConversation(
         int version,
@@ -28,11 +28,11 @@ public record StoredConversation(
         @Nullable Emergency emergency) {
 
     /**
-     * A danger that a resident reported.
+     * An emergency that a resident reported.
      *
-     * @param ticket its number
-     * @param alarm the kind of danger
-     * @param calledOffAt when the resident said that it is over; null: they have not, or it came back
+     * @param ticket the ticket number
+     * @param alarm the kind of emergency
+     * @param calledOffAt when the resident retracted it; null if they have not or it has recurred
      */
     public record Emergency(
             String ticket,
@@ -42,7 +42,7 @@ public record StoredConversation(
 
     public static final int VERSION = 3;
 
-    /** Nothing under way. */
+    /** The state without any open dialog. */
     public static final StoredConversation EMPTY =
             new StoredConversation(VERSION, ConversationState.EMPTY, 0, null, null, List.of(), "", null);
 
@@ -50,7 +50,7 @@ public record StoredConversation(
         shown = List.copyOf(shown);
     }
 
-    /** Whether there is nothing to keep. */
+    /** Returns whether there is nothing to store. */
     public boolean isEmpty() {
         return talk.isEmpty() && comfortedAt == null && shown.isEmpty() && question.isEmpty() && emergency == null;
     }
@@ -70,7 +70,11 @@ public record StoredConversation(
         return new StoredConversation(VERSION, talk, waits, askedAt, now, shown, question, emergency);
     }
 
-    /** @param at when the resident said that the danger is over; null: it goes on */
+    /**
+     * Returns a copy with the emergency retracted or reinstated.
+     *
+     * @param at when the resident retracted it; null if it continues
+     */
     public StoredConversation calledOff(@Nullable Instant at) {
         return emergency == null ? this : during(new Emergency(emergency.ticket, emergency.alarm, emergency.since, at));
     }

@@ -17,7 +17,7 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Takes what residents do without a word: they follow, scan a code, leave, choose what may be sent to them. */
+/** Handles subscriptions, QR code scans, unsubscriptions, consents and delivery reports. */
 @Component
 class SubscriptionEventHandler {
 
@@ -49,7 +49,7 @@ class SubscriptionEventHandler {
         this.clock = clock;
     }
 
-    /** Answers what it knows; empty for anything else. */
+    /** Handles a supported event. Returns empty for any other content. */
     Mono<TurnResult> handle(MessageContext context) {
         Content content = context.content();
         if (content instanceof Content.Subscribed subscribed) {
@@ -84,7 +84,7 @@ class SubscriptionEventHandler {
                 : Mono.empty();
     }
 
-    /** Whoever scans the code at their door lives there, and is not asked where any more. */
+    /** Handles a scan. A place's QR code sets the resident's home, so that they are not asked for it again. */
     private Mono<TurnResult> scanned(MessageContext context, String scene, String event) {
         Optional<Place> place = placeOf(scene, context);
         if (place.isEmpty()) {

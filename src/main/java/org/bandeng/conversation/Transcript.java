@@ -14,11 +14,11 @@ import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Every message of every resident, in and out, in order. */
+/** The ordered record of all inbound and outbound messages. */
 @Repository
 public class Transcript {
 
-    /** Pictures sent so shortly before a ticket was opened belong to it. */
+    /** Pictures sent within this time before a ticket is opened are attached to it. */
     private static final Duration PICTURES_BEFORE_TICKET = Duration.ofHours(1);
 
     private final Sql sql;
@@ -30,15 +30,15 @@ public class Transcript {
     }
 
     /**
-     * One message as staff see it.
+     * A message as staff see it.
      *
      * @param author resident, bot, staff or system
      * @param kind text, menu, image, voice, video, position, event or unreadable
-     * @param media our id of the picture, voice or video; null: there is none or it is not here yet
-     * @param mediaStatus pending, stored or lost; empty: no media
+     * @param media our id of the picture, voice or video; null if there is none yet
+     * @param mediaStatus pending, stored or lost; empty without media
      * @param delivery pending, sending, sent, held, failed or unconfirmed; empty for inbound messages
-     * @param channel how it went out: passive, service, subscribe or template; empty: not yet, or inbound
-     * @param problem why it is not sent; empty: nothing to say
+     * @param channel passive, service, subscribe or template; empty for inbound or unsent messages
+     * @param problem why it was not sent; empty if there is no problem
      */
     public record Line(
             long id,
@@ -55,9 +55,9 @@ public class Transcript {
             Instant at) {}
 
     /**
-     * The resident's last messages, oldest first.
+     * Returns the resident's latest messages, oldest first.
      *
-     * @param work whether with what they are told as one of those who work here: it is about others' tickets
+     * @param work whether to include their assignee notifications, which concern other people's tickets
      */
     public Flux<Line> last(ResidentId resident, boolean work, int limit) {
         return sql.query(Line.class, """
@@ -74,12 +74,12 @@ public class Transcript {
                         order by id""", resident, work, limit);
     }
 
-    /** What somebody votes, or says in confidence: their words are wiped out, and the answer to them is shown to nobody. */
+    /** Erases the text of a vote or confidential message, and hides the reply to it. */
     public Mono<Void> redact(long messageId) {
         return sql.execute("update message set kind = 'sealed', content = '' where id = $1", messageId);
     }
 
-    /** Our ids of what was shown in a dialog, which come with commas between. */
+    /** Parses the comma-separated media ids that a dialog has collected. */
     public static List<Long> media(String pictures) {
         return Stream.of(pictures.split(","))
                 .filter(id -> id.matches("[0-9]{1,18}"))
@@ -87,7 +87,7 @@ public class Transcript {
                 .toList();
     }
 
-    /** What a resident who waits for a person has said since a person last wrote to them, the latest first. */
+    /** Returns up to ten messages that a resident waiting for staff has sent since the last staff message, latest first. */
     public Flux<String> unanswered(ResidentId resident) {
         return sql.query(String.class, """
                         select m.content from message m join resident r on r.id = m.resident_id
@@ -106,14 +106,14 @@ public class Transcript {
      */
     public record Medium(long id, String kind, boolean byResident, Instant at) {}
 
-    /** The pictures, voices and videos that belong to a ticket and are here already. */
+    /** Returns a ticket's pictures, voice messages and videos that have been downloaded. */
     public Flux<Medium> mediaOf(long ticket) {
         return sql.query(Medium.class, """
                         select e.id, e.kind, m.direction = 'in' as by_resident, m.created_at as at from message m join media e on e.id = m.media_id
                         where m.ticket_id = $1 and e.status = 'stored' order by m.id""", ticket);
     }
 
-    /** Writes down what a resident added to a ticket on its page. */
+    /** Stores a message that a resident added on the ticket's page. */
     public Mono<Void> addFromPage(ResidentId resident, long ticket, String kind, String text, @Nullable Long media) {
         return sql.execute(
                 """
@@ -129,9 +129,9 @@ public class Transcript {
     }
 
     /**
-     * Keeps a body that could not be read.
+     * Stores a body that could not be parsed.
      *
-     * @param messageId the message that it stands for; null: it is not known from whom it is
+     * @param messageId its message in the transcript; null if the sender is unknown
      */
     Mono<Void> keepUnreadable(@Nullable Long messageId, String raw) {
         return sql.execute(
@@ -141,14 +141,14 @@ public class Transcript {
                 clock.instant());
     }
 
-    /** What was answered to the message with this key. */
+    /** Finds the reply to the message with this deduplication key. */
     Mono<Reply> replyTo(String key) {
         return sql.queryFirst(Reply.class, """
                         select o.id as message_id, coalesce(o.content, '') as text from message i left join message o on o.reply_to = i.id
                         where i.dedup_key = $1 order by o.id limit 1""", key);
     }
 
-    /** Puts the message and the pictures just before it to a ticket. */
+    /** Attaches a message and the resident's recent media to a ticket. */
     public Mono<Void> attach(ResidentId resident, long messageId, long ticket) {
         return sql.execute("""
                         update message set ticket_id = $1
@@ -158,10 +158,10 @@ public class Transcript {
     }
 
     /**
-     * Puts pictures that somebody sent to a ticket, unless they belong to another already.
+     * Attaches a resident's pictures to a ticket, unless they belong to another ticket.
      *
-     * @param media our ids of them
-     * @return how many were put there
+     * @param media our ids of the pictures
+     * @return the number of attached pictures
      */
     public Mono<Long> show(ResidentId resident, List<Long> media, long ticket) {
         return media.isEmpty() ? Mono.just(0L) : sql.update("""
@@ -170,13 +170,13 @@ public class Transcript {
                                   and (ticket_id is null or ticket_id = $1)""", ticket, resident, media.toArray(Long[]::new));
     }
 
-    /** When anybody wrote or did anything last; empty: nobody ever did. */
+    /** Returns the time of the latest inbound message or event; empty if there is none. */
     public Mono<Instant> lastHeard() {
         return sql.queryFirst(
                 Instant.class, "select created_at from message where direction = 'in' order by id desc limit 1");
     }
 
-    /** The notifications about a ticket that were written to those who work on it: recipient and name of each. */
+    /** Returns the recipient and name of each assignee notification about a ticket. */
     public Flux<StaffNotification> notificationsToStaff(long ticket) {
         return sql.query(
                 StaffNotification.class,
@@ -184,7 +184,7 @@ public class Transcript {
                 ticket);
     }
 
-    /** Whether a person has written to the resident since then. */
+    /** Returns whether staff have written to the resident since the given time. */
     Mono<Boolean> staffWroteSince(ResidentId resident, Instant since) {
         return sql.queryFirst(Boolean.class, """
                         select exists (select 1 from message where resident_id = $1 and author = 'staff'

@@ -2,7 +2,7 @@ package org.bandeng.conversation;
 
 import org.bandeng.conversation.InboundMessage.Content;
 
-/** How the contents of inbound messages stand in the transcript. */
+/** Formats the content of inbound messages for the transcript. */
 final class TranscriptFormat {
 
     private TranscriptFormat() {}

@@ -23,8 +23,8 @@ import tools.jackson.databind.annotation.JsonNaming;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Stores what came of residents' messages: the answer, how the dialog went, and whether a question waits now. Messages that change nothing
- * else are looked up and stored together with those of others that come at the same moment.
+ * Stores the result of a turn: the reply, the dialog history and the pending question. Concurrent messages that change nothing
+ * else are looked up and stored in batches.
  */
 @Repository
 class TurnRepository {
@@ -39,7 +39,7 @@ class TurnRepository {
                     fence bigint, account text, words text, key text, interaction text, until timestamptz, remaining int)),
             """;
 
-    /** Of those turns that are {@code stored}. */
+    /** Writes the results of the turns in {@code stored}. */
     private static final String OUTCOME = Outbox.PASSIVE_REPLIES.formatted("stored") + """
             ,
             recorded as (
@@ -59,7 +59,7 @@ class TurnRepository {
     private static final String STORE = TURN + "stored as (select * from turn)," + OUTCOME
             + "select coalesce((select id from replied), 0) as reply";
 
-    /** Whoever is being changed by somebody else is left out: one must not keep the others waiting. */
+    /** Skips locked residents, so that one of them cannot block the batch. */
     private static final String STORE_ORDINARY = TURN
             + """
             sender as (
@@ -83,7 +83,7 @@ class TurnRepository {
             + OUTCOME
             + "select received.id as message, coalesce(replied.id, 0) as reply from received left join replied on reply_to = received.id";
 
-    /** With the id that the message will have. */
+    /** Selects the senders and reserves an id for each message. */
     private static final String LOOK_UP =
             """
             select %s, nextval(pg_get_serial_sequence('message', 'id')) as message_id, null::bigint as media, %s
@@ -105,11 +105,11 @@ class TurnRepository {
     }
 
     /**
-     * A turn as the statements read it.
+     * A turn as input to the SQL statements.
      *
-     * @param message the resident's; 0: time has passed
-     * @param reply null: nothing is answered to the webhook's call
-     * @param received null: the resident's message is stored already
+     * @param message the id of the resident's message; 0 for a timeout
+     * @param reply null if the webhook call gets no reply
+     * @param received null if the resident's message is already stored
      */
     @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
     private record Row(
@@ -129,12 +129,12 @@ class TurnRepository {
             long fence, String account, String words, String key, String interaction, Instant until, int remaining) {}
 
     /**
-     * A known resident whose words may need nothing but an answer, with the id that their message will have; empty: this must be found
-     * out in a transaction.
+     * Finds a known resident whose message can be batched, and reserves a message id. Returns empty if the message needs a
+     * transaction.
      */
     Mono<InboundMessageWriter.Arrival> lookUp(OpenId openId) {
         return senders.add(openId)
-                // Answering takes longer than reading, and the thread of the connection has others to serve.
+                // Answering takes longer than reading, so free the connection's thread for other work.
                 .publishOn(Schedulers.parallel());
     }
 
@@ -144,9 +144,9 @@ class TurnRepository {
     }
 
     /**
-     * Stores what came of a message that is stored already, in the caller's transaction.
+     * Stores the result of an already stored message, in the caller's transaction.
      *
-     * @return the answer's id; 0: there is none
+     * @return the reply's id; 0 if there is no reply
      */
     Mono<Long> store(MessageContext context, TurnResult result, PendingQuestions.Change question) {
         return sql.queryFirst(
@@ -154,10 +154,10 @@ class TurnRepository {
     }
 
     /**
-     * Stores a message and what came of it.
+     * Stores a message and its result in a batch.
      *
      * @param fence the turn's fencing token
-     * @return the answer's id; 0: there is none. Empty: nothing is stored, a transaction must find out why
+     * @return the reply's id; 0 if there is no reply; empty if nothing was stored and the message needs a transaction
      */
     Mono<Long> storeOrdinary(
             MessageContext context,

@@ -7,12 +7,12 @@ import org.bandeng.conversation.history.DialogTurn;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the turn came to.
+ * The result of a turn.
  *
- * @param replies in order
- * @param choices answers to tap, caption by id; empty: none
- * @param after the state that the next turn begins with
- * @param turn how the dialog went; null: there was none, or it is confidential
+ * @param replies the replies in order
+ * @param choices the captions of tappable answers, by id; may be empty
+ * @param after the state for the next turn
+ * @param turn the dialog history entry; null if no dialog ran or the turn is confidential
  */
 public record TurnResult(
         List<String> replies,
@@ -23,7 +23,7 @@ public record TurnResult(
         replies = List.copyOf(replies);
     }
 
-    /** All replies as one message; empty: nothing is said. */
+    /** Joins all replies into one message; empty if there are none. */
     String reply() {
         String all = String.join("\n", replies);
         return all.isBlank() ? "" : all;
@@ -37,7 +37,7 @@ public record TurnResult(
         return new TurnResult(List.of(), choices, after, turn);
     }
 
-    /** Words that are no part of a dialog. */
+    /** Creates a result whose reply is not part of a dialog. */
     public static TurnResult of(String reply, StoredConversation after) {
         return new TurnResult(List.of(reply), Map.of(), after, null);
     }
@@ -46,7 +46,7 @@ public record TurnResult(
         return new TurnResult(List.of(), Map.of(), after, null);
     }
 
-    /** The same; how the dialog went is nobody's business. */
+    /** Returns a copy that is not recorded in the dialog history. */
     TurnResult unrecorded() {
         return new TurnResult(replies, choices, after, null);
     }

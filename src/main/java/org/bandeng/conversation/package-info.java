@@ -1,4 +1,7 @@
-/** A resident's turn: taken once, in order, answered in time; who answers, bot or person; and the transcript of it all. */
+/**
+ * Processes each resident message once, in order and in time. Decides whether the bot or staff answer, and stores the
+ * transcript.
+ */
 @ApplicationModule(
         allowedDependencies = {
             "community",

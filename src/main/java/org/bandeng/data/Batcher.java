@@ -13,17 +13,17 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
 /**
- * Lets what comes while a statement runs share the next one.
+ * Collects the requests that arrive while a statement runs and executes them together in the next one.
  *
- * @param <I> what each asks for
- * @param <K> by what the statement's rows are told apart
- * @param <R> what each gets
+ * @param <I> the input of a request
+ * @param <K> the key that matches results to requests
+ * @param <R> the result of a request
  */
 public final class Batcher<I, K, R> {
 
     private static final int MOST = 500;
 
-    /** A connection that hangs must not stop everybody who comes after; a statement takes milliseconds. */
+    /** A hung connection must not block later requests. A statement normally takes milliseconds. */
     private static final Duration LONGEST = Duration.ofSeconds(5);
 
     private final Function<I, K> key;
@@ -38,7 +38,10 @@ public final class Batcher<I, K, R> {
 
     private record Waiting<I, R>(I input, Sinks.One<R> result) {}
 
-    /** What the statement gives back for the input; empty if it has nothing for it. Whoever cancels in time is left out of the statement. */
+    /**
+     * Queues an input and returns its result; empty if the statement has none for it. An input that is cancelled before its
+     * batch starts is skipped.
+     */
     public Mono<R> add(I input) {
         return Mono.defer(() -> {
             Waiting<I, R> one = new Waiting<>(input, Sinks.one());

@@ -8,8 +8,8 @@ import java.lang.annotation.Target;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /**
- * A method without parameters that does what has become due since it ran last. It runs every {@code bandeng.job-interval}, in each
- * instance. All such methods share that interval: it decides how much the program does when nobody uses it.
+ * Marks a parameterless method that processes due work. It runs every {@code bandeng.job-interval} on each instance. All such
+ * methods share this interval, which determines the idle load.
  */
 @Scheduled(fixedDelayString = "${bandeng.job-interval}", initialDelayString = "${bandeng.job-interval}")
 @Documented

@@ -8,12 +8,12 @@ public interface PersonalDataStore {
 
     /** Erases what is stored about a resident, in the caller's transaction. */
     Mono<Void> erase(long residentId);
-    /** Erases names from before that time of people without WeChat, who cannot ask for it. */
+    /** Erases names stored before the given time for people without WeChat, who cannot request erasure. */
     default Mono<Void> expire(Instant before) {
         return Mono.empty();
     }
 
-    /** Erases what belongs to messages that have become too old, in the caller's transaction. */
+    /** Erases the data of expired messages, in the caller's transaction. */
     default Mono<Void> eraseMessages(Long[] ids) {
         return Mono.empty();
     }

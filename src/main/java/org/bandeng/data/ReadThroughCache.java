@@ -9,11 +9,11 @@ import java.util.function.Function;
 import reactor.core.publisher.Mono;
 
 /**
- * Short-lived copies of what the database holds.
+ * Caches database values for a short time.
  *
- * <p>Whoever finds no copy loads one, and in their own transaction if they are in one. Nobody waits for somebody else's load: that
- * could need a connection while all connections belong to transactions that wait for it. When half of the time is over, the first who
- * asks loads it anew, and the old copy serves the others meanwhile.
+ * <p>On a miss, each caller loads the value itself, in its own transaction if it has one. Waiting for another caller's load
+ * could deadlock when the waiting transactions hold all connections. After half the maximum age, the first caller reloads the
+ * value while the others still get the old one.
  */
 public final class ReadThroughCache<K, V> {
 
@@ -22,14 +22,22 @@ public final class ReadThroughCache<K, V> {
     private final Cache<K, Copy<V>> copies;
     private final AtomicLong invalidations = new AtomicLong();
 
-    /** @param maxAge how long a change at another instance may stay unseen here */
+    /**
+     * Creates a cache.
+     *
+     * @param maxAge how long a change on another instance may go unnoticed
+     */
     public ReadThroughCache(Duration maxAge, Function<K, Mono<V>> loader) {
         this.fresh = maxAge.dividedBy(2);
         this.loader = loader;
         this.copies = Caffeine.newBuilder().expireAfterWrite(maxAge).build();
     }
 
-    /** @param reloading whether somebody replaces it; until then it serves everybody else */
+    /**
+     * A cached value.
+     *
+     * @param reloading whether a caller is reloading it; the others use it until then
+     */
     private record Copy<V>(V value, long loadedAt, AtomicBoolean reloading) {
         static <V> Copy<V> of(V value) {
             return new Copy<>(value, System.nanoTime(), new AtomicBoolean());
@@ -40,7 +48,7 @@ public final class ReadThroughCache<K, V> {
         }
     }
 
-    /** The copy, or what is loaded now; empty if there is nothing. */
+    /** Returns the cached or newly loaded value; empty if there is none. */
     public Mono<V> get(K key) {
         return Mono.defer(() -> {
             Copy<V> copy = copies.getIfPresent(key);
@@ -52,14 +60,14 @@ public final class ReadThroughCache<K, V> {
         });
     }
 
-    /** What was read before a change is old already. */
+    /** Caches a value unless an invalidation happened while it was loading. */
     private synchronized void keep(K key, V loaded, long before) {
         if (invalidations.get() == before) {
             copies.put(key, Copy.of(loaded));
         }
     }
 
-    /** Loads again next time; to be called when the change is committed. */
+    /** Removes a cached value. Call it after the change is committed. */
     public synchronized void invalidate(K key) {
         invalidations.incrementAndGet();
         copies.invalidate(key);

@@ -94,7 +94,7 @@ public class Sql {
     /** A list is sent as {@code text[]}; a statement casts it if it needs numbers. */
     private static Object toColumn(@Nullable Object value) {
         if (value == null) {
-            // Without a type PostgreSQL takes that of the column.
+            // For an untyped null, PostgreSQL uses the column's type.
             return Parameters.in(Object.class);
         }
         if (value instanceof Enum<?> constant) {

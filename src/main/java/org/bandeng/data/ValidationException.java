@@ -7,7 +7,11 @@ public final class ValidationException extends RuntimeException {
 
     private final String code;
     private final String field;
-    /** @param field the name of the form field to correct; empty: no single field */
+    /**
+     * Creates the exception.
+     *
+     * @param field the name of the invalid form field; empty if no single field is at fault
+     */
     public ValidationException(String code, String field) {
         super(code + " " + field);
         this.code = code;

@@ -1,4 +1,4 @@
-/** What every feature needs to work with the database. */
+/** Database utilities shared by all features. */
 @ApplicationModule(allowedDependencies = {})
 @NullMarked
 package org.bandeng.data;

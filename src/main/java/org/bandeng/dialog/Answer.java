@@ -1,17 +1,17 @@
 package org.bandeng.dialog;
 
 /**
- * What a script knows under one name.
+ * The value of a slot or variable in a script.
  *
- * @param value for conditions and for the ticket: an option's key, a place's id, a number, the resident's own words
- * @param text for people: what {@code {name}} becomes in a sentence
+ * @param value used in conditions and tickets: an option key, a place id, a number or the resident's own text
+ * @param text the display text, which replaces {@code {name}} in a template
  */
 public record Answer(String value, String text) {
 
-    /** Nothing was said, or nobody wanted to say it. */
+    /** The answer to a question that was skipped or not answered. */
     public static final Answer NOTHING = new Answer("", "");
 
-    /** An answer whose value is its text. */
+    /** Creates an answer whose value equals its text. */
     public static Answer of(String text) {
         return new Answer(text, text);
     }
@@ -20,7 +20,7 @@ public record Answer(String value, String text) {
         return new Answer(String.valueOf(flag), flag ? "是" : "否");
     }
 
-    /** For who writes scripts: {@code street（路灯）}. */
+    /** Formats the answer for script authors: {@code street（路灯）}. */
     @Override
     public String toString() {
         return text.isEmpty() || text.equals(value) ? value : "%s（%s）".formatted(value, text);

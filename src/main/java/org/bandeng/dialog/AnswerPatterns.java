@@ -7,10 +7,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** How residents put a plain yes, a no, a number or a choice. */
+/** Recognises short answers: yes, no, a number or a refusal. */
 public final class AnswerPatterns {
 
-    /** The signs of ASCII that Unicode counts as symbols rather than punctuation. */
+    /** The ASCII characters that Unicode classifies as symbols rather than punctuation. */
     private static final String ASCII_SYMBOLS = "$+<=>^`|~";
 
     private static final Pattern PARTICLES = Pattern.compile("[吧啊呀哦呢了的哈嘛]+$");
@@ -28,7 +28,7 @@ public final class AnswerPatterns {
     private static final Set<String> REFUSALS = Set.of(
             "不想说", "不说", "不方便说", "不告诉你", "跳过", "下一个", "不知道", "不清楚", "不晓得", "不记得", "记不清", "忘了", "说不清", "随便", "都行",
             "我也不知道", "我不知道", "我也不清楚", "我不清楚", "不想填", "不填", "不用问了", "你看着办", "都不是", "都不对", "哪个都不是", "哪件都不是", "都不是这些");
-    /** 清楚了谢谢, 好的麻烦了; but not 好像没有 or 有吗. */
+    /** Matches 清楚了谢谢 and 好的麻烦了, but not 好像没有 or 有吗. */
     private static final Pattern YES_AND_MORE =
             Pattern.compile("(是的|对的|好的|好嘞|可以|愿意|清楚|明白|懂|同意|行|成)(了|的)?(谢谢|麻烦|辛苦|登记|就这样|没问题|吧|啊|呀|您|你|了|就|这|样)*");
 
@@ -36,31 +36,31 @@ public final class AnswerPatterns {
             Pattern.compile("(先不|还是不|暂时不|都不|不)(用|要|必|想|是|对|了|行|愿意|同意|需要|加入|一起|登记|调解|谢谢|吧|啊|呀|太|很)*");
     private static final Pattern ADDRESS = Pattern.compile("(?:[0-9一二三四五六七八九十]{1,3}(?:号楼|栋|幢|座|单元|门|室))+[0-9]{0,4}");
 
-    /** What people say around a subject. */
+    /** Filler words that say nothing about the problem. */
     private static final Pattern EMPTY_WORDS = Pattern.compile(
             "归不归|找你们|对不对|对不|派个?师傅|来一趟|又来了|你们|我们|咱们|咱|这个|那个|这里|那边|小区|社区|有人|有个|事情|问题|情况|管不管|归谁管|谁管|管吗|管吧|能管|坏了|不行|烦死|投诉|反映|举报|报修|故障"
                     + "|一下|一个|的事|公共|设施|太差|怎么回事|[太很真好又也都就要想我说个事的了吗吧呢啊呀嘛请死是有差吵脏乱臭管这那]");
 
     private static final Pattern EMPTY_TALK = Pattern.compile("管不管|归不归|对不对|行不行|坏了|太差|不行");
 
-    /** 充电桩坏了 names what is broken; 设施坏了 does not. */
+    /** Counts only together with a subject: 充电桩坏了 names what is broken, 设施坏了 does not. */
     private static final Pattern BROKEN = Pattern.compile("坏了|故障");
 
-    /** 停水了 says all that anybody needs to know. */
+    /** Words that describe a problem by themselves, such as 停水了. */
     private static final Pattern TROUBLE = Pattern.compile("停[水电气暖了运]|[漏堵断掉破裂响脏臭占挡卡黑灭塌倒翻冒滴淹短]|没[有人水电气]|跳闸|不[亮热通开关动来走]");
 
     private static final int SOMETHING = 2;
 
-    /** Follows a character that is to be shown as a picture, as in 5️⃣. */
+    /** The variation selector that displays the preceding character as an emoji, as in 5️⃣. */
     private static final int AS_EMOJI = 0xFE0F;
 
     private static final String NUMERALS = "一二三四五六七八九";
 
     private AnswerPatterns() {}
 
-    /** The bare words: full-width made narrow, lower case, no blanks, punctuation or emoji. */
+    /** Converts text to half-width lower case and removes whitespace, punctuation and emoji. */
     public static String plain(String words) {
-        // By hand rather than by a regular expression: this runs many times a turn.
+        // Avoids a regular expression because this runs many times per turn.
         String narrow = Normalizer.normalize(words, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
         StringBuilder plain = new StringBuilder(narrow.length());
         narrow.codePoints().filter(sign -> !isDecoration(sign)).forEach(plain::appendCodePoint);
@@ -103,7 +103,7 @@ public final class AnswerPatterns {
         return NOTHING.contains(plain(words)) || NOTHING.contains(withoutParticles(words));
     }
 
-    /** The number of 2, 二, 第二个 or 选2; 0 unless the words are nothing but that. */
+    /** Parses 2, 二, 第二个 or 选2. Returns 0 if the text contains anything else. */
     public static int ordinal(String words) {
         Matcher ordinal = ORDINAL.matcher(plain(words));
         if (!ordinal.matches()) {
@@ -114,7 +114,7 @@ public final class AnswerPatterns {
         return numeral >= 0 ? numeral + 1 : Integer.parseInt(digit);
     }
 
-    /** Whether the resident cannot tell. */
+    /** Whether the resident says that they do not know. */
     public static boolean isUnknown(String words) {
         return UNKNOWN.matcher(plain(words)).find();
     }
@@ -124,12 +124,12 @@ public final class AnswerPatterns {
         return REFUSALS.contains(plain(words)) || REFUSALS.contains(withoutParticles(words)) || isNothing(words);
     }
 
-    /** Whether words tell anybody anything: there are two letters in them at least. */
+    /** Whether the text contains at least two letters. */
     public static boolean isSentence(String words) {
         return words.codePoints().filter(Character::isLetter).limit(2).count() == 2;
     }
 
-    /** Whether words name only what they are about, and not what is the matter with it: 停车的事你们管不管, 太吵了. */
+    /** Whether the text names only a subject and no specific problem: 停车的事你们管不管, 太吵了. */
     static boolean isVague(String words, Script script) {
         String said = ADDRESS.matcher(plain(words)).replaceAll("");
         String rest = said;
@@ -148,7 +148,7 @@ public final class AnswerPatterns {
         return TROUBLE.matcher(words).find() || BROKEN.matcher(words).find();
     }
 
-    /** A menu of numbered lines. */
+    /** Formats the lines as a numbered menu. */
     static String numbered(List<String> lines) {
         StringBuilder menu = new StringBuilder();
         for (int i = 0; i < lines.size(); i++) {
@@ -157,7 +157,7 @@ public final class AnswerPatterns {
         return menu.toString();
     }
 
-    /** The bare words without the particles that end them: 谢谢 for 谢谢啊. */
+    /** Normalizes the text and removes trailing particles: 谢谢啊 becomes 谢谢. */
     static String withoutParticles(String words) {
         return PARTICLES.matcher(plain(words)).replaceAll("");
     }

@@ -1,10 +1,10 @@
 package org.bandeng.dialog;
 
 /**
- * One of several things that a resident may mean: a place, a ticket.
+ * One of several places or tickets that a resident may mean.
  *
- * @param value its id, or empty for what is only known in the resident's words
- * @param name as people say it
+ * @param value the id, or empty if only the resident's text is known
+ * @param name the display name
  */
 public record Candidate(String value, String name) {
     public Answer answer() {

@@ -4,16 +4,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where one resident's conversation stands; all that outlives a turn.
+ * The state of one resident's conversation, stored between turns.
  *
- * @param stack the scripts under way, the one that waits last; each broke into the one before it, or was called by it
- * @param asides other matters mentioned on the way, to be taken up when the stack is empty, oldest first
- * @param drafts matters that were put by half-finished, latest last
- * @param turns how many turns there have been; wordings take turns by it
+ * @param stack the open dialogs, with the waiting one last; each interrupted the previous one or was called by it
+ * @param asides the queued requests, oldest first; they start when the stack is empty
+ * @param drafts the paused dialogs, latest last
+ * @param turns the number of turns so far, used to rotate prompt variants
  */
 public record ConversationState(List<DialogFrame> stack, List<Input.Words> asides, List<Draft> drafts, int turns) {
 
-    /** Nothing under way. */
+    /** The state with no open dialog. */
     public static final ConversationState EMPTY = new ConversationState(List.of(), List.of(), List.of(), 0);
 
     public ConversationState {
@@ -22,30 +22,30 @@ public record ConversationState(List<DialogFrame> stack, List<Input.Words> aside
         drafts = List.copyOf(drafts);
     }
 
-    /** The script that waits for the resident; null: none. */
+    /** Returns the dialog that waits for the resident, or null. */
     public @Nullable DialogFrame top() {
         return stack.isEmpty() ? null : stack.get(stack.size() - 1);
     }
 
-    /** The same without the script that waits. */
+    /** Returns a copy without the top dialog. */
     public ConversationState withoutTop() {
         return stack.isEmpty()
                 ? this
                 : new ConversationState(stack.subList(0, stack.size() - 1), asides, drafts, turns);
     }
 
-    /** Whether there is nothing to keep. */
+    /** Whether there is nothing to store. */
     public boolean isEmpty() {
         return stack.isEmpty() && asides.isEmpty() && drafts.isEmpty();
     }
 
-    /** A matter put by, with the scripts that it had called. */
+    /** A paused dialog, with the dialogs that it called. */
     public record Draft(List<DialogFrame> stack) {
         public Draft {
             stack = List.copyOf(stack);
         }
 
-        /** The script that the resident began. */
+        /** Returns the name of the script that the resident started. */
         public String dialog() {
             return stack.get(0).dialog();
         }

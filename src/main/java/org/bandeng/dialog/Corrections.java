@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Taking back what was said before: 不对，是3单元; 刚才说错了，是路灯; 不是2单元，是3单元. */
+/** Parses a resident's correction of an earlier answer: 不对，是3单元; 刚才说错了，是路灯; 不是2单元，是3单元. */
 public final class Corrections {
 
     private static final Pattern INSTEAD =
@@ -21,12 +21,12 @@ public final class Corrections {
     /** 1号楼是我妈家 我这儿是10号楼. */
     private static final Pattern OURS = Pattern.compile("^.{2,30}(?:我这[儿里边]|我们?家|我们这[儿里边]?|我住)(?:的)?(?:是|在)(.+)$");
 
-    /** 不是3号楼 beside what it is instead. */
+    /** Matches the negated part of a correction, such as 不是3号楼. */
     private static final Pattern DENIED = Pattern.compile("(?:不是|不叫|并非|不在|没在)[^，,。！!\\s]{1,12}?(?=而?是|在|[，,。！!\\s]|$)");
 
     private Corrections() {}
 
-    /** Words that put something right, without what was wrong: 是5号楼 for 不是3号楼 是5号楼. */
+    /** Removes the negated part of a correction: 不是3号楼 是5号楼 becomes 是5号楼. */
     public static String affirmed(String words) {
         String rest = DENIED.matcher(words).replaceAll("").strip();
         Matcher ours = OURS.matcher(rest);
@@ -36,7 +36,10 @@ public final class Corrections {
         return in(rest).filter(right -> !right.isBlank()).orElse(rest.isBlank() ? words : rest);
     }
 
-    /** What is right, out of words that take something back; empty if they do not. May be blank: they only say that it is wrong. */
+    /**
+     * Extracts the corrected value, or returns empty if the text is not a correction. The value is blank if the text only says
+     * that something is wrong.
+     */
     public static Optional<String> in(String words) {
         String said = words.strip();
         for (Pattern pattern : new Pattern[] {INSTEAD, TAKEN_BACK, CHANGED, INSTEAD_OF_BEFORE}) {

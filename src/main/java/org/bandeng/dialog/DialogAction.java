@@ -1,20 +1,20 @@
 package org.bandeng.dialog;
 
 /**
- * Something a dialog wants done outside itself. The dialog stops at it, whoever runs the dialog carries it out and
- * goes on with {@link Input.Outcome}.
+ * A side effect that a dialog requests. The dialog stops; the caller executes the action and continues the dialog with {@link
+ * Input.Outcome}.
  */
 public sealed interface DialogAction {
 
     /**
      * Opens a ticket. Outcome: {@code ticket.number}, {@code ticket.office}.
      *
-     * @param category the category's id, such as {@code lighting}
-     * @param title the category's name, such as 照明
-     * @param summary what the resident said, put together for who must go and fix it
-     * @param words what the resident began with
-     * @param place a place's id, or empty
-     * @param placeText the place in words
+     * @param category the category id, such as {@code lighting}
+     * @param title the category name, such as 照明
+     * @param summary the resident's answers, summarised for the assignee
+     * @param words the resident's opening message
+     * @param place a place id, or empty
+     * @param placeText the place as text
      * @param urgent whether somebody must go at once
      */
     record OpenTicket(
@@ -22,88 +22,94 @@ public sealed interface DialogAction {
             implements DialogAction {}
 
     /**
-     * Adds what the resident just sent to a ticket. Outcome: empty.
+     * Adds the resident's last message to a ticket. Outcome: empty.
      *
-     * @param note for its history; empty: the words and pictures alone
+     * @param note a note for the ticket history; if empty, only the text and pictures are added
      */
     record AddToTicket(String ticket, String note) implements DialogAction {}
 
     /**
-     * Says where a ticket is that was opened before that was known. Outcome: empty.
+     * Sets the place of a ticket that was opened without one. Outcome: empty.
      *
-     * @param place a place's id, or empty
-     * @param placeText the place in words
+     * @param place a place id, or empty
+     * @param placeText the place as text
      */
     record LocateTicket(String ticket, String place, String placeText) implements DialogAction {}
 
-    /** Tells whoever has a ticket that the resident asks for it again. Outcome: {@code ticket.office}. */
+    /** Notifies the assignee that the resident is urging a ticket. Outcome: {@code ticket.office}. */
     record Urge(String ticket, String note) implements DialogAction {}
 
-    /** Takes a ticket up again that was said to be done. Outcome: {@code reopened}, true or false. */
+    /** Reopens a resolved ticket. Outcome: {@code reopened}, true or false. */
     record Reopen(String ticket, String note) implements DialogAction {}
 
-    /** Takes back what the resident reported. Outcome: {@code withdrawn}, true or false: somebody else reported it, or it is over. */
+    /**
+     * Withdraws the resident's report. Outcome: {@code withdrawn}, which is false if somebody else reported the ticket or it is
+     * already finished.
+     */
     record Withdraw(String ticket, String note) implements DialogAction {}
 
-    /** Looks up the resident's own tickets. Outcome: {@code tickets.count} and {@code tickets}, a line each; offers the open ones. */
+    /**
+     * Looks up the resident's own tickets and offers the open ones. Outcome: {@code tickets.count} and {@code tickets}, one
+     * line per ticket.
+     */
     record FindTickets() implements DialogAction {}
 
     /** Looks up one of the resident's tickets. Outcome: {@code ticket.*}. */
     record FindTicket(String ticket) implements DialogAction {}
 
     /**
-     * Looks for an open ticket of a neighbour about the same thing. Outcome: {@code similar.number} (empty: none) and
+     * Looks for a neighbour's open ticket about the same problem. Outcome: {@code similar.number} (empty if there is none) and
      * {@code similar.line}.
      *
-     * @param place a place's id, or empty
-     * @param words what the resident reports, after what was chosen first: 停水、水小 5号楼没水了
+     * @param place a place id, or empty
+     * @param words the first chosen option followed by the resident's report: 停水、水小 5号楼没水了
      */
     record FindSimilar(String category, String place, String words) implements DialogAction {}
 
-    /** Lets the resident follow another's ticket. Outcome: {@code ticket.number}, {@code ticket.office}. */
+    /** Makes the resident a follower of another resident's ticket. Outcome: {@code ticket.number}, {@code ticket.office}. */
     record Join(String ticket, String note) implements DialogAction {}
 
     /**
-     * Does something as one of those who work on tickets. Outcome: {@code done}, true or false, {@code lacks}, what must come
-     * first ({@code photo}, {@code part}, {@code words}; empty: nothing), and {@code ticket.*}; of {@code list}
-     * {@code tickets.count} and {@code tickets}.
+     * Runs an assignee's command. Outcome: {@code done} (true or false), {@code lacks} (what is required first: {@code photo},
+     * {@code part}, {@code words} or empty) and {@code ticket.*}. The outcome of {@code list} is {@code tickets.count} and
+     * {@code tickets}.
      *
-     * @param deed one of {@code find}, {@code list}, {@code accept}, {@code decline}, {@code hand-over}, {@code start},
-     *     {@code note}, {@code wait-resident}, {@code wait-parts}, {@code wait-office}, {@code photo}, {@code resolve},
-     *     {@code explain}
-     * @param note for its history; empty: none
-     * @param to who is to have it; of {@code hand-over}
-     * @param days how long it waits; 0: it does not
-     * @param pictures our ids of what was shown meanwhile, with commas between; empty: nothing
+     * @param deed one of {@code find}, {@code list}, {@code accept}, {@code decline}, {@code hand-over}, {@code start}, {@code
+     *     note}, {@code wait-resident}, {@code wait-parts}, {@code wait-office}, {@code photo}, {@code resolve}, {@code
+     *     explain}
+     * @param note a note for the ticket history, or empty
+     * @param to the new assignee, for {@code hand-over}
+     * @param days how long the ticket is on hold, or 0
+     * @param pictures the comma-separated media ids of the pictures sent in the dialog, or empty
      */
     record Work(String deed, String ticket, String note, String to, int days, String pictures)
             implements DialogAction {}
 
-    /** Looks for an answer in the file of questions. Outcome: {@code answer} (empty: none) and {@code answer.source}. */
+    /** Looks up an answer in the FAQ. Outcome: {@code answer} (empty if there is none) and {@code answer.source}. */
     record FindAnswer(String question) implements DialogAction {}
 
-    /** Gives the conversation to a person. Outcome: empty. */
+    /** Hands the conversation over to staff. Outcome: empty. */
     record HandOver() implements DialogAction {}
 
     /** Gives the conversation back to the bot. Outcome: empty. */
     record HandBack() implements DialogAction {}
 
     /**
-     * Records a mark for a ticket. Outcome: {@code low} and {@code reopened}, true or false: whether it shows discontent, and
-     * whether the ticket was taken up again for it.
+     * Records a rating for a ticket. Outcome: {@code low} (whether the resident is dissatisfied) and {@code reopened} (whether
+     * the rating reopened the ticket).
      *
      * @param score 1 to 5
      */
     record Rate(String ticket, int score) implements DialogAction {}
 
-    /** Adds the resident's free words to the mark of the ticket. Outcome: empty. */
+    /** Adds the resident's comment to the ticket's rating. Outcome: empty. */
     record Remark(String ticket, String words) implements DialogAction {}
 
     /**
-     * Notes where the resident lives. Outcome: empty.
+     * Stores the resident's home address. Outcome: empty.
      *
-     * @param place a place's id; empty: not a place of the directory
-     * @param placeText the place in words, with the room if one was said
+     * @param place a place id, or empty if the place is not in the directory
+     * @param placeText the place as text, with the room if one was given
      */
     record BindHome(String place, String placeText) implements DialogAction {}
 }

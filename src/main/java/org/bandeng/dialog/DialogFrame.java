@@ -7,19 +7,19 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Where one resident is in one script.
+ * The state of one running script: one frame of a resident's dialog stack.
  *
- * @param dialog the script's name
- * @param revision the revision of the script that {@code at} counts in
- * @param called whether another script waits for its answers, and does not merely wait for its turn
- * @param at index of the step that waits
- * @param tries how often the waiting question was missed
- * @param laps how often scripts have led to each other since the resident began
- * @param opening the words with which the resident began
- * @param answers what is known so far, by name
- * @param offered what was last offered to choose from, in the order shown
- * @param trail the questions answered one by one, by index, latest last: the way back
- * @param floor the step after the last thing done outside; there is no way back behind it
+ * @param dialog the script name
+ * @param revision the script revision that {@code at} refers to
+ * @param called whether another script called this one and receives its answers
+ * @param at the index of the waiting step
+ * @param tries the number of failed answers to the waiting question
+ * @param laps the number of jumps between scripts since the resident started
+ * @param opening the resident's opening message
+ * @param answers the values known so far, by name
+ * @param offered the candidates offered last, in display order
+ * @param trail the step indexes of the answered questions, latest last; used to go back
+ * @param floor the step after the last action; the resident cannot go back past it
  */
 public record DialogFrame(
         String dialog,
@@ -35,13 +35,13 @@ public record DialogFrame(
         int floor) {
 
     public DialogFrame {
-        // Sorted, so that the same state is always written the same way.
+        // Sorted, so that equal states serialize identically.
         answers = Collections.unmodifiableMap(new TreeMap<>(answers));
         offered = List.copyOf(offered);
         trail = List.copyOf(trail);
     }
 
-    /** A script about to begin. */
+    /** Creates a frame at the script's first step. */
     static DialogFrame begin(Script script, boolean called, Input.Words opening, Map<String, Answer> answers) {
         return new DialogFrame(
                 script.name(), script.revision(), called, 0, 0, 0, opening, answers, List.of(), List.of(), 0);
@@ -63,12 +63,12 @@ public record DialogFrame(
         return new DialogFrame(dialog, revision, called, at, tries + 1, laps, opening, answers, offered, trail, floor);
     }
 
-    /** From its top or its last deed on, with everything that is known. */
+    /** Moves to the step after the last action, or to the first step, and keeps all answers. */
     DialogFrame rewound() {
         return new DialogFrame(dialog, revision, called, floor, 0, laps, opening, answers, List.of(), trail, floor);
     }
 
-    /** Something outside was done: what was said before it stands. */
+    /** Records that an action ran, so that the resident cannot go back past it. */
     DialogFrame done() {
         return new DialogFrame(dialog, revision, called, at, 0, laps, opening, answers, offered, List.of(), at);
     }
@@ -97,7 +97,7 @@ public record DialogFrame(
         return new DialogFrame(dialog, revision, called, at, tries, laps, opening, answers, offered, longer, floor);
     }
 
-    /** One question back on the way here. */
+    /** Moves back to the last answered question. */
     DialogFrame back() {
         int last = trail.get(trail.size() - 1);
         return new DialogFrame(
@@ -114,12 +114,12 @@ public record DialogFrame(
                 floor);
     }
 
-    /** Nothing of it is known any more but how it began. */
+    /** Restarts the script without its answers. Keeps the opening message. */
     DialogFrame forgotten() {
         return new DialogFrame(dialog, revision, called, 0, 0, laps, opening, Map.of(), List.of(), List.of(), 0);
     }
 
-    /** For another text of the same script: from the top, but nothing that is known is asked again. */
+    /** Restarts in another revision of the same script. Keeps the answers, so no question is asked twice. */
     DialogFrame movedTo(Script script) {
         return new DialogFrame(
                 dialog, script.revision(), called, 0, 0, laps, opening, answers, List.of(), List.of(), 0);

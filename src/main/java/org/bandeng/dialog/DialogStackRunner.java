@@ -12,10 +12,10 @@ import org.bandeng.dialog.slot.PlaceSlot;
 import org.bandeng.dialog.slot.SlotMatch;
 import org.jspecify.annotations.Nullable;
 
-/** One turn of a conversation: which of the scripts under way takes the input, and which goes on when one ends. */
+/** Runs one turn on the dialog stack. Decides which script takes the input and which continues when one ends. */
 final class DialogStackRunner {
 
-    /** Scripts that lead to each other more often than this in one turn go round in circles. */
+    /** More script switches than this in one turn count as an endless loop. */
     private static final int MAX_SCRIPTS = 50;
 
     private static final int MAX_DRAFTS = 3;
@@ -25,11 +25,11 @@ final class DialogStackRunner {
     private static final Pattern BY_THE_WAY =
             Pattern.compile("对了|还有(?!没)|另外|顺便|顺带|再(?:报|说|反映|问)一|还要(?:报|反映|说)|还想(?:报|反映|问)|也(?:被|坏|不|没|在|漏|堵|停|掉|断)");
 
-    /** What somebody says who was asked what they mean, and wants nothing. */
+    /** Matches a "never mind" reply to a clarifying question. */
     private static final Pattern NOTHING_AFTER_ALL =
             Pattern.compile("^(?:没事|没什么事?|没啥事?|发错|按错|点错)(?:了|儿|的)?(?:$|[\\s，,。！!])");
 
-    /** Who begins like that does not answer, even if a word of it could be an answer. */
+    /** Marks a change of subject, even if the message contains a possible answer. */
     private static final Pattern ELSE = Pattern.compile("^(对了|还有件|还有一|另外|顺便|顺带)|先(?:说|报|讲)");
 
     private final Scripts scripts;
@@ -57,7 +57,7 @@ final class DialogStackRunner {
         return new Result(new ConversationState(stack, asides, drafts, turns), replies, choices, action, notes, steps);
     }
 
-    // The inputs.
+    // Input handling.
 
     void handle(Input input) {
         if (input instanceof Input.Words words) {
@@ -75,7 +75,7 @@ final class DialogStackRunner {
         }
     }
 
-    /** What was not understood need not be asked again after something that was. */
+    /** Repeats the waiting question. Drops fallback dialogs first, because a later message was understood. */
     void repeat() {
         while (!stack.isEmpty()
                 && scripts.of(stack.get(stack.size() - 1))
@@ -109,7 +109,7 @@ final class DialogStackRunner {
         }
     }
 
-    /** A conversation whose script is no more, or whose revision nobody has any more, goes on with what there is now. */
+    /** Drops dialogs whose script was deleted. Moves the top dialog to the current revision if its own is unavailable. */
     private void renew() {
         dropOldRevisions();
         DialogFrame top = top();
@@ -122,7 +122,7 @@ final class DialogStackRunner {
         renew();
         Optional<Script> command = scripts.startedBy(words.text());
         if (isAlarm(words)) {
-            // Nobody in danger is asked about anything else afterwards; 继续 takes it up again.
+            // No other question follows an emergency. 继续 resumes the paused dialog.
             pause();
             interrupt(new Input.Event(
                     "emergency", words, Map.of("alarm", words.reading().alarm()), List.of()));
@@ -149,7 +149,7 @@ final class DialogStackRunner {
                 && stack.stream().noneMatch(state -> state.answers().containsKey("alarm"));
     }
 
-    /** Give it up, back, from the top, go on with what was put by. */
+    /** Handles cancel, back, restart and resume. Returns whether it handled the message. */
     private boolean steered(Input.Words words) {
         DialogFrame top = top();
         if (scripts.phrases().means("cancel", words.text()) && !isNothingMore(top)) {
@@ -174,18 +174,18 @@ final class DialogStackRunner {
         return false;
     }
 
-    /** 算了 to a question that need not be answered means that one alone, and not all that was said before. */
+    /** Whether the waiting question is optional. 算了 then skips that question and does not cancel the dialog. */
     private boolean isNothingMore(@Nullable DialogFrame top) {
         Script script = top == null ? null : scripts.of(top).orElse(null);
         return top != null && script != null && top.at() < script.steps().size() && isOptional(script, top);
     }
 
-    /** Whether the waiting question takes the words for its answer. */
+    /** Whether the waiting question accepts the message as its answer. */
     private boolean waitsFor(DialogFrame top, Input.Words words) {
         return matchAt(top, words) instanceof SlotMatch.Filled;
     }
 
-    /** Whether the words are what the waiting question asks for, and not merely kept instead of it. */
+    /** Whether the message answers the waiting question, rather than being stored as a note. */
     boolean isPlainAnswer(Input.Words words) {
         DialogFrame top = top();
         return top != null
@@ -256,7 +256,7 @@ final class DialogStackRunner {
         run(words);
     }
 
-    /** Whether somebody is just reporting something; what they say in a survey is for the survey. */
+    /** Whether the script takes a report. Messages sent during a survey belong to the survey. */
     private static boolean isReport(Script script) {
         return script.isMatter() || script.isFallback();
     }
@@ -265,14 +265,14 @@ final class DialogStackRunner {
         return match instanceof SlotMatch.Filled filled && isWeak(filled);
     }
 
-    /** Whether it is not known yet what somebody began to speak of, so that the next words may be about anything. */
+    /** Whether the subject of the dialog is still unknown, so that the next message may be about anything. */
     static boolean isOpenTo(Script script, DialogFrame state) {
         String opening = state.opening().text();
         return script.isFallback()
                 || script.isMatter() && !opening.isBlank() && AnswerPatterns.isVague(opening, script);
     }
 
-    /** Whether words ask in a resident's own way for what can always be had: a person, how it stands, to give it up. */
+    /** Whether the message's intent is a script that may interrupt any dialog: reach staff, check the status or cancel. */
     private boolean isWanted(Input.Words words) {
         return matter(words).filter(script -> script.head().interrupts()).isPresent();
     }
@@ -288,7 +288,7 @@ final class DialogStackRunner {
         }
     }
 
-    /** Whether words are just the name of another option of a choice that was made before. */
+    /** Whether the text is just the name of an option of a choice that is already answered. */
     private static boolean namesAnswered(Script script, DialogFrame state, String words) {
         return script.questions()
                 .filter(question -> state.answers().containsKey(question.slot()))
@@ -300,14 +300,14 @@ final class DialogStackRunner {
                 && ask.question().optional();
     }
 
-    /** The waiting question left without an answer. */
+    /** Returns the frame with the waiting question skipped. */
     private static DialogFrame skipped(Script script, DialogFrame state) {
         return script.steps().get(state.at()) instanceof Step.Ask ask
                 ? state.with(ask.question().slot(), Answer.NOTHING).passed(state.at())
                 : state;
     }
 
-    /** Whether the question takes any words, so that these may as well mean something else. */
+    /** Whether the slot would accept any text, so that the message may also mean something else. */
     private static boolean isWeak(SlotMatch.Filled filled) {
         return filled.why().equals("原话") || !filled.note().isEmpty();
     }
@@ -317,7 +317,7 @@ final class DialogStackRunner {
                 && stack.stream().noneMatch(state -> state.dialog().equals(matter.name()) || isComplaint(state));
     }
 
-    /** Whether somebody is saying why they are not content with a ticket: 还是不亮 and 还有味道 are no new reports. */
+    /** Whether the resident is explaining a low rating. 还是不亮 and 还有味道 are then not new reports. */
     private static boolean isComplaint(DialogFrame state) {
         Answer low = state.answers().get("low");
 
@@ -351,8 +351,8 @@ final class DialogStackRunner {
     }
 
     /**
-     * The state with whatever the words change in it, ready to run from its top; if a place is only half said, ready to
-     * take the words at its question. Empty if they change nothing.
+     * Applies a correction to the answers and rewinds the frame. If the new place is incomplete, moves to the place question
+     * instead. Returns empty if nothing changes.
      */
     Optional<DialogFrame> corrected(Script script, DialogFrame state, Input.Words words) {
         Input.Words right = words.with(Corrections.in(words.text()).orElse(words.text()));
@@ -393,7 +393,7 @@ final class DialogStackRunner {
         return scripts.named(words.reading().matter());
     }
 
-    /** Begins a script with the resident's words. */
+    /** Starts a script with the resident's message. */
     void start(Script script, Input.Words words) {
         if (stack.size() >= MAX_DEPTH) {
             stack.remove(stack.size() - 1);
@@ -408,7 +408,7 @@ final class DialogStackRunner {
         run(null);
     }
 
-    /** Other requests in the same breath come after the first. */
+    /** Queues the other requests of the same message. */
     private void keepFurther(Input.Words words) {
         List<Input.Words> further = words.reading().further().stream()
                 .filter(each -> matter(each).isPresent())
@@ -431,7 +431,7 @@ final class DialogStackRunner {
         return volunteer(script, DialogFrame.begin(script, called, words, answers), words, "");
     }
 
-    /** What words tell by the way, for questions that are still to come. */
+    /** Fills the other empty slots with values that the message mentions. */
     DialogFrame volunteer(Script script, DialogFrame state, Input.Words words, String asked) {
         DialogFrame told = state;
         for (Question question : script.questions().toList()) {
@@ -446,7 +446,7 @@ final class DialogStackRunner {
         return told;
     }
 
-    /** The same words, where a building is place enough: nobody will be asked for its unit. */
+    /** Treats a building as a complete place, because the resident will not be asked for the unit. */
     private static Input.Words roughly(Input.Words words) {
         MessageAnalysis reading = words.reading();
         return new Input.Words(
@@ -506,7 +506,7 @@ final class DialogStackRunner {
         if (isOptional(script, top)) {
             put(skipped(script, top));
             run(null);
-            // Nobody waits for a good-bye.
+            // A silent resident needs no closing message.
             if (stack.isEmpty() && action == null) {
                 replies.clear();
             }
@@ -527,7 +527,7 @@ final class DialogStackRunner {
         run(input, false);
     }
 
-    /** Runs the script on top until the conversation waits, for the resident or for an effect. */
+    /** Runs the top script until the conversation waits for the resident or for an action. */
     private void run(@Nullable Input input, boolean quiet) {
         Input next = input;
         boolean hushed = quiet;
@@ -558,7 +558,7 @@ final class DialogStackRunner {
         }
     }
 
-    /** Deals with the end of a run; true if the conversation now waits. */
+    /** Handles the end of a script run. Returns true if the conversation now waits. */
     private boolean waits(ScriptRunner runner, Step.Flow flow) {
         put(runner.state());
         switch (flow) {
@@ -595,7 +595,7 @@ final class DialogStackRunner {
             theirs.keySet().removeIf(name -> name.startsWith("#"));
             put(under.with(theirs));
         }
-        // What was not understood once need not be asked again after something that was.
+        // Drop the fallback dialog, because a later message was understood.
         if (under != null
                 && !ended.called()
                 && scripts.of(under).filter(Script::isFallback).isPresent()) {
@@ -620,14 +620,14 @@ final class DialogStackRunner {
         return script.isPresent() || startAside();
     }
 
-    /** Nobody understands each other: a person takes over, and what was said is kept. */
+    /** Hands over to staff after repeated misunderstandings and pauses the open dialogs. */
     private void giveUp() {
         say(phrase("give-up", Map.of()));
         action = new DialogAction.HandOver();
         pause();
     }
 
-    /** Puts everything under way by, and what was still to come with it. */
+    /** Saves the open and queued reports as drafts, then clears the stack and the queue. */
     private void pause() {
         if (stack.stream().anyMatch(this::isMatter)) {
             drafts.add(new ConversationState.Draft(stack));
@@ -644,14 +644,14 @@ final class DialogStackRunner {
         stack.clear();
     }
 
-    /** Puts by everything but the script that runs. */
+    /** Pauses all dialogs except the running one. */
     void putByOthers() {
         DialogFrame running = stack.remove(stack.size() - 1);
         pause();
         stack.add(running);
     }
 
-    /** Ends what the running script broke into; with nothing under way, forgets what was put by last. */
+    /** Cancels the dialog that the running script interrupted. If there is none, discards the latest draft. */
     Cancelled cancelOther() {
         DialogFrame running = stack.remove(stack.size() - 1);
         String title = "";
@@ -673,10 +673,10 @@ final class DialogStackRunner {
     }
 
     /**
-     * What was cancelled.
+     * A cancelled dialog.
      *
-     * @param title of the script; empty: nothing was under way
-     * @param matter whether something would have been registered
+     * @param title the script title, or empty if no dialog was open
+     * @param matter whether the dialog would have opened a ticket
      */
     record Cancelled(String title, boolean matter) {}
 
@@ -688,14 +688,14 @@ final class DialogStackRunner {
         return scripts.named(state.dialog()).map(Script::title).orElse("");
     }
 
-    /** Conversations in scripts that are no more. */
+    /** Pops dialogs whose script no longer exists. */
     private void dropOldRevisions() {
         while (!stack.isEmpty() && scripts.of(stack.get(stack.size() - 1)).isEmpty()) {
             stack.remove(stack.size() - 1);
         }
     }
 
-    // For the turns of the scripts.
+    // Used by ScriptRunner.
 
     int turns() {
         return turns - 1;

@@ -5,16 +5,15 @@ import org.bandeng.dialog.slot.PlaceSlot;
 import org.bandeng.dialog.slot.TextSlot;
 
 /**
- * Runs conversations: {@code (scripts, state, input, facts) → (state, replies, effect)}, the same for the same arguments,
- * always.
+ * Runs conversations as a pure function: {@code (scripts, state, input, variables) → (state, replies, action)}.
  *
- * <p>A run ends at a question, at an {@link DialogAction} that somebody else must carry out, or when nothing is under way.
+ * <p>A run ends at a question, at a {@link DialogAction} that the caller must execute, or when no dialog is open.
  */
 public final class Engine {
 
     private Engine() {}
 
-    /** Takes one turn. */
+    /** Runs one turn. */
     public static Result turn(Scripts scripts, ConversationState state, Input input, Variables variables) {
         DialogStackRunner stackRunner =
                 new DialogStackRunner(scripts, state, variables, !(input instanceof Input.Outcome));
@@ -22,7 +21,7 @@ public final class Engine {
         return stackRunner.result();
     }
 
-    /** Asks again what waits for an answer, after something else was said. */
+    /** Repeats the waiting question after an unrelated message. */
     public static Result repeat(Scripts scripts, ConversationState state, Variables variables) {
         DialogStackRunner stackRunner = new DialogStackRunner(scripts, state, variables, true);
         stackRunner.repeat();
@@ -30,7 +29,8 @@ public final class Engine {
     }
 
     /**
-     * The id of the place that the conversation speaks of already, in whose light 2单元 alone makes sense; empty: none.
+     * Returns the id of the place already mentioned in the dialog, or an empty string. It is the context for a partial place
+     * such as 2单元.
      */
     public static String placeInMind(Scripts scripts, ConversationState state) {
         DialogFrame top = state.top();
@@ -50,8 +50,8 @@ public final class Engine {
     }
 
     /**
-     * What the resident began with, if they are being asked what they mean by it: the answer makes sense together with that. Empty: they
-     * are not.
+     * Returns the opening message if the resident is being asked to clarify it, otherwise an empty string. The answer must be
+     * read together with that message.
      */
     public static String openedVaguely(Scripts scripts, ConversationState state) {
         DialogFrame top = state.top();
@@ -66,7 +66,7 @@ public final class Engine {
                         .orElse("");
     }
 
-    /** The question that waits for the resident; empty: none. */
+    /** Returns the question that waits for the resident, if any. */
     public static Optional<Question> waiting(Scripts scripts, ConversationState state) {
         DialogFrame top = state.top();
         return top == null
@@ -78,7 +78,7 @@ public final class Engine {
                         .map(step -> ((Step.Ask) step).question());
     }
 
-    /** Whether the words are what the waiting question asks for, and not merely kept instead of it. */
+    /** Whether the message answers the waiting question, rather than being stored as a note. */
     public static boolean answers(Scripts scripts, ConversationState state, Input.Words words) {
         return new DialogStackRunner(scripts, state, Variables.NONE, false).isPlainAnswer(words);
     }

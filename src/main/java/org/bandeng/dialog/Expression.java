@@ -9,16 +9,16 @@ public interface Expression {
     /** The expression as the author wrote it. */
     String source();
 
-    /** What it yields. */
+    /** Returns the result type. */
     ValueType type();
 
-    /** The names that it reads. */
+    /** Returns the names of the variables that the expression reads. */
     Set<String> names();
 
     /**
-     * Its value.
+     * Evaluates the expression.
      *
-     * @param values the value of each name, as {@link ValueType#of} makes it
+     * @param values the value of each variable, as converted by {@link ValueType#of}
      * @return a String, a Long or a Boolean
      */
     Object value(Function<String, Object> values);

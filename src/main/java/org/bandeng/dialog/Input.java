@@ -3,24 +3,24 @@ package org.bandeng.dialog;
 import java.util.List;
 import java.util.Map;
 
-/** What a turn of a conversation starts from. */
+/** The input of one conversation turn. */
 public sealed interface Input {
 
     /**
-     * The resident wrote, spoke or tapped.
+     * A typed, spoken or tapped message.
      *
-     * @param text the words, trimmed
-     * @param tapped the id of the tapped answer, as {@link Result#choices()} gave it; empty: the words were typed
-     * @param reading what was read out of the words
+     * @param text the trimmed text
+     * @param tapped the id of the tapped answer from {@link Result#choices()}, or empty if nothing was tapped
+     * @param reading the analysis of the text
      */
     record Words(String text, String tapped, MessageAnalysis reading) implements Input {
 
-        /** Typed words. */
+        /** Creates a typed message. */
         public Words(String text, MessageAnalysis reading) {
             this(text, "", reading);
         }
 
-        /** Words out of which nothing could be read. */
+        /** Creates a message with an empty analysis. */
         public static Words of(String text) {
             return new Words(text, "", MessageAnalysis.NOTHING);
         }
@@ -31,26 +31,26 @@ public sealed interface Input {
     }
 
     /**
-     * The resident sent a picture or a video.
+     * A picture or video from the resident.
      *
-     * @param media our own id of it
+     * @param media the internal media id
      */
     record Picture(String media) implements Input {}
 
     /**
-     * The resident shared where they are.
+     * A location that the resident shared.
      *
-     * @param label what the map calls it; may be empty
+     * @param label the name on the map; may be empty
      * @param position longitude and latitude, {@code 112.938814,28.228209}
      */
     record Position(String label, String position, PlaceMatch place) implements Input {}
 
     /**
-     * Something happened that a script answers: {@code subscribe}, {@code survey}, …
+     * An event that starts a script, such as {@code subscribe} or {@code survey}.
      *
-     * @param name of the event; with a # before it, of a script that is to begin at once
-     * @param known what the script may use
-     * @param offered what the script's question for one of them offers
+     * @param name the event name, or # followed by the name of the script to start
+     * @param known the variables passed to the script
+     * @param offered the candidates that the script's question offers
      */
     record Event(String name, Words words, Map<String, String> known, List<Candidate> offered) implements Input {
         public Event {
@@ -58,12 +58,12 @@ public sealed interface Input {
             offered = List.copyOf(offered);
         }
 
-        /** An event with nothing to know about it. */
+        /** Creates an event without variables. */
         public static Event of(String name) {
             return new Event(name, Words.of(""), Map.of(), List.of());
         }
 
-        /** An event with something to know about it. */
+        /** Creates an event with variables. */
         public static Event of(String name, Map<String, String> known) {
             return new Event(name, Words.of(""), known, List.of());
         }
@@ -72,8 +72,8 @@ public sealed interface Input {
     /**
      * The outcome of the {@link DialogAction} that the dialog waits for.
      *
-     * @param values what the script may use from now on, such as {@code ticket.number}
-     * @param offered what the script's next question for one of them offers
+     * @param values new variables for the script, such as {@code ticket.number}
+     * @param offered the candidates that the script offers next
      */
     record Outcome(Map<String, String> values, List<Candidate> offered) implements Input {
         public Outcome {
@@ -81,7 +81,7 @@ public sealed interface Input {
             offered = List.copyOf(offered);
         }
 
-        /** An outcome with nothing to offer. */
+        /** Creates an outcome without candidates. */
         public static Outcome of(Map<String, String> values) {
             return new Outcome(values, List.of());
         }
@@ -90,7 +90,7 @@ public sealed interface Input {
     /**
      * The resident has not answered for a while.
      *
-     * @param last whether the draft is now put by; else the resident is reminded
+     * @param last true to pause the dialog, false to remind the resident
      */
     record Silence(boolean last) implements Input {}
 }

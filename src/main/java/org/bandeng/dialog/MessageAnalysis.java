@@ -4,42 +4,42 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was read out of a resident's words before a dialog takes them. Reading needs the directory and the clock, so it
- * happens outside.
+ * The NLU result for a resident's message. It is computed outside the engine because it needs the place directory and the
+ * clock.
  *
- * @param place the place named
- * @param time the time named; null: none
- * @param matter the script that deals with what the words are about; empty: not sure, or about nothing
- * @param alarm the danger that they speak of; empty: none
- * @param further other requests in the same words, to be taken one after the other
+ * @param place the place mentioned
+ * @param time the time mentioned, or null
+ * @param matter the script for the message's intent; empty if the intent is uncertain or absent
+ * @param alarm the emergency mentioned, or empty
+ * @param further other requests in the same message, to be handled in order
  */
 public record MessageAnalysis(
         PlaceMatch place, @Nullable TimeMatch time, String matter, String alarm, List<Input.Words> further) {
 
-    /** Nothing could be read out of them. */
+    /** The analysis in which nothing was recognised. */
     public static final MessageAnalysis NOTHING = new MessageAnalysis(PlaceMatch.NOWHERE, null, "", "");
 
     public MessageAnalysis {
-        // Conversations from before an update have none.
+        // Null in conversations stored by an older version.
         further = further == null ? List.of() : List.copyOf(further);
     }
 
-    /** One request at most, and no doubt about it. */
+    /** Creates an analysis without further requests. */
     public MessageAnalysis(PlaceMatch place, @Nullable TimeMatch time, String matter, String alarm) {
         this(place, time, matter, alarm, List.of());
     }
 
-    /** Only a place was named. */
+    /** Creates an analysis that contains only a place. */
     public static MessageAnalysis of(PlaceMatch place) {
         return new MessageAnalysis(place, null, "", "");
     }
 
-    /** The same, with another opinion about the place. */
+    /** Returns a copy with another place. */
     public MessageAnalysis at(PlaceMatch other) {
         return new MessageAnalysis(other, time, matter, alarm, further);
     }
 
-    /** The same, with other requests beside it. */
+    /** Returns a copy with the given further requests. */
     public MessageAnalysis and(List<Input.Words> others) {
         return new MessageAnalysis(place, time, matter, alarm, others);
     }

@@ -7,13 +7,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The wording of what is told to residents without their asking.
+ * The templates of notifications to residents.
  *
- * @param wording by name
+ * @param wording the templates by name
  */
 public record NotificationTexts(Map<String, Template> wording) {
 
-    /** What a notice may speak of. */
+    /** The placeholders that a notification may use. */
     public static final Set<String> GIVEN = Set.of(
             "ticket.number",
             "ticket.title",
@@ -37,14 +37,14 @@ public record NotificationTexts(Map<String, Template> wording) {
             "count",
             "list");
 
-    /** What somebody wrote often ends as the sentence around it does. */
+    /** Matches the doubled punctuation that results when an inserted value already ends a sentence. */
     private static final Pattern DOUBLED = Pattern.compile("([。！？!?])。");
 
     public NotificationTexts {
         wording = Map.copyOf(wording);
     }
 
-    /** The notice of that name, with its blanks filled. */
+    /** Renders the named notification. */
     public String say(String name, Map<String, String> values) {
         Template template = wording.get(name);
         if (template == null) {
@@ -54,7 +54,7 @@ public record NotificationTexts(Map<String, Template> wording) {
                 .replaceAll("$1");
     }
 
-    /** The same as {@link #say}, without the lines whose blanks are all empty. */
+    /** Renders like {@link #say}, but omits lines whose placeholders are all empty. */
     public String sayFilledLines(String name, Map<String, String> values) {
         String lines = Objects.requireNonNull(wording.get(name), name)
                 .text()

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import org.bandeng.chinese.SharedCharacters;
 
-/** Choosing among things that were offered by number and name. */
+/** Matches an answer against the offered candidates. */
 public final class Offers {
 
     private Offers() {}
 
-    /** The one that the words mean: by its number, or by a part of its name that no other has. */
+    /** Finds the candidate by its number or by a unique part of its name. */
     public static Optional<Candidate> chosen(String words, List<Candidate> offered) {
         int number = AnswerPatterns.ordinal(words);
         if (number > 0 && number <= offered.size()) {
@@ -31,7 +31,7 @@ public final class Offers {
                         .findFirst());
     }
 
-    /** 楼栋议事会吧 speaks of 楼栋议事会（3号楼2单元）. */
+    /** Whether the text contains the name without its bracketed part: 楼栋议事会吧 matches 楼栋议事会（3号楼2单元）. */
     private static boolean speaksOf(String plain, Candidate candidate) {
         String name = AnswerPatterns.plain(candidate.name().split("[（(]", 2)[0]);
         return name.length() > 1 && plain.contains(name);

@@ -4,10 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Things by the words that residents say for them; a closing 。 or 啊 or blanks do not matter. What was added first is found
- * first.
- */
+/** Maps phrases to values, ignoring whitespace and a trailing 。 or 啊. The first value added for a phrase wins. */
 final class PhraseLookup<T> {
 
     private final Map<String, T> verbatim = new HashMap<>();
@@ -21,7 +18,7 @@ final class PhraseLookup<T> {
         }
     }
 
-    /** What the words as a whole stand for. */
+    /** Finds the value whose phrase matches the whole text. */
     Optional<T> find(String words) {
         T thing = verbatim.get(words.strip());
         return Optional.ofNullable(thing == null ? bare.get(AnswerPatterns.withoutParticles(words)) : thing);

@@ -3,12 +3,12 @@ package org.bandeng.dialog;
 import java.util.List;
 
 /**
- * A place as read in a resident's words.
+ * The place recognised in a message.
  *
- * @param places none: no known place was named; one: this place; several: it could be any of them
- * @param complete whether the one place is as fine as its kind goes, so that nobody needs to ask which unit
- * @param named whether some place was named at all, known or not
- * @param wide whether it is a whole compound or street, where nobody finds anything by its name
+ * @param places the matching known places; several if the text is ambiguous
+ * @param complete whether the single place is precise enough that the unit need not be asked
+ * @param named whether any place was mentioned, known or not
+ * @param wide whether the place is a whole compound or street, which is too large to locate a problem
  */
 public record PlaceMatch(List<Candidate> places, boolean complete, boolean named, boolean wide) {
 
@@ -19,12 +19,12 @@ public record PlaceMatch(List<Candidate> places, boolean complete, boolean named
         places = List.copyOf(places);
     }
 
-    /** A building or what is in it, or a spot. */
+    /** Creates a match for a building, a part of one, or a spot. */
     public PlaceMatch(List<Candidate> places, boolean complete, boolean named) {
         this(places, complete, named, false);
     }
 
-    /** The same for something outdoors: nobody needs to know which door is nearest. */
+    /** Returns the match for an outdoor problem, which needs no unit. */
     public PlaceMatch outdoors() {
         return places.isEmpty() || complete || wide ? this : new PlaceMatch(places.subList(0, 1), true, true);
     }

@@ -3,7 +3,7 @@ package org.bandeng.dialog;
 import java.util.List;
 
 /**
- * Something to say, in one wording or in several that take turns, so that it does not sound like a machine.
+ * A message of the bot. Its variants rotate so that replies sound less mechanical.
  *
  * @param variants at least one
  */
@@ -12,7 +12,7 @@ public record Prompt(List<Template> variants) {
         variants = List.copyOf(variants);
     }
 
-    /** A single wording. */
+    /** Creates a prompt with a single variant. */
     public static Prompt of(String text) {
         return new Prompt(List.of(new Template(text)));
     }
@@ -21,7 +21,7 @@ public record Prompt(List<Template> variants) {
         return variants.stream().allMatch(wording -> wording.text().isEmpty());
     }
 
-    /** The wording for a turn. */
+    /** Returns the variant for a turn. */
     Template at(int turn) {
         return variants.get(Math.floorMod(turn, variants.size()));
     }

@@ -5,10 +5,10 @@ import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A mark from 1 to 5 out of a resident's words: 5, 五星, 给5分吧, 非常满意, ⭐⭐⭐⭐, 👍, also with a word behind it: 5分 师傅辛苦了. */
+/** Parses a rating from 1 to 5: 5, 五星, 给5分吧, 非常满意, ⭐⭐⭐⭐, 👍. A comment may follow: 5分 师傅辛苦了. */
 public final class Rating {
 
-    /** What stands on the choices of the survey, best first. */
+    /** The captions of the survey's choices, by score. */
     public static final Map<Integer, String> CAPTIONS = Map.of(5, "非常满意", 4, "满意", 3, "一般", 2, "不满意", 1, "非常不满意");
 
     private static final Map<String, Integer> WORDS = Map.ofEntries(
@@ -35,31 +35,31 @@ public final class Rating {
 
     private static final Pattern STARS = Pattern.compile("[⭐★🌟]{1,5}");
 
-    /** WeChat also sends its own faces in brackets. */
+    /** WeChat sends its own emoticons as text in brackets. */
     private static final Pattern THUMB_UP = Pattern.compile("(?:👍|💯|\\[强]){1,9}");
 
     private static final Pattern THUMB_DOWN = Pattern.compile("(?:👎|\\[弱]){1,9}");
 
-    /** Colours of skin, and what asks for a picture. */
+    /** Whitespace, skin tone modifiers and the emoji variation selector. */
     private static final Pattern SHADES = Pattern.compile("[\\s\\x{FE0F}\\x{1F3FB}-\\x{1F3FF}]");
 
-    /** A mark and, after a pause, more. */
+    /** A rating, a separator and a comment. */
     private static final Pattern WITH_MORE = Pattern.compile(
             "((?:打|给)?[1-5１-５一二三四五](?:分|颗?星)|(?:非常|很|十分|特别|比较|不太|不)?满意)[\\s，,。.！!、~～]{1,3}(\\S.{0,300})",
             Pattern.DOTALL);
 
-    /** 打5分吧. */
+    /** The words around the score, as in 打5分吧. */
     private static final Pattern AROUND = Pattern.compile("^[打给]|(?:分|星|颗星|了|的|吧|哦|啊|呀){1,5}$");
 
     private Rating() {}
 
-    /** The mark, or empty when the words are not just a mark. */
+    /** Returns the score, or empty if the text is not a rating. */
     public static OptionalInt read(String words) {
         Matcher more = WITH_MORE.matcher(words.strip());
         return more.matches() ? alone(more.group(1)) : alone(words);
     }
 
-    /** What is said after the mark; empty: nothing. */
+    /** Returns the comment after the rating, or an empty string. */
     public static String remark(String words) {
         Matcher more = WITH_MORE.matcher(words.strip());
         return more.matches() ? more.group(2) : "";

@@ -5,14 +5,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one run of the engine came to.
+ * The result of one run of the engine.
  *
- * @param state where the conversation stands
- * @param replies what to tell the resident, in order
- * @param choices answers to tap, caption by id; empty: the question that now waits has none, or none waits
- * @param effect what must be carried out before the conversation can go on; null: it waits for the resident
- * @param notes what was understood, and why, for authors
- * @param steps the steps that were run, as {@code dialog:index}, for the coverage by stories
+ * @param state the new conversation state
+ * @param replies the replies to the resident, in order
+ * @param choices the captions of tappable answers by id; empty if no waiting question has any
+ * @param effect the action to execute before the conversation continues, or null if it waits for the resident
+ * @param notes what was understood and why, for script authors
+ * @param steps the executed steps as {@code dialog:index}, for story coverage
  */
 public record Result(
         ConversationState state,
@@ -35,7 +35,7 @@ public record Result(
      */
     public record Note(String what, String why) {
 
-        /** The reason for an answer that the resident has changed. The figures count it. */
+        /** The reason given when the resident corrects an answer. The statistics count it. */
         public static final String CORRECTED = "更正";
 
         /** The reason for a question that is asked again. */

@@ -9,11 +9,11 @@ import java.util.stream.Stream;
 import org.bandeng.dialog.slot.PlaceSlot;
 
 /**
- * One dialog script, read and ready to run.
+ * A compiled dialog script.
  *
- * @param head who it is and what starts it
- * @param steps the program; nested branches are laid out flat with jumps
- * @param lines where each step stands in the file
+ * @param head the metadata and triggers
+ * @param steps the program; nested branches are flattened into jumps
+ * @param lines the source position of each step
  */
 public record Script(Head head, List<Step> steps, List<Line> lines) {
 
@@ -23,21 +23,21 @@ public record Script(Head head, List<Step> steps, List<Line> lines) {
     }
 
     /**
-     * Who a script is and what starts it.
+     * The metadata and triggers of a script.
      *
-     * @param file the file's name, for messages
-     * @param name the id by which other scripts and stored conversations know it, such as {@code lighting}
-     * @param title for people, such as 照明
-     * @param purpose what it is good for, for authors
-     * @param owner who looks after it, for authors
-     * @param revision changes whenever the script's text does
-     * @param starts words that start it when a resident sends just them
-     * @param interrupts whether those words do so in the middle of another dialog, too
-     * @param events names of events that start it, such as {@code subscribe}
-     * @param examples sentences from which requests of this kind are recognised
-     * @param inPassing whether residents mention it beside something else without asking for it: 物业也不管
-     * @param spreads words that tell of a cause which is felt all over a compound: 停电; any other report is about one place
-     * @param about words by which residents speak of such a matter later: 灯, 照明
+     * @param file the file name, for error messages
+     * @param name the id used by other scripts and stored conversations, such as {@code lighting}
+     * @param title the display name, such as 照明
+     * @param purpose a description for authors
+     * @param owner the maintainer, for authors
+     * @param revision changes whenever the script's text changes
+     * @param starts phrases that start the script when sent as a whole message
+     * @param interrupts whether those phrases also work during another dialog
+     * @param events the events that start the script, such as {@code subscribe}
+     * @param examples training sentences for intent recognition
+     * @param inPassing whether residents mention this intent beside another one without requesting it: 物业也不管
+     * @param spreads keywords of problems that affect a whole compound, such as 停电; any other report concerns one place
+     * @param about keywords with which residents later refer to such a report: 灯, 照明
      */
     public record Head(
             String file,
@@ -62,7 +62,7 @@ public record Script(Head head, List<Step> steps, List<Line> lines) {
         }
     }
 
-    /** A place in a file; both from 1. */
+    /** A position in a file. Line and column start at 1. */
     public record Line(int line, int column) {}
 
     public String name() {
@@ -77,7 +77,7 @@ public record Script(Head head, List<Step> steps, List<Line> lines) {
         return head.revision();
     }
 
-    /** Its questions in the order of the file. */
+    /** Returns the questions in file order. */
     public Stream<Question> questions() {
         return steps.stream().filter(Step.Ask.class::isInstance).map(step -> ((Step.Ask) step).question());
     }
@@ -87,7 +87,7 @@ public record Script(Head head, List<Step> steps, List<Line> lines) {
         return questions().filter(question -> question.slot().equals(slot)).findFirst();
     }
 
-    /** The index of the question for a slot. */
+    /** Returns the step index of the question for a slot, or 0 if there is none. */
     int indexOf(String slot) {
         for (int i = 0; i < steps.size(); i++) {
             if (steps.get(i) instanceof Step.Ask ask && ask.question().slot().equals(slot)) {
@@ -97,7 +97,7 @@ public record Script(Head head, List<Step> steps, List<Line> lines) {
         return 0;
     }
 
-    /** The types of the names that the script itself makes known. */
+    /** Returns the value type of each slot. */
     Map<String, ValueType> types() {
         return questions()
                 .collect(Collectors.toMap(
@@ -109,30 +109,30 @@ public record Script(Head head, List<Step> steps, List<Line> lines) {
         return questions().anyMatch(question -> question.kind() instanceof PlaceSlot);
     }
 
-    /** Whether it registers something: it can be put by half-finished and taken up again. */
+    /** Whether the script opens a ticket. Such a dialog can be paused and resumed. */
     public boolean isMatter() {
         return steps.stream().anyMatch(Step.OpenTicket.class::isInstance);
     }
 
-    /** Whether it looks for answers in the file of questions. */
+    /** Whether the script looks up answers in the FAQ. */
     public boolean answersQuestions() {
         return steps.stream()
                 .anyMatch(step -> step instanceof Step.Perform deed && deed.action() == Step.Action.FIND_ANSWER);
     }
 
-    /** Whether nothing starts it but other scripts. */
+    /** Whether only other scripts start this one. */
     public boolean isPart() {
         return head.starts().isEmpty()
                 && head.events().isEmpty()
                 && head.examples().isEmpty();
     }
 
-    /** Whether it answers something that was not understood, so that the next words may be a new matter. */
+    /** Whether the script handles a message that was not understood. The next message may then be a new request. */
     public boolean isFallback() {
         return head.events().contains("not-understood") || head.events().contains("voice");
     }
 
-    /** How a step is known to people who watch a dialog: the slot that it asks for, or what it does. */
+    /** Returns a step's name for monitoring: the slot that it asks for, or else its type. */
     public String nameOf(int step) {
         if (step >= steps.size()) {
             return "end";
@@ -143,12 +143,15 @@ public record Script(Head head, List<Step> steps, List<Line> lines) {
                 : at.getClass().getSimpleName().toLowerCase(java.util.Locale.ROOT);
     }
 
-    /** Whether words contain one of its {@code about} words that is long enough to mean nothing else: 晾衣架, but not 灯. */
+    /** Whether the text contains an {@code about} keyword that is long enough to be unambiguous: 晾衣架, but not 灯. */
     public boolean isNamedIn(String words) {
         return head.about().stream().anyMatch(about -> about.length() >= 3 && words.contains(about));
     }
 
-    /** Whether it has too few examples to win against scripts with hundreds, as most scripts of an office have. */
+    /**
+     * Whether the script has too few examples to compete with scripts that have hundreds. This is true of most scripts that an
+     * office writes.
+     */
     public boolean hasFewExamples() {
         return head.examples().size() < 100;
     }

@@ -16,18 +16,18 @@ import org.bandeng.dialog.slot.SlotType;
 import org.bandeng.dialog.slot.TextSlot;
 import org.jspecify.annotations.Nullable;
 
-/** One run through one script, from one input until it waits again. */
+/** Runs one script from one input until it waits or ends. */
 final class ScriptRunner {
 
     /** More steps than any sensible script takes in one turn. */
     static final int MAX_STEPS = 500;
 
-    /** A script that ends with this known hands the resident's half-finished matter back to them. */
+    /** If a script ends with this variable set, the latest paused dialog resumes. */
     static final String RESUMES = "#resumes";
 
     private static final String CHANGING = "#changing";
 
-    /** What is offered are places that were said, not tickets that the script has at hand. */
+    /** Set while the offered candidates are places rather than tickets. */
     private static final String PLACES_OFFERED = "#places-offered";
 
     private static final Pattern TIME = Pattern.compile("[0-9]{4}-([0-9]{2})-([0-9]{2})T([0-9]{2}:[0-9]{2}).*");
@@ -37,7 +37,7 @@ final class ScriptRunner {
     private static final int TRIES_AT_ALL = 5;
     private static final int SHOWN = 60;
 
-    /** More cannot be chosen by one digit. */
+    /** The most places that a single digit can select. */
     private static final int MOST_PLACES = 9;
 
     private final DialogStackRunner stackRunner;
@@ -49,7 +49,7 @@ final class ScriptRunner {
     private String target = "";
     private Map<String, String> choices = Map.of();
 
-    /** @param quiet whether what was said once on the way to the waiting question is not said again */
+    /** @param quiet whether to suppress the messages before the waiting question, because they were already sent */
     ScriptRunner(
             DialogStackRunner stackRunner, Script script, DialogFrame state, @Nullable Input input, boolean quiet) {
         this.stackRunner = stackRunner;
@@ -90,7 +90,7 @@ final class ScriptRunner {
         return choices;
     }
 
-    // What the steps may know.
+    // Queries for the steps.
 
     boolean knows(String name) {
         return state.answers().containsKey(name);
@@ -114,7 +114,7 @@ final class ScriptRunner {
         return name.equals("now") ? new Answer(fact, spokenTime(fact)) : Answer.of(fact);
     }
 
-    /** 2026-11-24T20:05 as 11月24日20:05. */
+    /** Formats 2026-11-24T20:05 as 11月24日20:05. */
     private static String spokenTime(String time) {
         Matcher parts = TIME.matcher(time);
         return parts.matches()
@@ -123,7 +123,7 @@ final class ScriptRunner {
                 : time;
     }
 
-    /** The value of a name as expressions see it. */
+    /** Returns the typed value of a variable, for expressions. */
     Object value(String name) {
         ValueType valueType = script.types().get(name);
         if (valueType == null) {
@@ -144,7 +144,7 @@ final class ScriptRunner {
         stackRunner.putByOthers();
     }
 
-    // What the steps may do.
+    // Operations for the steps.
 
     Step.Flow next() {
         return jump(state.at() + 1);
@@ -187,7 +187,7 @@ final class ScriptRunner {
         return answered(question, given, matched(question, given));
     }
 
-    /** Nobody is asked, and the resident has not said it by themselves. */
+    /** Leaves a slot empty that has no prompt and that the resident did not mention. */
     Step.Flow leaveOpen(Question question) {
         keep(question.slot(), Answer.NOTHING);
         return next();
@@ -293,7 +293,7 @@ final class ScriptRunner {
         return Step.Flow.CONTINUE;
     }
 
-    /** Takes over what is right out of words that take something back; empty if there is nothing to change in them. */
+    /** Applies a correction. Returns empty if it changes nothing. */
     private Optional<Step.Flow> corrected(Input.Words words) {
         Optional<DialogFrame> better = stackRunner.corrected(script, state, words);
         better.ifPresent(right -> {
@@ -309,7 +309,7 @@ final class ScriptRunner {
                 && !right.answers().containsKey(ask.question().slot());
     }
 
-    // How a question is asked and its answer read.
+    // Asking questions and parsing answers.
 
     private Step.Flow beginAsking(Question question) {
         if (question.kind() instanceof PlaceSlot && !knows(PLACES_OFFERED)) {
@@ -327,8 +327,8 @@ final class ScriptRunner {
     }
 
     /**
-     * Half a place in the opening words (3号楼 without a unit) is taken up; where none was named, it is at home. Empty: nothing was said
-     * about it.
+     * Uses the place of the opening message, even a partial one (3号楼 without a unit). If none was mentioned, uses the home
+     * address where the slot allows it. Returns empty if neither applies.
      */
     private Optional<Step.Flow> knownPlace(Question question, PlaceSlot kind) {
         PlaceMatch match = state.opening().reading().place();
@@ -343,7 +343,7 @@ final class ScriptRunner {
             keep(question.slot(), home.answer());
             return Optional.of(next());
         }
-        // Who said 18号楼, which there is not, is not asked as if they had said nothing.
+        // An unknown place, such as a nonexistent 18号楼, gets the retry prompt instead of the first question.
         return match.named() && match.places().isEmpty()
                 ? Optional.of(missed(question, state.opening()))
                 : Optional.empty();
@@ -361,7 +361,7 @@ final class ScriptRunner {
         return question.kind().parse(given, moment);
     }
 
-    /** What the waiting question would make of words. */
+    /** Parses a message for the question without changing the state. */
     SlotMatch match(Question question, Input.Words words) {
         return matched(question, words);
     }
@@ -407,7 +407,7 @@ final class ScriptRunner {
         return next();
     }
 
-    /** The question is done with, and what it offered with it. */
+    /** Marks the question as answered and clears its candidates. */
     private DialogFrame over() {
         return state.passed(state.at()).offering(List.of()).without(PLACES_OFFERED);
     }
@@ -428,7 +428,7 @@ final class ScriptRunner {
         if (given instanceof Input.Words words) {
             DialogFrame told = stackRunner.volunteer(script, state, words, question.slot());
             if (told.answers().size() > state.answers().size()) {
-                // No answer to this, but one to a question still to come: nobody is told that it was wrong.
+                // The message answers a later question, so it does not count as a failed answer.
                 state = told;
                 return waitAfter(question, fill(question.text()));
             }
@@ -483,7 +483,7 @@ final class ScriptRunner {
         return waitAfter(question, fill(question.text()));
     }
 
-    /** Our ids of what has been shown in this script, with commas between. */
+    /** Returns the comma-separated media ids of the pictures sent in this dialog. */
     String pictures() {
         return Stream.concat(
                         Stream.of("picture"),
@@ -528,7 +528,7 @@ final class ScriptRunner {
         return prompt.at(stackRunner.turns()).fill(this::shown);
     }
 
-    /** What was chosen first in this script, as it is called there; empty: nothing was. */
+    /** Returns the caption chosen at the first answered choice, or an empty string. */
     String firstChoice() {
         return script.questions()
                 .filter(question -> question.kind() instanceof ChoiceSlot && knows(question.slot()))
@@ -537,12 +537,12 @@ final class ScriptRunner {
                 .orElse("");
     }
 
-    /** As tickets want it: nothing is cut off. */
+    /** Fills a template without truncating values, for use in tickets. */
     String fillWhole(Template template) {
         return template.fill(name -> answer(name).text()).strip();
     }
 
-    /** What residents said is read back in short; what the house knows is given whole. */
+    /** Returns a variable's display text. Truncates the resident's input, but not system values. */
     private String shown(String name) {
         String text = answer(name).text();
         boolean said = name.equals("request") || name.equals("note");

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** All scripts of a house, with the phrases that they share; older revisions for conversations that began with them. */
+/** All scripts and their standard replies. Also holds older revisions for conversations that started with them. */
 public final class Scripts {
 
     private final Map<String, Script> byName = new LinkedHashMap<>();
     private final Map<String, Script> byEvent = new HashMap<>();
     private final List<Script> matters;
-    /** More revisions than any day of editing leaves behind in which somebody still is. */
+    /** The limit on older revisions. A day of editing leaves fewer than this in use. */
     private static final int MOST_OLDER = 500;
 
     private final Map<String, Script> older = new LinkedHashMap<>();
@@ -29,7 +29,7 @@ public final class Scripts {
         this.standardReplies = standardReplies;
     }
 
-    /** The same, and older revisions beside them. */
+    /** Returns a copy that also holds the given older revisions. */
     public Scripts withOlder(Collection<Script> revisions) {
         Scripts all = new Scripts(byName.values(), standardReplies);
         all.older.putAll(older);
@@ -37,7 +37,7 @@ public final class Scripts {
         return all;
     }
 
-    /** The same, and beside them what another state of the house has, as older revisions. */
+    /** Returns a copy that also holds the scripts of a previous release as older revisions. */
     public Scripts withOlderOf(Scripts before) {
         Scripts all = withOlder(before.older.values());
         before.byName.values().stream()
@@ -55,7 +55,7 @@ public final class Scripts {
         return byName.values();
     }
 
-    /** Those that register something. */
+    /** Returns the scripts that open a ticket. */
     public List<Script> matters() {
         return matters;
     }
@@ -68,14 +68,14 @@ public final class Scripts {
         return Optional.ofNullable(byName.get(name));
     }
 
-    /** The script that a step leads to; one that is no more, for conversations in older scripts that still lead to it. */
+    /** Finds the target script of a step. Falls back to a deleted script, because older revisions may still refer to it. */
     Optional<Script> target(String name) {
         return named(name).or(() -> older.values().stream()
                 .filter(script -> script.name().equals(name))
                 .reduce((earlier, later) -> later));
     }
 
-    /** The very revision that a conversation began with; if nobody has it any more, the present one. */
+    /** Finds the revision that a dialog started with, or the current one if that is unavailable. */
     public Optional<Script> of(DialogFrame state) {
         Script present = byName.get(state.dialog());
         if (present != null && present.revision().equals(state.revision())) {
@@ -85,14 +85,14 @@ public final class Scripts {
         return Optional.ofNullable(old == null ? present : old);
     }
 
-    /** Whether the revision that a conversation began with is here. */
+    /** Whether the revision that a dialog started with is available. */
     public boolean has(DialogFrame state) {
         return of(state)
                 .filter(script -> script.revision().equals(state.revision()))
                 .isPresent();
     }
 
-    /** The script that {@code words} start by themselves; a closing 。 or 啊 or blanks do not matter. */
+    /** Finds the script whose start phrase is {@code words}, ignoring whitespace and a trailing 。 or 啊. */
     public Optional<Script> startedBy(String words) {
         return starts.find(words);
     }

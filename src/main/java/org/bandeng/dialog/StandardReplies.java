@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What the bot says and understands in every script. */
+/** The replies and commands that all scripts share. */
 public final class StandardReplies {
 
     private final Map<String, List<Template>> phrases;
     private final PhraseLookup<String> commands = new PhraseLookup<>();
 
-    /** Every phrase that there is. */
+    /** The names of all standard replies. */
     public static final List<String> NAMES = List.of(
             "start-over",
             "offer-person",
@@ -46,15 +46,15 @@ public final class StandardReplies {
             "again-location",
             "again-rating");
 
-    /** What every script can be told. */
+    /** The commands that work in every script. */
     public static final List<String> COMMANDS = List.of("back", "restart", "resume", "cancel");
 
-    /** What phrases may speak of. */
+    /** The placeholders that a standard reply may use. */
     public static final Set<String> GIVEN = Set.of("title", "titles", "words", "label", "value", "place");
 
     /**
-     * @param phrases by name, one of {@link #NAMES}; re-asks have a wording for each time
-     * @param words by command, one of {@link #COMMANDS}: what residents say for it
+     * @param phrases the templates for each of {@link #NAMES}; retry prompts have one per attempt
+     * @param words the trigger phrases for each of {@link #COMMANDS}
      */
     public StandardReplies(Map<String, List<Template>> phrases, Map<String, List<String>> words) {
         this.phrases = Map.copyOf(phrases);
@@ -66,7 +66,7 @@ public final class StandardReplies {
         return say(name, 0, values);
     }
 
-    /** The wording for the n-th time, from 0; the last one repeats. */
+    /** Renders the variant for an attempt, counted from 0. The last variant repeats. */
     String say(String name, int time, Map<String, String> values) {
         List<Template> wordings = phrases.getOrDefault(name, List.of());
         return wordings.isEmpty()
@@ -74,7 +74,7 @@ public final class StandardReplies {
                 : wordings.get(Math.min(time, wordings.size() - 1)).fill(value -> values.getOrDefault(value, ""));
     }
 
-    /** Whether words are a command that every script understands. */
+    /** Whether the text is a trigger phrase of the command. */
     public boolean means(String command, String said) {
         return commands.find(said).filter(command::equals).isPresent();
     }

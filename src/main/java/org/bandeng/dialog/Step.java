@@ -2,31 +2,31 @@ package org.bandeng.dialog;
 
 import java.util.List;
 
-/** One step of a script. Each knows how to do its part of a {@link ScriptRunner}. */
+/** One step of a script, executed by a {@link ScriptRunner}. */
 public sealed interface Step {
 
-    /** Does this step's part of the turn and says how the script goes on. */
+    /** Executes the step and returns how the script continues. */
     Flow runIn(ScriptRunner runner);
 
-    /** How the script goes on after a step. */
+    /** How the script continues after a step. */
     enum Flow {
-        /** With the step that the turn now points at. */
+        /** Continue with the step that the frame now points at. */
         CONTINUE,
-        /** Only after the resident has answered. */
+        /** Wait for the resident's answer. */
         WAIT,
-        /** Only after the effect has been carried out. */
+        /** Wait for the outcome of an action. */
         EFFECT,
-        /** With another script, and with this one after it. */
+        /** Run another script, then return to this one. */
         CALL,
-        /** With another script instead of this one. */
+        /** Replace this script with another. */
         GO_TO,
-        /** The resident gets a person instead. */
+        /** Hand the conversation over to staff. */
         GIVE_UP,
-        /** Not at all. */
+        /** End the script. */
         END
     }
 
-    /** Tells the resident something. */
+    /** Sends a reply. */
     record Say(Prompt text) implements Step {
         @Override
         public Flow runIn(ScriptRunner runner) {
@@ -35,7 +35,7 @@ public sealed interface Step {
         }
     }
 
-    /** Asks a question; passes when its answer is known already, or when nobody is to be asked. */
+    /** Asks a question, unless the slot is already filled or the question has no prompt. */
     record Ask(Question question) implements Step {
         @Override
         public Flow runIn(ScriptRunner runner) {
@@ -46,7 +46,7 @@ public sealed interface Step {
         }
     }
 
-    /** Asks for several answers at once, once; what is missing then is asked by the questions that follow. */
+    /** Asks once for several slots together. The following questions ask for those still missing. */
     record AskAll(Prompt text, List<String> slots) implements Step {
         public AskAll {
             slots = List.copyOf(slots);
@@ -58,7 +58,7 @@ public sealed interface Step {
         }
     }
 
-    /** Reads back what was understood; one thing can then be changed. */
+    /** Asks the resident to confirm the answers. The resident may then change one. */
     record Confirm(Prompt text) implements Step {
         @Override
         public Flow runIn(ScriptRunner runner) {
@@ -66,7 +66,7 @@ public sealed interface Step {
         }
     }
 
-    /** Goes on with the next step if the condition holds, else at {@code otherwise}. */
+    /** Continues with the next step if the condition holds, else at {@code otherwise}. */
     record Branch(Expression condition, int otherwise) implements Step {
         @Override
         public Flow runIn(ScriptRunner runner) {
@@ -74,7 +74,7 @@ public sealed interface Step {
         }
     }
 
-    /** Goes on elsewhere. */
+    /** Continues at the target step. */
     record Jump(int target) implements Step {
         @Override
         public Flow runIn(ScriptRunner runner) {
@@ -82,7 +82,7 @@ public sealed interface Step {
         }
     }
 
-    /** Keeps the value of an expression under a name. */
+    /** Stores the value of an expression in a slot. */
     record Set(String slot, Expression to) implements Step {
         @Override
         public Flow runIn(ScriptRunner runner) {
@@ -91,7 +91,7 @@ public sealed interface Step {
         }
     }
 
-    /** Opens a ticket from what is known. */
+    /** Opens a ticket from the collected answers. */
     record OpenTicket(String category, String title, Template summary, String placeSlot, boolean urgent)
             implements Step {
         @Override
@@ -119,7 +119,7 @@ public sealed interface Step {
         }
     }
 
-    /** Does something that needs no more than what is known. */
+    /** Requests an action that needs only the collected answers. */
     record Perform(Action action, String slot, Template note) implements Step {
         @Override
         public Flow runIn(ScriptRunner runner) {
@@ -128,11 +128,11 @@ public sealed interface Step {
     }
 
     /**
-     * Does something as one of those who work on tickets.
+     * Runs an assignee's command.
      *
-     * @param slot of the ticket; empty: the one that the script speaks of
-     * @param to who is to have it
-     * @param days the number of days that it waits; empty: it does not
+     * @param slot the slot with the ticket number; empty for the script's current ticket
+     * @param to the new assignee
+     * @param days the slot with the number of days on hold, or empty
      */
     record Work(String deed, String slot, Template note, Template to, String days) implements Step {
         @Override
@@ -145,7 +145,7 @@ public sealed interface Step {
         }
     }
 
-    /** Ends whatever other script was under way. */
+    /** Cancels the interrupted dialog. */
     record Cancel() implements Step {
         @Override
         public Flow runIn(ScriptRunner runner) {
@@ -156,7 +156,7 @@ public sealed interface Step {
         }
     }
 
-    /** Runs another script and goes on with its answers. */
+    /** Runs another script and continues with its answers. */
     record Call(String dialog) implements Step {
         @Override
         public Flow runIn(ScriptRunner runner) {
@@ -166,9 +166,9 @@ public sealed interface Step {
     }
 
     /**
-     * Leaves for another script.
+     * Switches to another script.
      *
-     * @param atMost how often scripts may lead to each other before this step is passed over; 0: it closes no circle
+     * @param atMost the number of jumps between scripts after which this step is skipped; 0 if the step is not part of a cycle
      */
     record GoTo(String dialog, int atMost) implements Step {
         @Override
@@ -279,7 +279,7 @@ public sealed interface Step {
 
         abstract DialogAction on(ScriptRunner runner, Perform step);
 
-        /** The ticket of the slot that the step names, else the one that the script speaks of. */
+        /** Returns the ticket number from the step's slot, or else that of the script's current ticket. */
         private static String ticket(ScriptRunner runner, Perform step) {
             return runner.answer(step.slot().isEmpty() ? "ticket.number" : step.slot())
                     .value();

@@ -7,15 +7,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A sentence with {@code {name}} where an answer belongs.
+ * A text with {@code {name}} placeholders.
  *
- * @param text the sentence as the author wrote it
+ * @param text the text as the author wrote it
  */
 public record Template(String text) {
 
     private static final Pattern NAME = Pattern.compile("\\{([^{}\\s]+)}");
 
-    /** The names it uses, in order. */
+    /** Returns the placeholder names in order. */
     public Set<String> names() {
         Set<String> names = new LinkedHashSet<>();
         Matcher name = NAME.matcher(text);
@@ -25,7 +25,7 @@ public record Template(String text) {
         return names;
     }
 
-    /** The sentence with each name replaced, in one pass: words of a resident are never read as names. */
+    /** Replaces the placeholders in one pass, so a resident's text is never read as a placeholder. */
     public String fill(Function<String, String> texts) {
         return NAME.matcher(text).replaceAll(name -> Matcher.quoteReplacement(texts.apply(name.group(1))));
     }

@@ -6,17 +6,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The names that scripts can use without asking a question.
+ * A built-in variable that scripts can use without asking a question.
  *
  * @param name as in {@code {ticket.number}}
- * @param from what makes it known: a step, an event, or {@code always}
- * @param longest characters of its text at most, for the check of message lengths
- * @param values which values it can have beside none; empty: any
- * @param means for authors
+ * @param from what sets it: a step, an event or {@code always}
+ * @param longest the maximum length in characters, used to check message lengths
+ * @param values the possible non-empty values; an empty list allows any
+ * @param means a description for authors
  */
 public record Variable(String name, ValueType type, String from, int longest, List<String> values, String means) {
 
-    /** Characters of a list of tickets: three bytes each, it leaves room for a sentence within WeChat's 2048 bytes. */
+    /** The maximum characters in a ticket list. At three bytes each, this leaves room for a sentence within WeChat's 2048 bytes. */
     public static final int LONGEST_LIST = 560;
 
     private static final Map<String, Variable> ALL = new LinkedHashMap<>();
@@ -102,12 +102,12 @@ public record Variable(String name, ValueType type, String from, int longest, Li
         ALL.put(name, new Variable(name, ValueType.TEXT, from, 20, List.of(values.split(" ")), means));
     }
 
-    /** All of them, by name. */
+    /** Returns all variables by name. */
     public static Map<String, Variable> all() {
         return java.util.Collections.unmodifiableMap(ALL);
     }
 
-    /** The one of that name. */
+    /** Finds a variable by name. */
     public static Optional<Variable> of(String name) {
         return Optional.ofNullable(ALL.get(name));
     }

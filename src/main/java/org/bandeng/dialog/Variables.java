@@ -4,15 +4,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What every script may know at a turn, beside what the resident said.
+ * The context values available to every script in a turn.
  *
  * @param values by name, see {@link Variable}
- * @param home where the resident lives; null: not known
+ * @param home the resident's home address, or null if unknown
  */
 public record Variables(
         Map<String, String> values, @Nullable Candidate home) {
 
-    /** Nothing is known. */
+    /** The empty context. */
     public static final Variables NONE = new Variables(Map.of(), null);
 
     public Variables {

@@ -1,6 +1,6 @@
 /**
- * Dialog scripts and the engine that runs them: a pure function from script, state and input to replies and effects.
- * No clock, no chance, no I/O; knows nothing of WeChat, storage or Spring.
+ * Dialog scripts and their engine: a pure function from script, state and input to replies and actions. It uses no clock,
+ * randomness or I/O, and does not depend on WeChat, storage or Spring.
  */
 @ApplicationModule(allowedDependencies = {"chinese", "yaml"})
 @NullMarked

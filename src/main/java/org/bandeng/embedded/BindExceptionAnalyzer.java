@@ -12,7 +12,7 @@ import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.util.unit.DataSize;
 
-/** Names a setting whose value cannot be read, with an example of one that can; Spring Boot's own analysis takes eight lines. */
+/** Reports a setting with an invalid value and gives a valid example. Spring Boot's own analysis takes eight lines. */
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class BindExceptionAnalyzer extends AbstractFailureAnalyzer<BindException> {
 

@@ -3,7 +3,7 @@ package org.bandeng.embedded;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ExitCodeGenerator;
 
-/** The program cannot start, for a reason that the operator can remove. */
+/** Thrown when startup fails for a reason that the operator can fix. */
 public final class CannotStartException extends RuntimeException implements ExitCodeGenerator {
 
     /** "Configuration error" in sysexits.h: trying again does not help. */
@@ -21,7 +21,7 @@ public final class CannotStartException extends RuntimeException implements Exit
         this.exitCode = exitCode;
     }
 
-    /** For a wrong setting: trying again does not help. */
+    /** Reports a wrong setting, which a retry does not fix. */
     public CannotStartException(String problem, String remedy) {
         this(problem, remedy, WRONG_CONFIGURATION, null);
     }
@@ -30,12 +30,12 @@ public final class CannotStartException extends RuntimeException implements Exit
         this(problem, remedy, WRONG_CONFIGURATION, cause);
     }
 
-    /** For a reason that may go away by itself, as after a power cut. */
+    /** Reports a problem that may be temporary, for example after a power cut. */
     static CannotStartException forNow(String problem, String remedy, @Nullable Throwable cause) {
         return new CannotStartException(problem, remedy, TRY_AGAIN, cause);
     }
 
-    /** What to do about it. */
+    /** Returns what the operator should do. */
     public String remedy() {
         return remedy;
     }

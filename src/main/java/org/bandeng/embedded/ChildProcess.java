@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A store's process, known by the file with its process id. It may have outlived its program, if that was killed; then it
- * is stopped in good order, so that it writes down what it has, and started afresh. Nobody else can be using it, for the
- * data directory is ours.
+ * Controls a store's process through its PID file. The process may survive when the application is killed. It is then stopped
+ * gracefully, so that it saves its data, and restarted. Nothing else can be using it, because this application has locked the
+ * data directory.
  */
 final class ChildProcess {
 
@@ -29,9 +29,9 @@ final class ChildProcess {
     private ChildProcess() {}
 
     /**
-     * Stops the process whose id is in the first line of a file, if it runs and is what the file says, and removes the file.
+     * Stops the process named in the first line of a PID file, if it is running and matches, and deletes the file.
      *
-     * @param program found in the name of the program that it must be; a process id may long belong to somebody else
+     * @param program must occur in the process's command, because the PID may have been reused
      */
     static void stopOrphan(Path pidFile, Pattern program) throws IOException {
         if (stop(pidFile, program)) {
@@ -42,7 +42,7 @@ final class ChildProcess {
     /**
      * Stops the process.
      *
-     * @return false if it did not run
+     * @return false if it was not running
      */
     static boolean stop(Path pidFile, Pattern program) throws IOException {
         if (!Files.exists(pidFile)) {
@@ -58,9 +58,9 @@ final class ChildProcess {
     }
 
     /**
-     * Starts the process again whenever it ends, as when the machine had no memory left and killed it.
+     * Restarts the process whenever it exits, for example after an out-of-memory kill.
      *
-     * @param start starts it, and answers false if it is no longer wanted
+     * @param start starts the process; returns false if it is no longer needed
      */
     static void keepRunning(Path pidFile, Pattern program, Callable<Boolean> start) throws IOException {
         running(pidFile, program)
@@ -94,8 +94,8 @@ final class ChildProcess {
     }
 
     /**
-     * Waits until it has ended. Each store removes its file last. Its process may be listed for longer: until somebody asks how it
-     * ended, which nobody does in a container without an init process.
+     * Waits until the process exits or its PID file disappears; each store deletes that file last. The process may remain
+     * listed as a zombie, because a container without an init process never reaps it.
      */
     private static void await(ProcessHandle process, Path pidFile) {
         Instant end = Instant.now().plus(PATIENCE);

@@ -21,8 +21,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Finds misspelt settings of ours, and those whose values cannot be read. The build lists all settings with their types, from the
- * records that read them and from {@code additional-spring-configuration-metadata.json}.
+ * Detects misspelt Bandeng settings and invalid values. The build lists all settings and their types, from the property records
+ * and from {@code additional-spring-configuration-metadata.json}.
  */
 final class ConfigurationPropertiesValidator {
 
@@ -66,7 +66,7 @@ final class ConfigurationPropertiesValidator {
         LOG.warn("{} {}", problem, remedy);
     }
 
-    /** The types of our settings by their names. */
+    /** Returns the types of Bandeng's settings by name. */
     static Map<String, String> types() throws IOException {
         Map<String, String> types = new TreeMap<>();
         try (InputStream in = new ClassPathResource(SETTINGS).getInputStream()) {
@@ -80,7 +80,7 @@ final class ConfigurationPropertiesValidator {
         return types;
     }
 
-    /** In an environment variable and in a list a name looks otherwise. */
+    /** Normalizes a name, so that environment variables and indexed list entries match their setting. */
     private static String plain(String name) {
         return name.replaceAll("\\[.*|_[0-9]+$", "")
                 .replaceAll("[^A-Za-z0-9]", "")

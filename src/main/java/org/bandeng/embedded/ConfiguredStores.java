@@ -20,8 +20,8 @@ import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.Environment;
 
 /**
- * Connects to the stores that the settings name before anything needs them. One that does not answer yet, as after a power cut, is waited
- * for; a wrong password is reported at once.
+ * Checks the configured external stores at startup. It waits for a store that does not answer yet, for example after a power
+ * cut. It reports a wrong password immediately.
  */
 final class ConfiguredStores {
 
@@ -30,7 +30,7 @@ final class ConfiguredStores {
     private static final Duration BETWEEN_TRIES = Duration.ofSeconds(1);
     private static final Duration BETWEEN_REPORTS = Duration.ofSeconds(10);
 
-    /** SQL states ("PostgreSQL Error Codes", appendix A) that do not go away by waiting. */
+    /** SQL state classes ("PostgreSQL Error Codes", appendix A) that a retry does not fix. */
     private static final List<String> REFUSED = List.of("28", "3D");
 
     private final Environment environment;
@@ -76,12 +76,12 @@ final class ConfiguredStores {
                 || !environment
                         .getProperty("spring.data.redis.sentinel.nodes", "")
                         .isBlank()) {
-            // One node that is away is no reason not to start.
+            // One unavailable node must not prevent startup.
             return;
         }
         RedisURI uri = redis();
         if (uri.isSsl() || environment.containsProperty("spring.data.redis.ssl.bundle")) {
-            // Its certificates are known to Spring's own connections alone.
+            // Only Spring's own connections have the certificates.
             return;
         }
         String place = uri.getHost() + ":" + uri.getPort();
@@ -129,7 +129,7 @@ final class ConfiguredStores {
         return uri.build();
     }
 
-    /** @param attempt why the store does not answer yet; empty: it does */
+    /** @param attempt returns why the store is unavailable, or empty if it answers */
     private void await(String store, String setting, Supplier<Optional<String>> attempt) {
         Instant end = Instant.now().plus(patience);
         Instant report = Instant.now();

@@ -13,7 +13,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.jspecify.annotations.Nullable;
 
-/** The folder that belongs to one running program; the operating system frees it when the program ends, however it ends. */
+/** The data directory, locked by one running instance. The operating system releases the lock however the process ends. */
 final class DataDirectory implements AutoCloseable {
 
     private final Path path;
@@ -24,7 +24,10 @@ final class DataDirectory implements AutoCloseable {
         this.lock = lock;
     }
 
-    /** PostgreSQL serves nobody but its owner; root must not leave files of its own there. */
+    /**
+     * Refuses to run as root on another user's data. PostgreSQL runs only as the data's owner, and root must not leave its own
+     * files there.
+     */
     static void checkOwner(Path path) throws IOException {
         Path data = path.resolve("postgresql").resolve("data");
         String owner = Files.exists(data) ? Files.getOwner(data).getName() : "root";
@@ -36,9 +39,9 @@ final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Takes the folder, making it if need be.
+     * Locks the directory, creating it if necessary.
      *
-     * @throws CannotStartException if another program has it or it cannot be written
+     * @throws CannotStartException if another instance has locked it or it is not writable
      */
     static DataDirectory take(Path path) {
         try {
@@ -70,7 +73,7 @@ final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** Whether a running program has the folder. */
+    /** Returns whether a running instance has locked the directory. */
     static boolean isTaken(Path path) throws IOException {
         Path file = path.resolve("bandeng.lock");
         if (!Files.exists(file)) {
@@ -96,12 +99,12 @@ final class DataDirectory implements AutoCloseable {
         return text.isBlank() ? "" : " (process " + text + ")";
     }
 
-    /** A folder in it that only the program's own user may look into. */
+    /** Returns an owner-only subdirectory, creating it if necessary. */
     Path folder(String name) throws IOException {
         return closeToOthers(Files.createDirectories(path.resolve(name)));
     }
 
-    /** At every start: whoever could write into it could let this program run theirs. */
+    /** Restricts a folder to its owner at every start. Anyone with write access could make the application run their code. */
     static Path closeToOthers(Path folder) throws IOException {
         if (Files.getFileStore(folder).supportsFileAttributeView("posix")) {
             try {

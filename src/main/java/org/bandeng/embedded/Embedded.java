@@ -4,10 +4,10 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * What runs embedded.
+ * Describes the embedded stores.
  *
- * @param dataDirectory where it keeps its data
- * @param portByName the loopback port by the store's name; empty: nothing runs embedded
+ * @param dataDirectory where they keep their data
+ * @param portByName the loopback port of each store; empty if none is embedded
  */
 public record Embedded(Path dataDirectory, Map<String, Integer> portByName) {
     public Embedded {

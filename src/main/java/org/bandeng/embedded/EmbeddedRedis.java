@@ -23,14 +23,14 @@ import org.slf4j.LoggerFactory;
 import org.springframework.core.io.ClassPathResource;
 
 /**
- * Redis as a process of its own, with an append-only file that outlives the program: the installed one, or else one that the
- * program brings along. It leaves the program's terminal, so that Ctrl-C there ends the program first and Redis last.
+ * Runs Redis as a separate process with a persistent append-only file. It uses the installed version, or else the bundled one.
+ * Redis detaches from the terminal, so Ctrl-C stops the application first and Redis last.
  */
 final class EmbeddedRedis implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedRedis.class);
 
-    /** Of its process; {@code redis-server} may be a link to another of its programs. */
+    /** Matches the process name. {@code redis-server} may be a link to another Redis binary. */
     private static final Pattern PROGRAM = Pattern.compile("redis|valkey");
 
     private static final Pattern VERSION = Pattern.compile("v=(\\d+)\\.");
@@ -40,7 +40,7 @@ final class EmbeddedRedis implements AutoCloseable {
 
     private static final String APPEND_ONLY_FOLDER = "appendonlydir";
 
-    /** By the system's and the processor's name in Java; the build takes them from embedded-redis. */
+    /** The bundled binaries by {@code os.name} and {@code os.arch}. The build takes them from embedded-redis. */
     private static final Map<String, String> BINARIES = Map.of(
             "Linux amd64", "redis-server-6.2.6-v5-linux-amd64",
             "Linux aarch64", "redis-server-6.2.7-linux-arm64",
@@ -49,10 +49,10 @@ final class EmbeddedRedis implements AutoCloseable {
 
     private static final String LOOPBACK = "127.0.0.1";
 
-    /** Somebody else may take a port between our finding it free and Redis binding it. */
+    /** Another process may take a free port before Redis binds it. */
     private static final int TRIES = 5;
 
-    /** A long append-only file takes its time to read. */
+    /** Loading a large append-only file can be slow. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private static final int POLL_MILLIS = 20;
@@ -69,9 +69,9 @@ final class EmbeddedRedis implements AutoCloseable {
     }
 
     /**
-     * Starts it.
+     * Starts the server.
      *
-     * @param folder for its program, its data and its log
+     * @param folder holds the binary, the data and the log
      */
     static EmbeddedRedis start(Path folder) throws IOException {
         Path pidFile = folder.resolve("redis.pid");
@@ -107,10 +107,10 @@ final class EmbeddedRedis implements AutoCloseable {
     }
 
     /**
-     * Finds an installed Redis or Valkey, of version 7 or later. It comes before the packed one, because the system's
-     * updates repair its faults.
+     * Finds an installed Redis or Valkey, version 7 or later. It is preferred to the bundled one, because system updates patch
+     * it.
      *
-     * @param path folders, as in the environment variable of that name
+     * @param path the folders to search, in the format of {@code PATH}
      */
     static Optional<Path> installed(String path) {
         return Stream.of(path.split(File.pathSeparator))
@@ -157,12 +157,12 @@ final class EmbeddedRedis implements AutoCloseable {
                 "loglevel warning",
                 "appendonly yes",
                 "appendfsync everysec",
-                // State that matters would otherwise be evicted when memory is short; refusing is better.
+                // When memory is short, rejecting writes is better than evicting important state.
                 "maxmemory-policy noeviction",
                 "");
     }
 
-    /** Whether Redis answers with our password in time; if the port was taken meanwhile, it ends at once. */
+    /** Launches Redis and returns whether it accepts the password in time. Redis exits immediately if the port has been taken. */
     private static boolean starts(Path program, Path settings, Path log, int port, String password) throws IOException {
         Process launcher = new ProcessBuilder(List.of(program.toString(), settings.toString()))
                 .redirectErrorStream(true)
@@ -202,9 +202,9 @@ final class EmbeddedRedis implements AutoCloseable {
     }
 
     /**
-     * The settings for the one that another program has started.
+     * Returns the connection properties of a server that another instance started.
      *
-     * @param folder for its program, its data and its log
+     * @param folder holds the binary, the data and the log
      */
     static Map<String, Object> running(Path folder) throws IOException {
         Map<String, String> settings = new java.util.HashMap<>();

@@ -22,8 +22,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
 /**
- * Starts the stores that no URL was set for, before anything else, and stops them after everything else. With a URL for
- * PostgreSQL, tells Flyway the same address in the form that it wants.
+ * Runs an embedded server for each store that has no configured URL. These start first and stop last. For an external
+ * PostgreSQL, it derives Flyway's JDBC URL.
  */
 final class EmbeddedStores implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
@@ -41,9 +41,9 @@ final class EmbeddedStores implements ApplicationContextInitializer<Configurable
                 Runtime.version().feature(),
                 path);
         Opened opened = new Opened();
-        // What is registered first is destroyed last.
+        // The bean registered first is destroyed last.
         beans.registerDisposableBean("embeddedStores", opened::close);
-        // A program that is stopped while it starts does not close its context, and the stores would run on.
+        // An application stopped during startup does not close its context, so the stores would keep running.
         SpringApplication.getShutdownHandlers().add(opened::close);
         try {
             Map<String, Object> properties = new HashMap<>();
@@ -117,7 +117,7 @@ final class EmbeddedStores implements ApplicationContextInitializer<Configurable
         }
     }
 
-    /** The context reads its configuration meanwhile, and waits before it makes the first bean. */
+    /** Starts PostgreSQL while the context reads its configuration. The context waits for it before creating the first bean. */
     private static void startBesideTheContext(
             EmbeddedPostgreSql server, ConfigurableApplicationContext context, Opened opened) {
         FutureTask<Void> start = new FutureTask<>(() -> {
@@ -153,7 +153,7 @@ final class EmbeddedStores implements ApplicationContextInitializer<Configurable
         }
     }
 
-    /** A command uses the stores of the program that runs. */
+    /** Connects a command to the stores of the running instance. */
     private static void join(Path path, boolean ownPostgreSql, boolean ownRedis, Map<String, Object> properties)
             throws IOException {
         if (ownPostgreSql) {
@@ -172,7 +172,7 @@ final class EmbeddedStores implements ApplicationContextInitializer<Configurable
                 .isBlank();
     }
 
-    /** What is to be closed again, last first. */
+    /** Resources to close in reverse order. */
     private static final class Opened {
         private final Deque<AutoCloseable> closeables = new ArrayDeque<>();
 

@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.springframework.core.env.Environment;
 
-/** Flyway speaks JDBC: the same PostgreSQL in JDBC's words, unless it was told another way. */
+/** Derives Flyway's JDBC settings from the R2DBC URL, unless Flyway has its own URL. */
 final class FlywayAddress {
 
     private static final String R2DBC = "^r2dbcs?:(?:pool:)?postgresql://";

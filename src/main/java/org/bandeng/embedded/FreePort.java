@@ -6,10 +6,13 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.security.SecureRandom;
 
-/** Finds a port of this machine that nobody listens on. */
+/** Finds a free local port. */
 final class FreePort {
 
-    /** Below those that Linux and macOS give to outgoing connections: one of them could take the port before the store has it. */
+    /**
+     * The range is below the ephemeral ports of Linux and macOS. An outgoing connection could take one of those before the
+     * store binds it.
+     */
     private static final int FIRST = 10_000;
 
     private static final int END = 32_768;
@@ -23,7 +26,7 @@ final class FreePort {
             try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
                 return socket.getLocalPort();
             } catch (BindException taken) {
-                // Another one will be free.
+                // Try another port.
             }
         }
     }

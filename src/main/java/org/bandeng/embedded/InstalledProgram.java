@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks the programs of this machine. */
+/** Detects the version of an installed program. */
 final class InstalledProgram {
 
     private static final Logger LOG = LoggerFactory.getLogger(InstalledProgram.class);
@@ -16,9 +16,9 @@ final class InstalledProgram {
     private InstalledProgram() {}
 
     /**
-     * The major version of a program; 0 if it does not run or does not say.
+     * Returns a program's major version; 0 if it does not run or prints none.
      *
-     * @param version finds it in what {@code --version} prints, as its first group
+     * @param version captures the major version from the {@code --version} output in group 1
      */
     static int majorVersion(Path program, Pattern version) {
         try {

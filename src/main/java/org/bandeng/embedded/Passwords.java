@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.bandeng.data.RandomCodes;
 
-/** Passwords that no person has to type. */
+/** Generates and stores passwords for the embedded stores. */
 final class Passwords {
 
     private static final int BYTES = 24;

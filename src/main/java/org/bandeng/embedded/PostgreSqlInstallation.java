@@ -23,10 +23,10 @@ import org.springframework.util.FileSystemUtils;
 import org.tukaani.xz.XZInputStream;
 
 /**
- * The programs of one PostgreSQL on this machine.
+ * A set of PostgreSQL binaries on this machine.
  *
  * @param folder contains {@code initdb}, {@code pg_ctl} and {@code postgres}
- * @param version the major one; it can open only data of the same version
+ * @param version the major version, which must match that of the data
  */
 record PostgreSqlInstallation(Path folder, int version) {
 
@@ -35,12 +35,12 @@ record PostgreSqlInstallation(Path folder, int version) {
     /** The oldest version that the tests have run with. */
     private static final int OLDEST = 15;
 
-    /** Of the one that the program brings along. */
+    /** The major version of the bundled PostgreSQL. */
     private static final int PACKED = 18;
 
     private static final Pattern VERSION = Pattern.compile("\\(PostgreSQL\\) (\\d+)");
 
-    /** By the system's and the processor's name in Java, as the build names them. */
+    /** The build's archive names by {@code os.name} and {@code os.arch}. */
     private static final Map<String, String> ARCHIVES = Map.of(
             "Linux amd64", "postgres-linux-x86_64.txz",
             "Linux aarch64", "postgres-linux-arm_64.txz",
@@ -48,11 +48,11 @@ record PostgreSqlInstallation(Path folder, int version) {
             "Mac OS X aarch64", "postgres-darwin-arm_64.txz");
 
     /**
-     * Finds the programs for a data directory. Installed ones come first, because the system's updates repair their faults.
+     * Finds the binaries for a data directory. Installed ones are preferred, because system updates patch them.
      *
      * @param data need not exist yet
-     * @param folders where to look for installed ones
-     * @param unpacked where the ones that the program brings along are unpacked if they are needed
+     * @param folders where to look for installed binaries
+     * @param unpacked where to unpack the bundled binaries if needed
      */
     static PostgreSqlInstallation find(Path data, List<Path> folders, Path unpacked) throws IOException {
         Path versionFile = data.resolve("PG_VERSION");
@@ -88,7 +88,7 @@ record PostgreSqlInstallation(Path folder, int version) {
         return folders;
     }
 
-    /** @param needed the version that it must be; empty: any that the tests have run with */
+    /** @param needed the required version; empty accepts the oldest tested version or later */
     private static Optional<PostgreSqlInstallation> newest(List<Path> folders, Optional<Integer> needed) {
         return folders.stream()
                 .filter(folder -> Stream.of("initdb", "pg_ctl", "postgres")
@@ -108,7 +108,7 @@ record PostgreSqlInstallation(Path folder, int version) {
                     "No PostgreSQL is installed, and there is none for %s in the program.".formatted(platform),
                     "Install PostgreSQL; or use one that runs: --spring.r2dbc.url=r2dbc:postgresql://host/database");
         }
-        // By its length, so that another build of the same version is unpacked again.
+        // The name includes the archive's size, so another build of the same version is unpacked again.
         Path folder = parent.resolve("postgresql-%d-%d".formatted(PACKED, packed.contentLength()));
         if (!Files.exists(folder)) {
             LOG.info("Unpacking PostgreSQL; only the first start does this");
@@ -119,7 +119,7 @@ record PostgreSqlInstallation(Path folder, int version) {
             try {
                 Files.move(part, folder);
             } catch (IOException e) {
-                // Another program was faster.
+                // Another instance unpacked it first.
                 FileSystemUtils.deleteRecursively(part);
                 if (!Files.exists(folder)) {
                     throw e;

@@ -11,7 +11,7 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.ConfigurableEnvironment;
 
-/** Settings that are wrong in a way that takes no store to see. They are reported before anything is started. */
+/** Validates the settings that can be checked without a store, before anything starts. */
 final class StartupChecks {
 
     private StartupChecks() {}

@@ -1,4 +1,4 @@
-/** A real PostgreSQL and a real Redis of the program's own, for whoever has set no URL; durable, on loopback, on free ports. */
+/** Runs a real PostgreSQL and Redis when no URL is configured. They persist their data and listen on free loopback ports. */
 @ApplicationModule(allowedDependencies = {"yaml"})
 @NullMarked
 package org.bandeng.embedded;

@@ -13,7 +13,7 @@ import org.bandeng.web.StaffUser;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/** What somebody of the staff may see of tickets and residents: those of their part of the community. */
+/** Limits the tickets and residents that a staff member may see to their area of the community. */
 @Component
 public class AccessService {
 
@@ -27,12 +27,12 @@ public class AccessService {
         this.sql = sql;
     }
 
-    /** The tickets that somebody sees. */
+    /** Returns which tickets the user may see. */
     public Mono<TicketVisibility> visibilityOf(StaffUser user) {
         return scopes.of(user.id()).map(scope -> new TicketVisibility(user.id(), scope));
     }
 
-    /** Whether there is such a ticket, and they see it. */
+    /** Returns whether the ticket exists and the user may see it. */
     public Mono<Boolean> seesTicket(StaffUser user, String number) {
         return visibilityOf(user)
                 .flatMap(ticketVisibility -> Mono.justOrEmpty(TicketNumber.parse(number))
@@ -41,12 +41,18 @@ public class AccessService {
                 .defaultIfEmpty(false);
     }
 
-    /** Whether they see a resident: one who lives in their part, or reported or follows something that they see. */
+    /**
+     * Returns whether the user may see a resident. The resident must live in the user's area, or have reported or follow a
+     * ticket that the user may see.
+     */
     public Mono<Boolean> seesResident(StaffUser user, ResidentId resident) {
         return visibilityOf(user).flatMap(ticketVisibility -> sees(ticketVisibility, resident));
     }
 
-    /** Whether they see whoever sent a picture, voice or video. What was sent in confidence is shown by its feature alone. */
+    /**
+     * Returns whether the user may see the sender of a picture, voice message or video. Returns false for confidential media,
+     * which only their own feature shows.
+     */
     public Mono<Boolean> seesMedium(StaffUser user, long medium) {
         return sql.queryFirst(Long.class, """
                 select resident_id from media e where id = $1
@@ -57,7 +63,7 @@ public class AccessService {
                 .defaultIfEmpty(false);
     }
 
-    /** Those of them that they see, looked up at once. */
+    /** Returns those of the residents who are visible, using one query. */
     public Mono<Set<ResidentId>> seen(TicketVisibility ticketVisibility, List<ResidentId> residents) {
         if (ticketVisibility.scope().isEverywhere() || residents.isEmpty()) {
             return Mono.just(Set.copyOf(residents));
@@ -78,7 +84,7 @@ public class AccessService {
                 .collect(Collectors.toSet());
     }
 
-    /** The same for a sight that is known already. */
+    /** Returns whether a resident is visible under an already loaded visibility. */
     public Mono<Boolean> sees(TicketVisibility ticketVisibility, ResidentId resident) {
         return seen(ticketVisibility, List.of(resident)).map(seen -> !seen.isEmpty());
     }
@@ -87,7 +93,10 @@ public class AccessService {
         return visibilityOf(user).map(visibility -> new QueueRepository.Reader(visibility, user.isHandler()));
     }
 
-    /** Whether they may see and change a telephone number: dispatchers, and whoever has one of the resident's latest tickets. */
+    /**
+     * Returns whether the user may see and change a resident's phone number. Dispatchers may, and so may the assignees of the
+     * resident's latest tickets.
+     */
     public Mono<Boolean> mayCall(StaffUser user, ResidentId resident) {
         return user.isDispatcher()
                 ? Mono.just(true)

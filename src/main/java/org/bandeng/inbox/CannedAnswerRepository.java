@@ -22,7 +22,7 @@ public class CannedAnswerRepository {
     /**
      * A canned answer.
      *
-     * @param category of the tickets that it is for; empty: all
+     * @param category the ticket category that it applies to; empty for all
      */
     public record CannedAnswer(long id, String title, String category, String content) {
 
@@ -37,7 +37,7 @@ public class CannedAnswerRepository {
         }
     }
 
-    /** Returns those of a category, then those for all; the most used first. */
+    /** Returns the category's answers, then the general ones. The most used come first in each group. */
     public Flux<CannedAnswer> of(String category) {
         return sql.query(
                 CannedAnswer.class,
@@ -53,7 +53,7 @@ public class CannedAnswerRepository {
         return sql.query(CannedAnswer.class, "select * from canned_answer order by title");
     }
 
-    /** Replaces all answers. One that keeps its title keeps its count. */
+    /** Replaces all answers. An answer with an unchanged title keeps its usage count. */
     public Mono<Void> replace(List<CannedAnswer> answers) {
         return sql.execute(
                 """

@@ -14,16 +14,16 @@ import org.bandeng.ticket.Ticket;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/** What staff can put right about a ticket: the categories that there are, the places, and what residents call them. */
+/** Looks up the categories, places and place aliases with which staff correct a ticket. */
 @Component
 public class Corrections {
 
-    /** As many as a person takes in at once. */
+    /** Few enough to read at a glance. */
     private static final int GUESSES = 2;
 
     private static final int PLACES = 20;
 
-    /** Begins with no number, or it would be one of a house: 老锅炉房, but not 3号公寓. */
+    /** An alias must not start with a digit, which would be read as a building number: 老锅炉房, but not 3号公寓. */
     private static final Pattern NAME = Pattern.compile("\\p{IsHan}[\\p{L}\\p{N}·]{2,19}");
 
     private final PublishedDialogs dialogs;
@@ -34,7 +34,7 @@ public class Corrections {
         this.places = places;
     }
 
-    /** Every matter that residents can bring: its title by its name. */
+    /** Returns the titles of all ticket categories, by name. */
     public Map<String, String> categories() {
         Map<String, String> titles = new LinkedHashMap<>();
         dialogs.scripts().all().stream()
@@ -43,7 +43,7 @@ public class Corrections {
         return titles;
     }
 
-    /** What the ticket could be besides what it is, most probable first. */
+    /** Suggests other categories for the ticket, most probable first. */
     public Map<String, String> guesses(Ticket ticket) {
         Map<String, String> titles = categories();
         List<String> likely = new ArrayList<>(
@@ -57,7 +57,7 @@ public class Corrections {
         return guesses;
     }
 
-    /** The names of places with all of the words in them. */
+    /** Finds the full place names that contain every word of the text. */
     public Mono<List<String>> placesLike(String text) {
         String[] words = text.strip().split("\\s+");
         return places.directory().map(directory -> directory.places().stream()
@@ -67,7 +67,7 @@ public class Corrections {
                 .toList());
     }
 
-    /** The place of that full name. */
+    /** Finds the place with this full name. */
     public Mono<Place> place(String fullName) {
         return places.directory()
                 .flatMap(directory -> Mono.justOrEmpty(directory.places().stream()
@@ -75,7 +75,10 @@ public class Corrections {
                         .findFirst()));
     }
 
-    /** The place of that full name, or the only one that such words name when residents say them. */
+    /**
+     * Finds a place by its full name, or else parses the words like a resident's message. Returns empty if that finds no place
+     * or several.
+     */
     public Mono<Place> placeSaid(String words) {
         return place(words).switchIfEmpty(Mono.defer(() -> places.directory().flatMap(directory -> {
             List<Place> read = dialogs.release().placeIn(words, directory).places();
@@ -83,7 +86,7 @@ public class Corrections {
         })));
     }
 
-    /** Whether residents can be understood to mean one place by a name, and nothing else. */
+    /** Returns whether the name can be an alias of the place: it must be neither an ordinary word nor the name of another place. */
     public Mono<Boolean> canBeName(String name, Place place) {
         if (!NAME.matcher(name).matches() || dialogs.release().isOrdinary(name)) {
             return Mono.just(false);
@@ -94,7 +97,7 @@ public class Corrections {
         });
     }
 
-    /** The most probable category of words; empty for none. */
+    /** Returns the most probable category of a text, or an empty string if there is none. */
     public String categoryOf(String words) {
         return dialogs.release().categoriesOf(words).stream()
                 .filter(categories()::containsKey)

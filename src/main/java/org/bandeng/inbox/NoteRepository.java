@@ -14,7 +14,7 @@ import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Stores private notes about a resident. No message is ever made of them. */
+/** Stores private notes about a resident. They are never sent as messages. */
 @Repository
 public class NoteRepository implements PersonalDataStore {
 
@@ -29,7 +29,7 @@ public class NoteRepository implements PersonalDataStore {
     /**
      * A private note.
      *
-     * @param ticket null: it is about the resident
+     * @param ticket the ticket that it is about; null if it is about the resident
      */
     public record Note(
             String id,

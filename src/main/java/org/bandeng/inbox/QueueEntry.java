@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * One row of the queue: a ticket, or a conversation without an open ticket.
  *
- * @param number null: a conversation
+ * @param number the ticket number; null for a conversation
  * @param title what the resident said first
- * @param subject the category of a ticket, the name of a resident
- * @param owner the person or the office that has it; empty: nobody
- * @param since when its reason began
- * @param lateSince the first deadline that it missed; null: none
- * @param mark 1 to 5; null: not rated
+ * @param subject the ticket's category, or the resident's name for a conversation
+ * @param owner the responsible person or office; empty if none
+ * @param since when the reason began to apply
+ * @param lateSince the first missed deadline, or null
+ * @param mark the rating from 1 to 5; null if not rated
  */
 public record QueueEntry(
         @Nullable TicketNumber number,
@@ -36,7 +36,7 @@ public record QueueEntry(
         @Nullable Integer mark,
         boolean unread) {
 
-    /** Why it is in the queue, the most pressing first. */
+    /** Why an entry is in the queue, in order of priority. */
     enum Reason {
         URGENT,
         WAITING,
@@ -62,7 +62,7 @@ public record QueueEntry(
         return status != null && TicketAction.ACCEPT.isPossibleFrom(status);
     }
 
-    /** The same without names and numbers of people. */
+    /** Returns a copy with personal data masked in the title and place. */
     public QueueEntry masked() {
         return new QueueEntry(
                 number,

@@ -21,13 +21,13 @@ import reactor.core.publisher.Mono;
 @Repository
 public class QueueRepository {
 
-    /** A count stops here, so that it takes the same time however many tickets are open. */
+    /** Counts are capped at this value, so their cost does not grow with the number of open tickets. */
     static final int HIGHEST_COUNT = 1_000;
 
-    /** Messages have no index of their words, which would slow down the webhook. */
+    /** Search scans only this many recent messages. They have no text index because it would slow down the webhook. */
     private static final int SEARCHED_MESSAGES = 200_000;
 
-    /** What the reader may see. Every statement begins with it; {@link #query} gives its parameters. */
+    /** Selects the rows that the reader may see. Every statement starts with it; {@link #query} binds its parameters. */
     private static final String VISIBLE = """
                 with tickets as not materialized (select t.*, first_missed(t, $5) as missed from ticket t where $1 or place_id = any($2) or assignee_id = $3),
                 residents as not materialized (select * from resident r where $4 and erased_at is null and ($1 or home_id = any($2)
@@ -44,7 +44,7 @@ public class QueueRepository {
                     where r.with_staff_since is not null)
                 """;
 
-    /** Fills the rows of {@code page}. */
+    /** Selects the queue entry columns for each row of {@code page}. */
     private static final String ENTRIES = """
                 select t.number, p.resident_id, p.reason, p.since, t.status, coalesce(t.version, 0) as version, t.due_at, first_missed(t, $5) as late_since,
                     coalesce(p.title, nullif(t.words, ''), t.summary, (select content from message where resident_id = r.id and direction = 'in' and kind in ('text', 'voice')
@@ -58,7 +58,10 @@ public class QueueRepository {
                     left join staff s on s.id = p.owner_id left join ticket_seen seen on seen.ticket_id = t.id and seen.staff_id = $3
                 order by p.position""";
 
-    /** The conversations that need somebody. Each stands in the row of its resident's latest open ticket, if there is one. */
+    /**
+     * Selects the conversations that need staff. Each shares the row of its resident's latest open ticket, if any; urgent
+     * tickets take precedence.
+     */
     private static final String CONVERSATIONS = """
                 , conversations as (
                     select t.id as ticket_id, c.id as resident_id, c.reason, c.since, c.began, coalesce(c.staff_id, t.assignee_id) as owner_id from (
@@ -86,13 +89,13 @@ public class QueueRepository {
     }
 
     /**
-     * Who reads the queue.
+     * The permissions of the user who reads the queue.
      *
-     * @param conversations whether they may read conversations
+     * @param conversations whether the user may read conversations
      */
     public record Reader(TicketVisibility visibility, boolean conversations) {}
 
-    /** How many rows the views have, each up to about {@link #HIGHEST_COUNT}. */
+    /** The row counts of the views, each capped at about {@link #HIGHEST_COUNT}. */
     record Counts(long mine, long unassigned, long overdue) {}
 
     /** The views of the queue. */
@@ -108,7 +111,7 @@ public class QueueRepository {
         }
     }
 
-    /** Returns the first rows of a view. Of one reason the longest waiting stands first; of ordinary tickets the newest. */
+    /** Returns the first rows of a view, ordered by reason and then by longest wait. Ordinary tickets are ordered newest first. */
     public Flux<QueueEntry> queue(Reader reader, View view, int limit) {
         return query(
                 QueueEntry.class,
@@ -196,7 +199,7 @@ public class QueueRepository {
                 from conversations where ticket_id is null""", HIGHEST_COUNT).next();
     }
 
-    /** Returns emergencies, then waiting residents; the latest hundred of each. */
+    /** Returns the latest 100 unaccepted emergencies, then the latest 100 waiting residents. */
     public Flux<Alert> alerts(Reader reader) {
         return query(Alert.class, reader, """
                 (select number::text as id, true as emergency, '/inbox/tickets/' || number as path, number || ' ' || title as subject

@@ -7,7 +7,7 @@ import org.bandeng.ticket.Ticket;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Mono;
 
-/** Who has looked at what: the unread marks of the list. */
+/** Stores when each staff member last viewed a ticket, for the queue's unread marks. */
 @Repository
 public class ReadMarks {
 
@@ -19,7 +19,7 @@ public class ReadMarks {
         this.clock = clock;
     }
 
-    /** Notes that somebody looks at a ticket now. */
+    /** Records that a staff member has just viewed the ticket. */
     public Mono<Void> look(StaffId staff, Ticket ticket) {
         return sql.execute("""
                         insert into ticket_seen (staff_id, ticket_id, at) values ($1, $2, $3)

@@ -34,7 +34,7 @@ class RobotAlertJob {
     private static final Logger LOG = LoggerFactory.getLogger(RobotAlertJob.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /** 企业微信 takes 2,048 bytes. */
+    /** 企业微信 limits a message to 2,048 bytes. */
     private static final int ALERTS_A_MESSAGE = 10;
 
     private final RobotProperties robot;
@@ -62,7 +62,7 @@ class RobotAlertJob {
         this.clock = clock;
     }
 
-    /** Both robots report a refusal with the status 200. */
+    /** A robot's response. Both robots report errors with HTTP status 200. */
     record Answer(int errcode, @Nullable String errmsg) {}
 
     @DueJob
@@ -86,7 +86,7 @@ class RobotAlertJob {
                         .onErrorComplete();
     }
 
-    /** Only one instance gets an alert. If it fails to send it, the claim ends after a minute. */
+    /** Claims the due alerts so that only one instance sends each. If sending fails, the claim expires after a minute. */
     private Mono<List<Alert>> claim(List<Alert> alerts) {
         return sql.query(String.class, """
                 with ended as (delete from robot_alert where alert <> all($1))

@@ -5,11 +5,11 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The group robot of 企业微信 or 钉钉 that announces alerts.
+ * The settings of the 企业微信 or 钉钉 group robot that announces alerts.
  *
- * @param url its webhook address, with the key; empty: there is none
- * @param secret for the signature (加签) of 钉钉; empty: none
- * @param repeat after how long it announces again an emergency that nobody has accepted
+ * @param url the webhook URL, including the key; empty disables the robot
+ * @param secret the signing secret (加签) of 钉钉; empty if none
+ * @param repeat the interval at which an unaccepted emergency is announced again
  */
 @ConfigurationProperties("bandeng.robot")
 record RobotProperties(

@@ -4,14 +4,14 @@ import java.text.Normalizer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Reads what a clerk types into the search. Pure. */
+/** Normalizes the search text that staff enter. Pure. */
 public final class SearchText {
 
     private static final int LONGEST = 100;
 
     private SearchText() {}
 
-    /** Makes full-width digits and letters narrow, and reads 编号 1820 and #1820 as 1820. */
+    /** Converts full-width digits and letters to half-width, and reduces 编号 1820 and #1820 to 1820. */
     public static String normalize(String typed) {
         String narrow = Pattern.compile("[０-９Ａ-Ｚａ-ｚ＃\\u3000]+")
                 .matcher(typed.replace("\0", ""))

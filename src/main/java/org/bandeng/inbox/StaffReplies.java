@@ -17,11 +17,11 @@ import org.springframework.stereotype.Service;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Mono;
 
-/** What a person of the staff does in a conversation. */
+/** Sends staff replies to residents and hands conversations back to the bot. */
 @Service
 public class StaffReplies {
 
-    /** Characters; with the name before it still one message of WeChat's 2048 bytes. */
+    /** In characters. With the sender's name in front, a reply still fits WeChat's limit of 2048 bytes per message. */
     public static final int MAX_LENGTH = 600;
 
     private final ResidentRepository residents;
@@ -44,13 +44,13 @@ public class StaffReplies {
     }
 
     /**
-     * Writes to a resident; from then on the person answers and not the bot. Fails with a {@link MentionException} if the text calls
-     * a colleague.
+     * Sends a text to a resident and hands the conversation from the bot to staff. Fails with a {@link MentionException} if the
+     * text mentions a colleague.
      *
-     * @param name of the person, as the resident sees it
+     * @param name the sender's name as the resident sees it
      * @param text 1 to {@link #MAX_LENGTH} characters
-     * @param ticketId the ticket that it is about; null: none
-     * @param important whether somebody must ring the bell if it cannot be delivered
+     * @param ticketId the related ticket, or null
+     * @param important whether a failed delivery requires a home visit
      */
     public Mono<Void> write(
             ResidentId resident, StaffId staff, String name, String text, @Nullable Long ticketId, boolean important) {
@@ -74,9 +74,9 @@ public class StaffReplies {
     }
 
     /**
-     * Shows a resident a picture. It answers no question, so the conversation stays with whoever has it.
+     * Sends a picture to a resident. A picture does not count as an answer, so the conversation is not handed over.
      *
-     * @param picture our id of it
+     * @param picture the stored picture's id
      */
     public Mono<Void> show(ResidentId resident, StaffId staff, long picture, @Nullable Long ticketId) {
         OutgoingMessage.Options options =
@@ -87,7 +87,7 @@ public class StaffReplies {
                         .then());
     }
 
-    /** Lets the bot answer again, and says so to the resident if a person did until now. */
+    /** Hands the conversation back to the bot. Notifies the resident if it was with staff. */
     public Mono<Void> handBack(ResidentId resident) {
         return told(
                 resident,
@@ -99,7 +99,7 @@ public class StaffReplies {
                         .then());
     }
 
-    /** Sends a message again that did not arrive, or may not have. */
+    /** Resends a message whose delivery failed or is unconfirmed. */
     public Mono<Void> sendAgain(Resident resident, long messageId) {
         return told(resident.id(), outbox.sendAgain(resident.id(), messageId));
     }

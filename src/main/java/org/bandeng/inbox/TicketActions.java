@@ -14,8 +14,8 @@ import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Mono;
 
 /**
- * The ticket desk with what follows a change: the resident is told at once, open pages are refreshed, and from a correction is
- * learned.
+ * Changes tickets through the ticket service, so the resident is notified at once. Also refreshes open pages and learns from
+ * corrections.
  */
 @Component
 public class TicketActions {
@@ -43,7 +43,7 @@ public class TicketActions {
         return told(ticketService.change(number, version, command));
     }
 
-    /** Puts a ticket under another category, and learns that words like its own are about that. */
+    /** Changes a ticket's category and learns its text as an example of that category. */
     public Mono<Ticket> recategorize(TicketNumber number, int version, String category, String title, StaffId staff) {
         return told(transaction.transactional(ticketService
                         .recategorize(number, version, category, title, staff)
@@ -53,9 +53,9 @@ public class TicketActions {
     }
 
     /**
-     * Puts a ticket at another place.
+     * Changes a ticket's place.
      *
-     * @param name what residents call the place, to be learned; empty: nothing is
+     * @param name the residents' alias for the place, to be learned; empty to learn nothing
      */
     public Mono<Ticket> relocate(TicketNumber number, int version, Place place, String name, StaffId staff) {
         return told(transaction.transactional(ticketService
@@ -67,7 +67,7 @@ public class TicketActions {
                 .doOnNext(changed -> learnInBackground());
     }
 
-    /** Asks the next in line to take what somebody had who works here no longer. */
+    /** Dispatches the tickets of a staff member who has left to the next candidates. */
     public Mono<Void> passOn(StaffId left) {
         return ticketService
                 .passOn(left)
@@ -75,12 +75,12 @@ public class TicketActions {
                 .then();
     }
 
-    /** Takes a lesson back. */
+    /** Withdraws a learned correction. */
     public Mono<Boolean> withdraw(long lesson, StaffId staff) {
         return staffCorrections.withdraw(lesson, staff).doOnNext(withdrawn -> learnInBackground());
     }
 
-    /** Nobody at a page waits for it: learning takes some seconds. */
+    /** Learning takes several seconds, so the request does not wait for it. */
     private void learnInBackground() {
         dialogs.learn().subscribe();
     }

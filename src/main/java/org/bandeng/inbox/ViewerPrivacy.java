@@ -6,8 +6,8 @@ import org.bandeng.ticket.TicketEvent;
 import org.bandeng.web.StaffUser;
 
 /**
- * What staff see of the words of residents and colleagues: who only looks at tickets sees neither names nor numbers of people in them. Every
- * page and every file with tickets takes them from here.
+ * Masks personal data in the texts of residents and staff for users who may only view tickets. Pages and exports that show
+ * tickets must use it.
  */
 public final class ViewerPrivacy {
 

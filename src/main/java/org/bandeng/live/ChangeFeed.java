@@ -16,13 +16,13 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.util.retry.Retry;
 
-/** A feed of "something about this resident changed", over Redis, to whoever watches on any instance. */
+/** Notifies subscribers on all instances, through Redis, that a resident's data has changed. */
 @Component
 public class ChangeFeed implements SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(ChangeFeed.class);
 
-    /** The channel in Redis; whoever is talking to Redis anyway may publish {@link #messageFor} on it. */
+    /** The Redis channel. Code that calls Redis anyway may publish {@link #messageFor} on it directly. */
     public static final String CHANNEL = "bandeng:live";
 
     private static final Duration BUSY = Duration.ofSeconds(1);
@@ -36,22 +36,22 @@ public class ChangeFeed implements SmartLifecycle {
         this.redis = redis;
     }
 
-    /** What is published when something about a resident changed. */
+    /** Returns the message that announces a change for a resident. */
     public static String messageFor(ResidentId resident) {
         return String.valueOf(resident.value());
     }
 
-    /** Every change from now on, until the program stops. A change while Redis is away is missed: who shows lists reloads now and then. */
+    /** Emits all changes until shutdown. Changes during a Redis outage are lost, so list pages also reload periodically. */
     public Flux<ResidentId> changes() {
         return changes.asFlux();
     }
 
-    /** Whether anything has changed in the time up to now. */
+    /** Returns whether the last change is more recent than the given duration. */
     public boolean changedWithin(Duration time) {
         return System.nanoTime() - lastChange < time.toNanos();
     }
 
-    /** Tells the change. Never fails: a page that is not refreshed is no reason to undo what was done. */
+    /** Publishes a change. Never fails, because a missed page refresh must not undo the change. */
     public Mono<Void> changed(ResidentId resident) {
         return redis.convertAndSend(CHANNEL, messageFor(resident))
                 .doOnError(e -> LOG.warn("Staff pages were not told of a change", e))
@@ -69,7 +69,7 @@ public class ChangeFeed implements SmartLifecycle {
                 .subscribe(resident -> changes.emitNext(resident, Sinks.EmitFailureHandler.busyLooping(BUSY))));
     }
 
-    /** Before the web server waits for its last requests: pages that listen would keep it waiting. */
+    /** Completes the feed before the web server's graceful shutdown, which subscribed pages would otherwise delay. */
     @Override
     public void stop() {
         changes.tryEmitComplete();

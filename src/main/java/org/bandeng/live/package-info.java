@@ -1,4 +1,4 @@
-/** Tells every instance's open staff pages that something changed. */
+/** Notifies open staff pages on all instances of changes. */
 @ApplicationModule(allowedDependencies = {"community"})
 @NullMarked
 package org.bandeng.live;

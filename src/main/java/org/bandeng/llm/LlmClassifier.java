@@ -24,8 +24,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Asks a chat model: <a href="https://platform.openai.com/docs/api-reference/chat/create">POST /chat/completions</a>. The schema of the
- * answer stands in the prompt, because not every service takes {@code json_schema}; the answer is checked here.
+ * Classifies a message with a chat model: <a href="https://platform.openai.com/docs/api-reference/chat/create">POST
+ * /chat/completions</a>. The response schema is in the prompt, because not every service supports {@code json_schema}. This
+ * class validates the response.
  */
 @Component
 @ConditionalOnExpression("!'${bandeng.llm.url:}'.isBlank()")
@@ -136,7 +137,7 @@ class LlmClassifier implements FallbackClassifier {
                 + (about.isEmpty() ? "" : MATTERS.formatted(about));
     }
 
-    /** The answer, if it is one of those that were possible. */
+    /** Parses the response. Returns empty unless it names an allowed intent. */
     private Optional<Opinion> opinion(String content, Inquiry inquiry) {
         JsonNode answer;
         try {

@@ -5,13 +5,14 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Who is asked for a second opinion.
+ * Settings of the fallback language model.
  *
- * @param url of a service with the API of OpenAI, such as {@code http://localhost:11434/v1}; empty: nobody is asked
- * @param model the name of the model there
- * @param apiKey empty: none is needed
- * @param timeout how long a resident's call may wait for it; WeChat gives the whole answer 5 s
- * @param rest how long nobody is asked after it failed, so that not every resident waits for what is down
+ * @param url the base URL of an OpenAI-compatible service, such as {@code http://localhost:11434/v1}; empty disables the
+ *     fallback
+ * @param model the model name
+ * @param apiKey empty if the service needs none
+ * @param timeout how long to wait for a response; WeChat allows 5 s for the whole reply
+ * @param rest how long to skip the service after a failure, so that residents do not wait for it while it is down
  */
 @ConfigurationProperties("bandeng.llm")
 record LlmProperties(

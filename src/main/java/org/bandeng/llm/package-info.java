@@ -1,4 +1,4 @@
-/** A language model elsewhere that is asked when the program is not sure what a resident means. Off unless it is configured. */
+/** Asks an external language model when the NLU is unsure of a message. Disabled unless configured. */
 @ApplicationModule(allowedDependencies = {"conversation", "nlu"})
 @NullMarked
 package org.bandeng.llm;

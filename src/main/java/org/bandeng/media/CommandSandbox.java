@@ -9,11 +9,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs another program on a stranger's file. A file that takes such a program over gains nothing: it has no network, sees no file but
- * those in its own folder and the system's programs, and cannot fill the memory.
+ * Runs an external program on an untrusted file. To contain exploits, the program has no network and limited memory, and sees
+ * only its own folder and the system's programs.
  *
- * <p>This needs <a href="https://github.com/containers/bubblewrap">bubblewrap</a>. Where it is missing or not allowed, as in most
- * containers, only time and memory are limited.
+ * <p>This needs <a href="https://github.com/containers/bubblewrap">bubblewrap</a>. Where it is missing or not allowed, as in
+ * most containers, only time and memory are limited.
  */
 final class CommandSandbox {
 
@@ -22,7 +22,7 @@ final class CommandSandbox {
     /** Kilobytes; a picture of 48 million pixels needs a third of it. */
     private static final int MOST_MEMORY = 1024 * 1024;
 
-    /** As shells say it. */
+    /** The shell's exit code for "command not found". */
     private static final int NO_SUCH_PROGRAM = 127;
 
     private static final List<String> LIMITED =
@@ -43,7 +43,7 @@ final class CommandSandbox {
         LOG.info("{} reads residents' photos {}", program, alone ? "in a sandbox" : "without a sandbox: no bubblewrap");
     }
 
-    /** Whether bubblewrap works here, and finds the program among those of the system. */
+    /** Returns whether bubblewrap works here and the program is available inside it. */
     private boolean canBeAlone() {
         List<String> look = new ArrayList<>(ALONE);
         look.addAll(List.of("sh", "-c", "command -v \"$0\"", program));
@@ -55,10 +55,10 @@ final class CommandSandbox {
     }
 
     /**
-     * Runs the program and waits for its end.
+     * Runs the program and waits for it to exit.
      *
-     * @param folder the only one that it can read and write
-     * @throws IOException if there is no such program, or if it took too long
+     * @param folder the only folder that the isolated program can read and write
+     * @throws IOException if the program is missing or times out
      */
     void run(Path folder, int seconds, String... arguments) throws IOException {
         List<String> command = new ArrayList<>();
@@ -74,7 +74,7 @@ final class CommandSandbox {
         }
     }
 
-    /** Whether files and network are kept from the program, too. */
+    /** Returns whether the program is also isolated from files and the network. */
     boolean isAlone() {
         return alone;
     }

@@ -10,7 +10,7 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-/** A folder under {@code bandeng.data-dir}, one file an object. */
+/** Stores each object as a file under {@code bandeng.data-dir}. */
 @Component
 class FolderStore implements MediaStore {
 
@@ -27,7 +27,7 @@ class FolderStore implements MediaStore {
                 .then();
     }
 
-    /** Written beside and moved, so that a half-written file is never taken for an object. */
+    /** Writes a temporary file and moves it into place, so that readers never see a partial file. */
     private Path write(Path file, byte[] bytes) throws IOException {
         Files.createDirectories(folder);
         Path part = Files.write(folder.resolve(file.getFileName() + ".part"), bytes);

@@ -14,17 +14,17 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/** The pictures, voices and videos of residents: those still to be fetched, and those that are kept. */
+/** Fetches, stores and deletes residents' pictures, voice messages and videos. */
 @Component
 public class Media {
 
     private static final Logger LOG = LoggerFactory.getLogger(Media.class);
     private static final int AT_ONCE = 2;
 
-    /** Beyond this time another instance takes a fetch up again. */
+    /** After this time, another instance may retry a fetch. */
     private static final Duration LEASE = Duration.ofMinutes(2);
 
-    /** WeChat keeps media for three days; with a bit to spare. */
+    /** WeChat keeps media for three days. The extra hour is a margin. */
     private static final Duration FETCHABLE = Duration.ofDays(3).plusHours(1);
 
     private final Sql sql;
@@ -44,9 +44,9 @@ public class Media {
     }
 
     /**
-     * Something that is kept.
+     * A stored media file.
      *
-     * @param name of our own, with the right extension
+     * @param name a generated file name with the correct extension
      */
     public record Kept(byte[] bytes, String contentType, String name, ResidentId resident) {
         @Override
@@ -55,7 +55,7 @@ public class Media {
         }
     }
 
-    /** What is kept under our id; empty if there is nothing or it is not here yet. */
+    /** Loads a media file by id; empty if it does not exist or has not been fetched yet. */
     public Mono<Kept> bytes(long id) {
         return sql.queryFirst(
                         Stored.class,
@@ -68,9 +68,9 @@ public class Media {
     private record Stored(String file, String contentType, ResidentId resident) {}
 
     /**
-     * Keeps a picture that did not come by WeChat.
+     * Stores a picture that did not come through WeChat.
      *
-     * @return our id; {@link UnfitMediaException} if it is no picture of a kind that is kept, or too large
+     * @return the media id; fails with {@link UnfitMediaException} if the picture is unsupported or too large
      */
     public Mono<Long> keepPicture(ResidentId resident, byte[] bytes) {
         MediaFormat format = MediaFormat.of(MediaFormat.Kind.IMAGE, bytes).orElse(null);
@@ -83,13 +83,13 @@ public class Media {
                 .flatMap(id -> keep(id, MediaFormat.JPEG, photo).thenReturn(id)));
     }
 
-    /** How many pictures came from a resident since a moment. */
+    /** Counts the media files that a resident has sent since the given time. */
     public Mono<Long> count(ResidentId resident, Instant since) {
         return sql.queryFirst(
                 Long.class, "select count(*) from media where resident_id = $1 and created_at >= $2", resident, since);
     }
 
-    /** It is no picture of a kind that is kept, or too large. */
+    /** Thrown when a picture is unsupported, unreadable or too large. */
     public static final class UnfitMediaException extends RuntimeException {
         UnfitMediaException() {
             super("Not a picture of a kind that is kept, or too large");
@@ -101,9 +101,10 @@ public class Media {
     }
 
     /**
-     * Deletes everything of a resident's, after the rows that speak of it, in the caller's transaction. The rows go before the
-     * files: whoever is fetching one at that moment finds no row and deletes the file themselves. If the transaction fails after that,
-     * the rows are back and are deleted again by the next try; a file that nobody knows of any more would never be.
+     * Deletes all of a resident's media in the caller's transaction. Rows that refer to them must be deleted first.
+     *
+     * <p>Media rows are deleted before their files, so a concurrent fetch finds no row and deletes its own file. If the
+     * transaction rolls back, the next attempt deletes the rows again. A file left without a row would never be deleted.
      */
     public Mono<Void> deleteAllOf(ResidentId resident) {
         return sql.query(String.class, """
@@ -111,7 +112,7 @@ public class Media {
                         select file from gone where file is not null""", resident).concatMap(store::delete).then();
     }
 
-    /** Deletes those of them that no message speaks of any more, in the same way. */
+    /** Deletes those of the given media that no message refers to, rows before files. */
     public Mono<Void> deleteUnused(List<Long> ids) {
         return ids.isEmpty()
                 ? Mono.empty()
@@ -123,7 +124,7 @@ public class Media {
                                 select file from gone where file is not null""", ids).concatMap(store::delete).then();
     }
 
-    /** Fetches what is still to be fetched. Spring calls this once and subscribes again and again, hence the deferral. */
+    /** Fetches pending media. The work is deferred, because Spring calls this once and subscribes repeatedly. */
     @DueJob
     Mono<Void> fetchPending() {
         return Mono.defer(this::fetchDue);
@@ -168,7 +169,7 @@ public class Media {
                 .then(sql.update("""
                                 update media set status = 'stored', file = $1, content_type = $2, size = $3, problem = null
                                 where id = $4""", file, format.contentType(), (long) bytes.length, id)
-                        // Its resident was forgotten meanwhile.
+                        // The resident was erased in the meantime.
                         .flatMap(rows -> rows == 0 ? store.delete(file) : Mono.empty()));
     }
 

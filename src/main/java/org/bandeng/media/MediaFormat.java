@@ -4,24 +4,24 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The formats that are kept, told by their first bytes and not by what anybody says they are. */
+/** The supported formats, detected by their leading bytes instead of the declared type. */
 enum MediaFormat {
     JPEG(Kind.IMAGE, "image/jpeg", "jpg", 0, "\u00FF\u00D8\u00FF"),
     PNG(Kind.IMAGE, "image/png", "png", 0, "\u0089PNG"),
     GIF(Kind.IMAGE, "image/gif", "gif", 0, "GIF8"),
     WEBP(Kind.IMAGE, "image/webp", "webp", 8, "WEBP"),
-    /** What iPhones take: boxes as in an MP4 file, with a brand of HEIF, ISO/IEC 23008-12. */
+    /** The iPhone photo format: MP4-style boxes with a HEIF brand, ISO/IEC 23008-12. */
     HEIC(Kind.IMAGE, "image/heic", "heic", 4, "ftyphei"),
     HEIF(Kind.IMAGE, "image/heif", "heif", 4, "ftypmif1"),
     AMR(Kind.VOICE, "audio/amr", "amr", 0, "#!AMR"),
     MP3(Kind.VOICE, "audio/mpeg", "mp3", 0, "ID3"),
     MP3_WITHOUT_TAG(Kind.VOICE, "audio/mpeg", "mp3", 0, "\u00FF\u00FB"),
     OGG(Kind.VOICE, "audio/ogg", "ogg", 0, "OggS"),
-    /** WeChat's own speex has nothing to know it by; staff can save it. */
+    /** WeChat's own speex format has no signature. Staff can download it. */
     OTHER_VOICE(Kind.VOICE, "application/octet-stream", "speex", 0, ""),
     MP4(Kind.VIDEO, "video/mp4", "mp4", 4, "ftyp");
 
-    /** What people call it. */
+    /** The general media type. */
     enum Kind {
         IMAGE,
         VOICE,
@@ -50,7 +50,7 @@ enum MediaFormat {
         return extension;
     }
 
-    /** The format of a picture, a voice or a video; empty if it is none that is kept. */
+    /** Detects a file's format; empty if it is unsupported. */
     static Optional<MediaFormat> of(Kind kind, byte[] bytes) {
         return Stream.of(values())
                 .filter(each -> each.kind == kind && each.fits(bytes))

@@ -2,21 +2,21 @@ package org.bandeng.media;
 
 import reactor.core.publisher.Mono;
 
-/** Where residents' media come from; the platform's side implements it. */
+/** Downloads residents' media. The platform adapter implements it. */
 public interface MediaSource {
 
-    /** No picture of WeChat's is larger ("上传临时素材", WeChat docs: images up to 10 MB). */
+    /** WeChat's size limit for pictures ("上传临时素材", WeChat docs: images up to 10 MB). */
     int MAX_BYTES = 10 * 1024 * 1024;
 
     /**
-     * Fetches the bytes.
+     * Downloads a media file.
      *
-     * @return the bytes, at most {@link #MAX_BYTES}; {@link GoneException} if they will never be had, any other error
-     *     if a later try may do better
+     * @return at most {@link #MAX_BYTES} bytes; fails with {@link GoneException} if the file is permanently unavailable, or
+     *     with another error if a retry may succeed
      */
     Mono<byte[]> fetch(String mediaId);
 
-    /** The media can no longer be had. */
+    /** Thrown when a media file is permanently unavailable. */
     final class GoneException extends RuntimeException {
         public GoneException(String message) {
             super(message);

@@ -3,17 +3,17 @@ package org.bandeng.media;
 import reactor.core.publisher.Mono;
 
 /**
- * Where the bytes are kept. Keys are short, of lower-case letters, digits and dots; an object is written whole or not at all,
- * and never changed, so that any object store will do.
+ * Stores media content. Keys are short and consist of lower-case letters, digits and dots. Objects are written atomically and
+ * never changed, so any object store can implement this.
  */
 public interface MediaStore {
 
-    /** Keeps an object of at most {@link MediaSource#MAX_BYTES}. */
+    /** Stores an object of at most {@link MediaSource#MAX_BYTES}. */
     Mono<Void> put(String key, byte[] bytes);
 
-    /** The object; empty if there is none. */
+    /** Loads an object; empty if it does not exist. */
     Mono<byte[]> get(String key);
 
-    /** Forgets the object; no matter if there is none. */
+    /** Deletes an object if it exists. */
     Mono<Void> delete(String key);
 }

@@ -28,8 +28,8 @@ import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
 /**
- * Makes pictures fit to be kept: upright, no larger than a screen, and without the position, device and time that phones write into them.
- * Every picture becomes a new JPEG, so that nothing else in the file survives.
+ * Prepares pictures for storage: rotates them upright, scales them down to screen size, and removes position, device and time
+ * metadata. Every picture is re-encoded as JPEG, which discards all other file content.
  */
 @Component
 class PhotoCleaner {
@@ -43,7 +43,7 @@ class PhotoCleaner {
     private static final double QUALITY = 0.85;
     private static final int HEIC_SECONDS = 20;
 
-    /** Markers of a JPEG: those from here on have a length after them, and the one of Exif. */
+    /** JPEG markers from this value on are followed by a segment length. */
     private static final int FIRST_SEGMENT = 0xFFC0;
 
     private static final int EXIF = 0xFFE1;
@@ -51,7 +51,7 @@ class PhotoCleaner {
     /** One picture at a time: each takes up to 40 MB of memory while it is worked on. */
     private final Scheduler oneByOne = Schedulers.newBoundedElastic(1, 1_000, "photos");
 
-    /** Made when the first photo of an iPhone comes. */
+    /** Created lazily for the first HEIC photo. */
     private final SingletonSupplier<CommandSandbox> heifConvert;
 
     /** @param heicCommand converts a HEIC file, its first argument, to a JPEG file, its second */
@@ -59,7 +59,7 @@ class PhotoCleaner {
         this.heifConvert = SingletonSupplier.of(() -> new CommandSandbox(heicCommand));
     }
 
-    /** The picture as a JPEG; {@link Media.UnfitMediaException} if it cannot be read. */
+    /** Converts a picture to a clean JPEG. Fails with {@link Media.UnfitMediaException} if it is unreadable. */
     Mono<byte[]> clean(byte[] bytes) {
         return Mono.fromCallable(() -> MediaFormat.isHeic(bytes) ? jpeg(fromHeic(bytes)) : jpeg(bytes))
                 .onErrorMap(IOException.class, Media.UnfitMediaException::new)
@@ -107,7 +107,7 @@ class PhotoCleaner {
         return out.toByteArray();
     }
 
-    /** As the Exif segment of a JPEG says; Java's own reader refuses the order in which some programs write the segments. */
+    /** Reads the orientation from a JPEG's Exif segment. Java's own reader rejects the segment order that some programs write. */
     private static Orientation orientation(byte[] jpeg) {
         ByteBuffer bytes = ByteBuffer.wrap(jpeg);
         int at = 2;
@@ -123,7 +123,7 @@ class PhotoCleaner {
         return Orientation.TOP_LEFT;
     }
 
-    /** iPhones take HEIC, which Java cannot read; libheif has a command for it. */
+    /** Converts an iPhone's HEIC photo with libheif's command, because Java cannot read HEIC. */
     private byte[] fromHeic(byte[] bytes) throws IOException {
         Path folder = Files.createTempDirectory("photo");
         Path heic = folder.resolve("photo.heic");

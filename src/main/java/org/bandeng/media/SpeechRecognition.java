@@ -3,16 +3,16 @@ package org.bandeng.media;
 import reactor.core.publisher.Mono;
 
 /**
- * Turns voices into words. There is none by default: WeChat's own recognition is used when it comes, and is fading out. A bean
- * of this type, such as an adapter of a speech service, is asked for every voice that comes without words.
+ * Transcribes voice messages. There is no default implementation: WeChat's own transcript is used when present, but is being
+ * phased out. A bean of this type, such as a speech service adapter, receives every voice message without a transcript.
  */
 public interface SpeechRecognition {
 
     /**
-     * Listens.
+     * Transcribes a voice message.
      *
-     * @param voice as WeChat sends it: AMR, at most a minute
-     * @return the words; empty if none were understood. An error counts as that, and so does taking longer than 3 s
+     * @param voice the audio as WeChat sends it: AMR, at most a minute
+     * @return the text; empty if nothing was understood. An error or a delay over 3 s is treated as empty
      */
     Mono<String> recognise(byte[] voice);
 }

@@ -1,4 +1,4 @@
-/** Pictures that residents send, fetched before the platform forgets them and kept by ourselves. */
+/** Downloads residents' media before WeChat deletes them, and stores them. */
 @ApplicationModule(allowedDependencies = {"community", "data", "live"})
 @NullMarked
 package org.bandeng.media;

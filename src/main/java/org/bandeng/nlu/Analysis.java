@@ -7,15 +7,15 @@ import org.bandeng.nlu.time.TimeReading;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was made of one message.
+ * The analysis of one message.
  *
  * @param guesses all categories, the most probable first
- * @param stage how far it had to be looked into
- * @param place the place named
- * @param time the time named; null: none
- * @param alarm the danger that it speaks of, such as {@code fire}; empty: none
- * @param alarmProbability how probable a present danger is, from 0 to 1
- * @param requests the words of each request in the message, in their order; one: the whole message
+ * @param stage the classifier stage that decided
+ * @param place the place mentioned
+ * @param time the time mentioned, or null
+ * @param alarm the emergency mentioned, such as {@code fire}, or empty
+ * @param alarmProbability the probability of a current emergency, from 0 to 1
+ * @param requests the text of each request, in order; the whole message if it has only one
  */
 public record Analysis(
         List<Guess> guesses,
@@ -26,7 +26,7 @@ public record Analysis(
         double alarmProbability,
         List<String> requests) {
 
-    /** From here on nobody need be asked: 19 of 20 such guesses are right. */
+    /** The probability from which a guess needs no confirmation: 19 of 20 such guesses are right. */
     static final double SURE = 0.68;
 
     public Analysis {
@@ -34,18 +34,18 @@ public record Analysis(
         requests = List.copyOf(requests);
     }
 
-    /** The same, if another danger is spoken of. */
+    /** Returns a copy with another emergency. */
     public Analysis with(String otherAlarm, double otherProbability) {
         return new Analysis(guesses, stage, place, time, otherAlarm, otherProbability, requests);
     }
 
-    /** How a category was found, from cheap to dear. */
+    /** How a category was found, cheapest stage first. */
     public enum Stage {
-        /** The words are an example, or a number and about nothing. */
+        /** The text equals an example, or it is a bare number or too unfamiliar to classify. */
         VERBATIM,
-        /** The characters told enough. */
+        /** The character model was confident enough. */
         CHARACTERS,
-        /** The meaning had to be compared with that of the examples. */
+        /** The text's embedding was compared with those of the examples. */
         MEANING
     }
 
@@ -56,13 +56,13 @@ public record Analysis(
      */
     public record Guess(String category, double probability) {
 
-        /** Whether nobody need be asked. */
+        /** Whether the guess needs no confirmation. */
         public boolean isSure() {
             return probability >= SURE;
         }
     }
 
-    /** The category, if there is little doubt. */
+    /** Returns the best category if it needs no confirmation. */
     public Optional<String> sureCategory() {
         return guesses.stream()
                 .limit(1)
@@ -71,7 +71,7 @@ public record Analysis(
                 .findFirst();
     }
 
-    /** The category that has most for it. */
+    /** Returns the most probable category. */
     public Optional<String> likelyCategory() {
         return guesses.stream().limit(1).map(Guess::category).findFirst();
     }

@@ -7,19 +7,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Finds the category of a message, from cheap to dear: its very words, its characters, its meaning. */
+/** Classifies a message in stages, cheapest first: exact match, character model, embeddings. */
 final class Categorizer {
 
-    /** From here on the characters alone are sure enough. */
+    /** The probability from which the character model decides alone. */
     private static final double TELLING = 0.95;
 
-    /** How much the characters count beside the meaning; chosen among 0.4, 0.5, 0.6 and 0.7. */
+    /** The weight of the character model against the embeddings; chosen among 0.4, 0.5, 0.6 and 0.7. */
     private static final double CHARACTERS = 0.5;
 
-    /** Of words that no example has there is no telling; so great a part of the pairs of characters must be known. */
+    /** The share of character pairs that must occur in the examples. Less familiar text cannot be classified. */
     private static final double FAMILIAR = 0.2;
 
-    /** Keys of menus and other numbers are about nothing by themselves. */
+    /** Menu keys and other bare numbers have no category. */
     private static final Pattern NUMBER = Pattern.compile("[0-9]*");
 
     private final Map<String, String> verbatim = new HashMap<>();
@@ -29,8 +29,8 @@ final class Categorizer {
 
     /**
      * @param examples sentences by category
-     * @param characters trained with them
-     * @param requests the categories that are requests of their own wherever they are mentioned
+     * @param characters the model trained on those examples
+     * @param requests the categories that count as a separate request wherever they are mentioned
      */
     Categorizer(Map<String, List<String>> examples, CharacterModel characters, Set<String> requests) {
         examples.forEach((category, sentences) ->
@@ -78,10 +78,10 @@ final class Categorizer {
     }
 
     /**
-     * What was guessed.
+     * The result of a classification.
      *
-     * @param stage how far the cascade went for it
-     * @param requests the words of each request in the message; the message itself if it is one
+     * @param stage the stage that decided
+     * @param requests the text of each request; the whole message if it has only one
      */
     record Guesses(List<Analysis.Guess> guesses, Analysis.Stage stage, List<String> requests) {}
 }

@@ -18,13 +18,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Tells how probable each label of a text is by logistic regression over its characters. Reads a message in some microseconds. */
+/** Classifies text by logistic regression over character n-grams. Takes a few microseconds per message. */
 final class CharacterModel {
 
-    /** How closely the examples are followed; chosen among 5, 10, 20 and 50 on residents' messages. */
+    /** The inverse regularisation strength; chosen among 5, 10, 20 and 50 on residents' messages. */
     private static final double COST = 10;
 
-    /** 0: examples count alike; 1: labels count alike. */
+    /** Class balancing: 0 weights all examples equally, 1 weights all labels equally. */
     private static final double BALANCE = 0.5;
 
     private static final double TOLERANCE = 0.01;
@@ -48,8 +48,8 @@ final class CharacterModel {
     }
 
     /**
-     * Trains a model that begins with the weights of this one. With examples of which this one knows most, that takes a quarter of the
-     * time and comes to the same end.
+     * Trains a new model, starting from this model's weights. If most examples are unchanged, this gives the same result in a
+     * quarter of the time.
      *
      * @param examples sentences by label
      */
@@ -57,12 +57,12 @@ final class CharacterModel {
         return train(examples, extended, COST, this);
     }
 
-    /** How many of these labels it tells apart. */
+    /** Counts how many of the given labels this model has. */
     int sharedLabels(Set<String> others) {
         return (int) labels.stream().filter(others::contains).count();
     }
 
-    /** @param cost how closely the examples are followed */
+    /** @param cost the inverse regularisation strength */
     static CharacterModel train(Map<String, List<String>> examples, boolean extended, double cost) {
         return train(examples, extended, cost, null);
     }
@@ -78,7 +78,7 @@ final class CharacterModel {
             sentences.add(PlainText.withoutAddress(sentence));
             targets.add(labels.indexOf(label));
         }));
-        // Most extended terms occur once; they would only fill the memory.
+        // Most extended terms occur only once and would waste memory.
         TfIdf terms = TfIdf.of(sentences, extended ? 2 : 1, extended);
         if (labels.size() < 2) {
             return new CharacterModel(labels, LinearModel.of(terms, 0, label -> new double[0]));
@@ -93,8 +93,8 @@ final class CharacterModel {
         double[] weights = ordered.values().stream()
                 .mapToDouble(each -> weight(each.size(), sentences.size(), labels.size()))
                 .toArray();
-        // One margin tells two labels apart; more have one each.
-        // They are trained one by one: all at once do not fit into a heap of 256 MB.
+        // Two labels need one output; more labels need one each. Train them one by one, because all at once do not fit
+        // into a 256 MB heap.
         boolean two = labels.size() == 2;
         Linear.disableDebugOutput();
         return new CharacterModel(labels, LinearModel.of(terms, two ? 1 : labels.size(), label -> {
@@ -110,7 +110,7 @@ final class CharacterModel {
         }));
     }
 
-    /** A label with few examples is not as much rarer among residents. */
+    /** Gives more weight to a label with few examples, because it is not equally rare in real messages. */
     private static double weight(int examples, int all, int labels) {
         return Math.pow((double) all / (labels * Math.max(1, examples)), BALANCE);
     }
@@ -121,18 +121,18 @@ final class CharacterModel {
             // liblinear counts from 1.
             features[i] = new FeatureNode(weights.terms()[i] + 1, weights.values()[i]);
         }
-        // How common each label is.
+        // The bias feature, which learns how common each label is.
         features[features.length - 1] = new FeatureNode(terms + 1, 1);
         return features;
     }
 
-    /** How probable each label is; together 1. Without a character that an example has, all are equal. */
+    /** Returns the probability of each label; they sum to 1. All are equal if the text has no known character. */
     Map<String, Double> probabilities(String text) {
         String plain = PlainText.withoutAddress(text);
         float[] outputs = margins.outputs(plain);
         double[] shares = new double[labels.size()];
         for (int i = 0; i < shares.length; i++) {
-            // One margin tells two labels apart.
+            // A model with two labels has only one output.
             shares[i] = Math.exp(i < outputs.length ? outputs[i] : 0);
         }
         double sum = Arrays.stream(shares).sum();
@@ -143,7 +143,7 @@ final class CharacterModel {
         return byLabel;
     }
 
-    /** The part of a text's pairs of characters that some example has, from 0 to 1. */
+    /** Returns the share of the text's character pairs that occur in the examples, from 0 to 1. */
     double known(String text) {
         return margins.known(PlainText.withoutAddress(text));
     }

@@ -4,12 +4,12 @@ import java.text.Normalizer;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Numbers as residents write them: 3, ３, 三, 十二, 二十一. */
+/** Converts numbers in a message to ASCII digits: 3, ３, 三, 十二, 二十一. */
 public final class ChineseNumbers {
 
     private static final String DIGITS = "零一二三四五六七八九";
 
-    /** Only where a number of a place is meant: 三 in 三号楼, not in 三天了. */
+    /** Matches only numerals in addresses: 三 in 三号楼, but not in 三天了. */
     private static final Pattern NUMERAL = Pattern.compile("([零〇一二两三四五六七八九十百]{1,5})(?=号|栋|幢|座|单元|层|楼|室|期)");
 
     private static final Pattern TIME =
@@ -17,19 +17,19 @@ public final class ChineseNumbers {
 
     private ChineseNumbers() {}
 
-    /** The text with full-width signs made narrow, in lower case, and place numbers written in digits. */
+    /** Converts the text to half-width lower case and its address numerals to digits. */
     public static String toDigits(String text) {
         String narrow = Normalizer.normalize(text, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
         return NUMERAL.matcher(narrow).replaceAll(numeral -> String.valueOf(value(numeral.group(1))));
     }
 
-    /** The text with full-width signs made narrow and the numbers of days and hours written in digits. */
+    /** Converts the text to half-width and its date and time numerals to digits. */
     public static String timesInDigits(String text) {
         String narrow = Normalizer.normalize(text, Normalizer.Form.NFKC);
         return TIME.matcher(narrow).replaceAll(numeral -> String.valueOf(value(numeral.group())));
     }
 
-    /** A number in digits, whichever way it is written. */
+    /** Converts a Chinese numeral to digits. Returns digits unchanged. */
     public static String digits(String number) {
         return number.matches("[0-9]+") ? number : String.valueOf(value(number));
     }

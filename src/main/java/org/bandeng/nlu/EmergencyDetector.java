@@ -13,43 +13,49 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Danger to life in a message, learned from thousands of messages of people in danger and of others who use the same words for
- * what is over, feared, told of others or broken in the ordinary way. A missed one is the worst fault there is, a false alarm a
- * small one, so little is needed for an alarm.
+ * Detects danger to life in a message. It is trained on thousands of messages: emergencies, and others that use the same words
+ * for past, feared or second-hand events or ordinary faults. The threshold is low, because a missed emergency is far worse than
+ * a false alarm.
  */
 final class EmergencyDetector {
 
     private static final String EXAMPLES = "understanding/alarms.tsv";
 
-    /** What is no danger, among the examples. */
+    /** The label of examples that are not emergencies. */
     private static final String NONE = "-";
 
     static final String DANGER = "danger";
 
-    /** From here on people on duty are called; chosen so that none of the dangers in several sets of messages is missed. */
+    /**
+     * The probability from which staff on duty are alerted. It is chosen so that no emergency in several sets of messages is
+     * missed.
+     */
     private static final double ENOUGH = 0.44;
 
-    /** Below this the characters alone are sure that there is no danger. */
+    /** Below this probability, the character model alone rules out an emergency. */
     private static final double NEAR = 0.05;
 
-    /** A danger is told in about so many characters; the words around it must not drown them. */
+    /**
+     * The typical length of an emergency phrase, in characters. Windows are scored separately so that surrounding text does not
+     * dilute them.
+     */
     private static final int WINDOW = 12;
 
-    /** What people say before they come to the point: 好的谢谢 着火了. It must not make a danger sound harmless. */
+    /** Polite phrases, as in 好的谢谢 着火了. They must not lower the score. */
     private static final Pattern COURTESY = Pattern.compile(
             "(?<![^，,。.！!\\s])(?:好的?|行|嗯|你好|您好)?(?:谢谢你?们?|多谢|辛苦了?|麻烦(?:了|您了?)?|知道了|收到|师傅(?:已经)?来过?了|不用(?:来|修)了|算了|取消吧?|好的?)(?:[，,。.！!\\s]+|$)");
 
-    /** Who writes, to whom, and that something is to be done: this is the same in every report. */
+    /** Introductions, greetings and requests for action, which are the same in every report. */
     private static final Pattern FORMALITIES = Pattern.compile(
             "我是[^，,。\\s]{0,10}?(?:业主|住户|租户|租客|居民|邻居)|(?:物业|管家|社区|师傅)?(?:[你您]好|在吗)|我?要?反映一?[个下](?:情况|问题|事)?|(?:麻烦|请)(?:尽快)?(?:处理|解决)一?下?|地址[是在：:][^，,。\\s]{0,20}[0-9元室楼栋](?![^，,。\\s])");
 
-    /** From here on the characters alone are sure enough. */
+    /** Above this probability, the character model alone confirms an emergency. */
     private static final double TELLING = 0.97;
 
-    /** A clause alone must be so clear. */
+    /** The probability that a single clause must reach. */
     private static final double PLAIN = 0.93;
 
-    /** How probable a danger is that only one clause tells of. */
+    /** The probability reported when only one clause indicates an emergency. */
     private static final double BY_ONE_CLAUSE = 0.7;
 
     private static final int SHORTEST_CLAUSE = 5;
@@ -66,7 +72,7 @@ final class EmergencyDetector {
     private static final Pattern NOBODY = Pattern.compile(
             "(?:没有?|无|未)(?:困|夹|伤|压|砸)(?:着|到|住)?人?|(?:里面|里头|里边)(?:也|都)?没有?人|没有?人(?:在)?(?:里面|里头|被困|受伤|困)|没有?困住");
 
-    /** Two characters are too few to learn from: they must be an example. */
+    /** Shorter text cannot be classified and must equal an example. */
     private static final int SHORT = 3;
 
     private final Map<String, String> verbatim = new HashMap<>();
@@ -75,11 +81,11 @@ final class EmergencyDetector {
 
     private final NearestExamples meanings;
 
-    /** One message is looked at several times. */
+    /** Caches results, because each message is analysed several times. */
     private final Cache<String, Danger> recent =
             Caffeine.newBuilder().maximumSize(REMEMBERED).build();
 
-    /** @param examples messages by the danger that they speak of, {@code -}: none */
+    /** @param examples messages by emergency type; {@code -} means no emergency */
     private EmergencyDetector(Map<String, List<String>> examples) {
         examples.forEach((kind, sentences) -> sentences.stream()
                 .map(EmergencyDetector::normalized)
@@ -89,7 +95,7 @@ final class EmergencyDetector {
         meanings = new NearestExamples(byDanger(examples));
     }
 
-    /** The examples by whether they speak of a danger. */
+    /** Groups the examples into emergencies and others. */
     static Map<String, List<String>> byDanger(Map<String, List<String>> examples) {
         return Map.of(
                 DANGER,
@@ -98,19 +104,19 @@ final class EmergencyDetector {
                 examples.getOrDefault(NONE, List.of()));
     }
 
-    /** The examples of dangers, by danger. */
+    /** Returns only the emergency examples, by type. */
     static Map<String, List<String>> kinds(Map<String, List<String>> examples) {
         Map<String, List<String>> dangers = new TreeMap<>(examples);
         dangers.remove(NONE);
         return dangers;
     }
 
-    /** Where it is tells nothing of how dangerous it is. */
+    /** Removes addresses, which say nothing about danger, and replaces "nobody is trapped" phrases with a neutral character. */
     static String normalized(String words) {
         return NOBODY.matcher(PlainText.withoutAddress(words)).replaceAll("空");
     }
 
-    /** Those that come with the program, one for all. */
+    /** Returns the shared detector for the packaged examples. */
     static EmergencyDetector shipped() {
         return Shipped.DETECTOR;
     }
@@ -119,15 +125,15 @@ final class EmergencyDetector {
         static final EmergencyDetector DETECTOR = new EmergencyDetector(examples());
     }
 
-    /** The shipped examples by danger. */
+    /** Reads the packaged examples, by emergency type. */
     static Map<String, List<String>> examples() {
         return LabelledSentences.read(EXAMPLES);
     }
 
     /**
-     * A danger to life.
+     * A detected emergency.
      *
-     * @param kind {@code help}: a cry for help alone; empty: none
+     * @param kind the type; {@code help} for a bare cry for help, empty for no emergency
      * @param probability from 0 to 1
      */
     record Danger(String kind, double probability) {
@@ -135,7 +141,7 @@ final class EmergencyDetector {
         private static final Danger NONE = new Danger("", 0);
     }
 
-    /** The danger that the words speak of as present. */
+    /** Detects a current emergency in the text. */
     Danger in(String words) {
         Danger whole = inWhole(words);
         String rest = COURTESY.matcher(
@@ -154,7 +160,10 @@ final class EmergencyDetector {
                 .orElseGet(() -> inOneClause(words));
     }
 
-    /** 电梯年检过期了，我被困住了，按钮也不灵: one clause is beyond doubt, and the others do not say that it is over or imagined. */
+    /**
+     * Detects an emergency that one clause states clearly, unless the message says that it is past or hypothetical:
+     * 电梯年检过期了，我被困住了，按钮也不灵.
+     */
     private Danger inOneClause(String words) {
         if (NOT_NOW.matcher(words).find()) {
             return Danger.NONE;
@@ -166,14 +175,14 @@ final class EmergencyDetector {
                         && (verbatim.containsKey(clause)
                                 || clause.length() >= SHORTEST_CLAUSE && byCharacters(clause) >= PLAIN))
                 .map(clause -> recent.get(clause, this::inPiece))
-                // 救命啊 opens many an ordinary complaint.
+                // Many ordinary complaints start with 救命啊.
                 .filter(found -> found.probability() >= PLAIN && !found.kind().equals("help"))
                 .findFirst()
                 .map(found -> new Danger(found.kind(), BY_ONE_CLAUSE))
                 .orElse(Danger.NONE);
     }
 
-    /** A long message piece by piece, as long as the examples are: one clause of danger would be lost among many others. */
+    /** Splits a long message into pieces about as long as the examples, so that other clauses do not dilute an emergency. */
     private static List<String> pieces(String words) {
         List<String> pieces = new ArrayList<>();
         StringBuilder piece = new StringBuilder();
@@ -188,7 +197,10 @@ final class EmergencyDetector {
         return pieces;
     }
 
-    /** Three opinions count alike: the characters of the whole, those of its most dangerous window, and in doubt its meaning. */
+    /**
+     * Combines up to three scores with equal weight: the character model on the whole piece, the same on its highest-scoring
+     * window and, in doubt, the embedding.
+     */
     private Danger inPiece(String piece) {
         if (piece.length() < SHORT || verbatim.containsKey(piece)) {
             String kind = verbatim.getOrDefault(piece, "");
@@ -213,7 +225,7 @@ final class EmergencyDetector {
                 .orElse(piece);
     }
 
-    /** The model has no opinion about characters that it has never seen, and says one half. */
+    /** Scores the text with the character model. The model returns exactly 0.5 for unknown characters, which counts as 0. */
     private double byCharacters(String text) {
         double probability = danger.probabilities(text).getOrDefault(DANGER, 0.0);
         return probability == 0.5 ? 0 : probability;
@@ -223,7 +235,7 @@ final class EmergencyDetector {
         return meanings.probabilities(text).getOrDefault(DANGER, 0.0);
     }
 
-    /** The probability whose odds are the geometric mean of the opinions' odds. */
+    /** Combines probabilities by the geometric mean of their odds. */
     private static double pooled(double... opinions) {
         double logOdds = Arrays.stream(opinions)
                 .map(each -> Math.log(each / (1 - each)))
@@ -232,7 +244,7 @@ final class EmergencyDetector {
         return 1 / (1 + Math.exp(-logOdds));
     }
 
-    /** What the piece and its most dangerous window together speak of. */
+    /** Determines the emergency type from the piece and its highest-scoring window. */
     private String kind(String piece, String window) {
         Map<String, Double> whole = kinds.probabilities(piece);
         return kinds.probabilities(window).entrySet().stream()

@@ -1,15 +1,15 @@
 package org.bandeng.nlu;
 
-/** What somebody who has reported a danger means by what they write next. */
+/** The intent of a message that follows an emergency report. */
 public enum EmergencyReply {
-    /** How it goes on. */
+    /** Gives an update. */
     MORE,
-    /** When does somebody come? */
+    /** Asks when help will arrive. */
     HURRY,
-    /** What shall I do? */
+    /** Asks what to do. */
     ADVICE,
     /** The danger is over, or there was none. */
     OVER,
-    /** Something that has nothing to do with it. */
+    /** Is unrelated to the emergency. */
     OTHER
 }

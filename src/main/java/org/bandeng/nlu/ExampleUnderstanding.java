@@ -27,25 +27,25 @@ import org.bandeng.nlu.time.TimeReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Understands by the scripts' own example sentences and by the names in the directory. It is taught when it is first asked, once
- * in this program for the same examples.
+ * NLU based on the scripts' example sentences and the place directory. The models are trained on first use and shared by all
+ * objects with the same examples.
  */
 public final class ExampleUnderstanding implements Understanding {
 
-    /** Residents repeat each other; this many recent sentences are remembered. */
+    /** The number of recent sentences cached, because residents often send the same text. */
     private static final int REMEMBERED = 1_000;
 
-    /** The request is in the first words; what follows is detail, and no message may be dear to read. */
+    /** The most characters analysed, which limits the cost of a message. The request comes first; the rest is detail. */
     private static final int READ_AT_MOST = 300;
 
-    /** 灯是修好了 可是包装盒丢在楼道 is not about the lamp. */
+    /** Matches an opening clause about a solved problem: 灯是修好了 可是包装盒丢在楼道 is not about the lamp. */
     private static final Pattern SETTLED =
             Pattern.compile("^.{0,20}(?:[修换弄]好了|没毛病|没问题).{0,4}(?:可是|但是|不过|就是)(?=[^又]{8})");
 
     private static final Cache<UUID, Learned> LEARNED =
             Caffeine.newBuilder().weakValues().build();
 
-    /** Keeps what was learned last for the next message to the same draft. */
+    /** Keeps the latest models from being garbage collected, for the next message to the same draft. */
     private static final AtomicReference<@Nullable Learned> LATEST = new AtomicReference<>();
 
     private record Learned(
@@ -60,7 +60,7 @@ public final class ExampleUnderstanding implements Understanding {
     private final Cache<String, Categorizer.Guesses> recent =
             Caffeine.newBuilder().maximumSize(REMEMBERED).build();
 
-    /** One message is looked at several times. */
+    /** Caches texts without personal data, because each message is analysed several times. */
     private final Cache<String, String> impersonal =
             Caffeine.newBuilder().maximumSize(REMEMBERED).build();
 
@@ -68,15 +68,15 @@ public final class ExampleUnderstanding implements Understanding {
     private final Faq faq;
     private final LearnedExamples taught;
 
-    /** The directory is the same for minutes; with the names that were taught it is made once for each. */
+    /** Caches each directory with the learned aliases added. A directory stays the same for minutes. */
     private final LoadingCache<PlaceDirectory, PlaceDirectory> directories;
 
     /**
      * @param examples example sentences by category
-     * @param requests the categories that are requests of their own wherever they are mentioned
-     * @param questions the category of questions; those of the FAQ are among its examples
-     * @param faq the questions that have an answer
-     * @param taught what staff taught besides
+     * @param requests the categories that count as a separate request wherever they are mentioned
+     * @param questions the category of questions; its examples include the FAQ's questions
+     * @param faq the FAQ
+     * @param taught the examples and aliases that staff added
      */
     public ExampleUnderstanding(
             Map<String, List<String>> examples,
@@ -94,7 +94,7 @@ public final class ExampleUnderstanding implements Understanding {
                 (new TreeMap<>(this.examples) + "" + new TreeSet<>(requests) + faq).getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The sentences that the categories are learned from. */
+    /** Returns the training sentences by category. */
     Map<String, List<String>> examples() {
         return examples;
     }
@@ -104,7 +104,7 @@ public final class ExampleUnderstanding implements Understanding {
         return known != null ? known : learn(() -> TrainedModels.shipped().get(examples, false));
     }
 
-    /** One at a time: a heap of 256 MB has no room for two trainings. */
+    /** Trains one model at a time, because two trainings do not fit into a 256 MB heap. */
     private Learned learn(Supplier<CharacterModel> training) {
         synchronized (LEARNED) {
             Learned known = LEARNED.get(content, unknown -> {
@@ -138,7 +138,7 @@ public final class ExampleUnderstanding implements Understanding {
         return learned().answers().find(matter(words));
     }
 
-    /** What is looked at for what it is about: who says it does not matter. */
+    /** Truncates the text and removes personal data, which is irrelevant to classification. */
     private String matter(String words) {
         return impersonal.get(words, each -> PersonalData.without(head(each)));
     }
@@ -201,7 +201,7 @@ public final class ExampleUnderstanding implements Understanding {
 
     @Override
     public void prepare(Path trained) {
-        // A start waits for this.
+        // Load in parallel, because start-up waits for this.
         CompletableFuture<Void> beside = CompletableFuture.runAsync(() -> {
             EmergencyDetector.shipped();
             MessageClassifier.intents();

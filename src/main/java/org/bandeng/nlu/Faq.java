@@ -16,10 +16,10 @@ import org.bandeng.yaml.YamlMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Questions that have an answer: {@code faq.yaml}.
+ * The FAQ from {@code faq.yaml}.
  *
- * @param entries in the order of the file
- * @param unanswered questions that sound like them and have none: without these, 驾照怎么换 would be answered by 身份证
+ * @param entries in file order
+ * @param unanswered similar questions that have no answer; without them, 驾照怎么换 would get the answer about 身份证
  */
 public record Faq(List<Entry> entries, List<String> unanswered) {
 
@@ -28,7 +28,7 @@ public record Faq(List<Entry> entries, List<String> unanswered) {
 
     private static final int LONGEST_ANSWER = 370;
 
-    /** What an answer may speak of. */
+    /** The placeholders that an answer may use. */
     private static final Set<String> GIVEN = Set.of("office.hours", "office.next", "community.name");
 
     private static final Pattern BLANK = Pattern.compile("\\{([^{}]*)}");
@@ -39,12 +39,12 @@ public record Faq(List<Entry> entries, List<String> unanswered) {
     }
 
     /**
-     * One question.
+     * One FAQ entry.
      *
-     * @param questions ways to ask it
-     * @param source where the answer is from, for residents to see
-     * @param until the last day on which the answer is true; null: always
-     * @param own whether the office wrote it: it knows better than what comes with the program
+     * @param questions the wordings of the question
+     * @param source the source of the answer, shown to residents
+     * @param until the last day on which the answer is valid, or null if it does not expire
+     * @param own whether the office wrote the entry; such entries take precedence over packaged ones
      */
     public record Entry(
             List<String> questions,
@@ -56,7 +56,7 @@ public record Faq(List<Entry> entries, List<String> unanswered) {
             questions = List.copyOf(questions);
         }
 
-        /** Comes with the program, and is always true. */
+        /** Creates a packaged entry that does not expire. */
         public Entry(List<String> questions, String answer, String source) {
             this(questions, answer, source, null, false);
         }
@@ -65,7 +65,7 @@ public record Faq(List<Entry> entries, List<String> unanswered) {
             return until == null || !day.isAfter(until);
         }
 
-        /** The same, with its blanks filled. */
+        /** Returns a copy with the answer's placeholders filled. */
         public Entry filled(UnaryOperator<String> values) {
             String whole =
                     BLANK.matcher(answer).replaceAll(blank -> Matcher.quoteReplacement(values.apply(blank.group(1))));
@@ -73,19 +73,19 @@ public record Faq(List<Entry> entries, List<String> unanswered) {
         }
     }
 
-    /** What the office wrote. */
+    /** Returns the entries that the office wrote. */
     public List<Entry> own() {
         return entries.stream().filter(Entry::own).toList();
     }
 
-    /** The same, with what the office wrote. */
+    /** Returns a copy with the office's entries added. */
     public Faq with(Faq office) {
         Stream<Entry> written = office.entries.stream()
                 .map(each -> new Entry(each.questions, each.answer, each.source, each.until, true));
         return new Faq(Stream.concat(entries.stream(), written).toList(), unanswered);
     }
 
-    /** Every question that comes with the program, answered or not: examples of what questions are. */
+    /** Returns all packaged questions, answered or not, as training examples. */
     public List<String> all() {
         return Stream.concat(
                         entries.stream().filter(entry -> !entry.own()).flatMap(entry -> entry.questions().stream()),
@@ -96,7 +96,7 @@ public record Faq(List<Entry> entries, List<String> unanswered) {
     /**
      * Reads {@code faq.yaml}.
      *
-     * @param problems what is wrong in it is added here
+     * @param problems receives the file's problems
      */
     public static Faq read(String name, String text, List<Problem> problems) {
         YamlFile file = new YamlFile(name);

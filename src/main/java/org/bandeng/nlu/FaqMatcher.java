@@ -8,24 +8,24 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Finds which question of the FAQ was meant. It is answered only if that is clear: if it is near enough, nearer than the next one, and
- * nearer than anything else that residents say. Chosen by measurement (docs/understanding.md).
+ * Finds the FAQ entry for a question. The match must be similar enough, better than the next entry and better than any other
+ * training example. The thresholds were chosen by measurement (docs/understanding.md).
  */
 final class FaqMatcher {
 
-    /** From here on a question was meant. */
+    /** The score that a match must exceed. */
     private static final double SURE = 0.66;
 
-    /** So much nearer than the next entry it must be. */
+    /** The lead that a match needs over the next entry. */
     private static final double APART = 0.02;
 
-    /** Anything else that residents say may be nearer by so much. */
+    /** How much more similar another training example may be. */
     private static final double AS_NEAR = 0.01;
 
-    /** An office writes one wording of a question where the program ships ten, so its own may be so much farther. */
+    /** How much lower an office's entry may score. An office writes one wording of a question where a packaged entry has ten. */
     private static final double OWN_AHEAD = 0.08;
 
-    /** The words say a little beside the meaning: 居住证 is not 身份证. */
+    /** The weight of lexical similarity, which separates 居住证 from 身份证. */
     private static final double WORDS = 0.15;
 
     private static final int REMEMBERED = 1_000;
@@ -36,7 +36,7 @@ final class FaqMatcher {
     private final String category;
     private final Set<String> unanswered;
 
-    /** Most people ask in the same few words, and one message is looked up several times. */
+    /** Caches results, because questions repeat and each message is looked up several times. */
     private final Cache<String, Optional<Faq.Entry>> found =
             Caffeine.newBuilder().maximumSize(REMEMBERED).build();
 
@@ -45,8 +45,8 @@ final class FaqMatcher {
     private record Fit(Faq.Entry entry, double score, double meaning) {}
 
     /**
-     * @param category what questions are about
-     * @param others everything that residents say, the questions among it
+     * @param category the category of questions
+     * @param others all training examples, including the questions
      */
     FaqMatcher(Faq faq, String category, TextVectorizer vectorizer, NearestExamples others) {
         this.category = category;
@@ -80,7 +80,7 @@ final class FaqMatcher {
         List<Fit> own = office.stream()
                 .filter(fit -> office.get(0).score() - fit.score() <= APART)
                 .toList();
-        // What the office wrote goes before what comes with the program.
+        // The office's entries take precedence over packaged ones.
         List<Fit> meant = own.isEmpty() ? near : own;
         Fit best = meant.get(0);
         return best.score() > SURE

@@ -8,36 +8,36 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds which texts are about one and the same problem, one text after the other. A text joins the group that has most like it; two
- * groups that a text stands between become one if they are alike themselves.
+ * Clusters texts about the same problem, one text at a time. A text joins the most similar group. Two groups that both match
+ * the text merge if they are similar to each other.
  *
- * <p>Chosen by measurement on published petitions (docs/understanding.md): joining by the three members that are most like it beats the
- * single one, which chains strangers together, and the average of all, which tears large groups apart.
+ * <p>A group is scored by its three most similar members, which did best on published petitions (docs/understanding.md). Single
+ * linkage chains unrelated texts, and average linkage splits large groups.
  */
 public final class IncrementalClustering {
 
-    /** From here on a text belongs to a group. */
+    /** The similarity above which a text joins a group. */
     public static final double JOIN = 0.35;
 
-    /** From here on two groups are one. */
+    /** The similarity above which two groups merge. */
     private static final double MERGE = 0.40;
 
-    /** So many of the most alike have a say. */
+    /** The number of most similar members that are averaged. */
     private static final int CLOSEST = 3;
 
     private IncrementalClustering() {}
 
     /**
-     * A text of which it is known where it belongs.
+     * A text that is already in a group.
      *
-     * @param group any number, the same for all of one group
+     * @param group an arbitrary group id
      */
     public record Member(long group, TextVector vector) {}
 
     /**
-     * Where a new text belongs.
+     * The groups that a new text joins.
      *
-     * @param groups the group first that it fits best; none: it is the first of its kind; several: these are one group from now on
+     * @param groups the best match first; empty if the text starts a new group; several groups are to be merged
      */
     public record Place(List<Long> groups) {
         public Place {
@@ -45,7 +45,7 @@ public final class IncrementalClustering {
         }
     }
 
-    /** Finds the place of a text among those that could be about the same. */
+    /** Assigns a text to the groups of the given candidates. */
     public static Place place(TextVector text, Collection<Member> others) {
         Map<Long, List<TextVector>> members = new LinkedHashMap<>();
         others.forEach(other ->

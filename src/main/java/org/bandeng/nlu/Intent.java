@@ -1,26 +1,26 @@
 package org.bandeng.nlu;
 
-/** What a resident wants with a message, whatever it is about. */
+/** The intent of a message, independent of its category. */
 public enum Intent {
-    /** Something is wrong, missing or bothers them, and somebody should do something. */
+    /** Reports a problem that needs action. */
     REPORT("报事"),
-    /** They want to know something; nothing is to be repaired. */
+    /** Asks for information. */
     QUESTION("提问"),
-    /** They want to talk to a human being. */
+    /** Asks to talk to staff. */
     PERSON("找工作人员"),
-    /** They ask how something stands that they reported, or hurry it. */
+    /** Asks for the status of a ticket, or urges it. */
     PROGRESS("问进度、催办"),
-    /** What they reported is over: nobody need come. */
+    /** Says that the reported problem is gone. */
     DONE("说已经好了"),
-    /** They take back what they reported, or do not want to go on. */
+    /** Withdraws a report or stops the dialog. */
     CANCEL("撤回、不报了"),
-    /** It was said to be done, and is not. */
+    /** Says that a resolved problem is not fixed. */
     UNDONE("说办好了其实没好"),
-    /** They correct what they said before. */
+    /** Corrects an earlier message. */
     CORRECT("更正刚才说的"),
-    /** They tell where they live. */
+    /** Gives the home address. */
     ADDRESS("说住在哪里"),
-    /** They add something to what they reported. */
+    /** Adds information to a report. */
     ADD("补充刚才说的事"),
     /** Thanks, or a good-bye. */
     THANKS("道谢、告别"),
@@ -33,7 +33,7 @@ public enum Intent {
         this.title = title;
     }
 
-    /** What it is called for people, and for a language model: 更正刚才说的. */
+    /** Returns the name shown to people and to the language model, such as 更正刚才说的. */
     public String title() {
         return title;
     }

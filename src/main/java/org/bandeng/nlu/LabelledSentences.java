@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.springframework.core.io.ClassPathResource;
 
-/** Reads examples that come with the program: a header, then a sentence, a tab and its label in each line. */
+/** Reads packaged examples from a TSV file: a header, then one sentence and its label per line. */
 final class LabelledSentences {
 
     private LabelledSentences() {}

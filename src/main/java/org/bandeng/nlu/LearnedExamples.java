@@ -14,18 +14,18 @@ import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
 
 /**
- * What staff taught besides what the scripts say, oldest first: of two lessons about the same words the later one counts.
+ * The examples and aliases that staff added, oldest first. Of two entries for the same text, the later one wins.
  *
- * @param aliases names that residents have for places
+ * @param aliases residents' names for places
  */
 public record LearnedExamples(List<Example> examples, List<Alias> aliases) {
 
-    /** Nothing yet. */
+    /** No examples and no aliases. */
     public static final LearnedExamples NOTHING = new LearnedExamples(List.of(), List.of());
 
     /**
-     * A lesson is about this very community: it counts like so many sentences of a script. With fewer, what is said a little
-     * differently from the lesson goes on being misunderstood.
+     * How many script examples one correction counts as, because it is specific to this community. With a lower weight,
+     * slightly different wordings are still misclassified.
      */
     private static final int WEIGHT = 3;
 
@@ -34,20 +34,20 @@ public record LearnedExamples(List<Example> examples, List<Alias> aliases) {
         aliases = List.copyOf(aliases);
     }
 
-    /** Words and the category that they are about. */
+    /** A text and its category. */
     public record Example(String words, String category) {}
 
-    /** A name and the place that goes by it. */
+    /** An alternative name for a place. */
     public record Alias(String name, PlaceId place) {}
 
-    /** The sentences of the lessons, without addresses. */
+    /** Returns the example sentences without addresses. */
     Set<String> sentences() {
         return examples.stream()
                 .map(example -> PlainText.withoutAddress(example.words()))
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** The scripts' examples with what was taught; what contradicts a lesson word for word is left out. */
+    /** Adds the learned examples to the scripts' examples, replacing those with the same text. */
     Map<String, List<String>> with(Map<String, List<String>> scripts) {
         Map<String, Example> lessons = new LinkedHashMap<>();
         examples.stream()
@@ -67,7 +67,7 @@ public record LearnedExamples(List<Example> examples, List<Alias> aliases) {
         return all;
     }
 
-    /** The directory with the names that were taught. */
+    /** Returns the directory with the learned aliases added. */
     PlaceDirectory with(PlaceDirectory directory) {
         if (aliases.isEmpty()) {
             return directory;

@@ -7,20 +7,20 @@ import java.util.Arrays;
 import java.util.function.IntFunction;
 
 /**
- * Numbers for a text, each the sum of what its characters and pairs of characters add to it. What a term adds is kept in one byte:
- * measured accuracy is the same as with eight.
+ * A linear model over a text's character n-grams. Each weight is quantised to one byte; the measured accuracy is the same as
+ * with eight.
  */
 final class LinearModel {
 
     private final TfIdf terms;
 
-    /** Largest amount that a term adds to each output; a byte is a part of it. */
+    /** The largest absolute weight of each output, used as its quantisation scale. */
     private final float[] largest;
 
-    /** What each output is before any term adds to it. */
+    /** The bias of each output. */
     private final float[] bias;
 
-    /** Row by row: what one term adds to each output. */
+    /** The quantised weights: one row per term, one column per output. */
     private final byte[] amounts;
 
     private LinearModel(TfIdf terms, float[] largest, float[] bias, byte[] amounts) {
@@ -31,9 +31,9 @@ final class LinearModel {
     }
 
     /**
-     * Makes a model of trained weights.
+     * Creates a model from trained weights.
      *
-     * @param weightsOf for each output: what each term adds to it, followed by its bias
+     * @param weightsOf returns an output's weight for each term, followed by its bias
      */
     static LinearModel of(TfIdf terms, int outputs, IntFunction<double[]> weightsOf) {
         float[] largest = new float[outputs];
@@ -52,7 +52,7 @@ final class LinearModel {
     }
 
     /**
-     * The numbers for a text; all zero if none of its characters is known.
+     * Computes the outputs. All are zero if the text has no known character.
      *
      * @param text without addresses, see {@link PlainText}
      */
@@ -75,7 +75,10 @@ final class LinearModel {
         return sums;
     }
 
-    /** The weights of one output for another vocabulary, followed by its bias. Unknown terms, and all of a negative output, are zero. */
+    /**
+     * Returns one output's weights for another vocabulary, followed by its bias. Unknown terms get zero. A negative output
+     * index gives all zeros.
+     */
     double[] weightsFor(TfIdf vocabulary, int output) {
         int[] rows = terms.numbersOf(vocabulary);
         double[] weights = new double[rows.length + 1];
@@ -90,7 +93,7 @@ final class LinearModel {
         return weights;
     }
 
-    /** The part of a text's pairs of characters that are known, from 0 to 1. */
+    /** Returns the share of the text's character pairs that are known, from 0 to 1. */
     double known(String text) {
         return terms.known(text);
     }

@@ -8,16 +8,16 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Tells which of a few kinds a message is, learned from examples that come with the program.
+ * Classifies a message into an enum, using packaged examples.
  *
- * @param <K> the kinds; their names in small letters are the labels of the examples
+ * @param <K> the enum; its lower-case constant names are the labels of the examples
  */
 final class MessageClassifier<K extends Enum<K>> {
 
     static final String INTENTS = "understanding/intents.tsv";
     static final String EMERGENCY_REPLIES = "understanding/emergency-replies.tsv";
 
-    /** Several parts of the program ask about one message. */
+    /** Results are cached because several components classify the same message. */
     private static final int REMEMBERED = 1_000;
 
     private final Class<K> kinds;

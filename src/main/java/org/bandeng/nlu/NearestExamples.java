@@ -10,30 +10,25 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * Tells a label by the examples that are nearest in meaning. Finds what is said in other words, which characters do not.
- */
+/** A nearest-neighbour classifier over sentence embeddings. It recognises paraphrases that the character model misses. */
 final class NearestExamples {
 
-    /** So many of the nearest have a say; chosen among 8, 10, 12 and 16. */
+    /** The number of neighbours that vote; chosen among 8, 10, 12 and 16. */
     private static final int NEAREST = 12;
 
-    /** How fast the say of an example falls with its distance; chosen among 0.02, 0.04, 0.05 and 0.06. */
+    /** Controls how fast a vote decays with distance; chosen among 0.02, 0.04, 0.05 and 0.06. */
     private static final double REACH = 0.05;
 
-    /** Said for every label before any example is: eight examples are no proof. */
+    /** The initial vote for every label, so that a few neighbours cannot give certainty. */
     private static final double DOUBT = 0.05;
 
-    /** As in {@link CharacterModel}: 0: examples count alike; 1: labels count alike. */
+    /** Class balancing as in {@link CharacterModel}: 0 weights all examples equally, 1 weights all labels equally. */
     private static final double BALANCE = 0.5;
 
-    /**
-     * Of so many groups of similar examples the members are compared with a sentence. That finds nearly all that are nearest, in a
-     * fraction of the time.
-     */
+    /** The number of example groups searched. This finds nearly all nearest neighbours in a fraction of the time. */
     private static final int GROUPS = 32;
 
-    /** So many numbers of a vector choose its group. */
+    /** The number of leading dimensions used to choose a group. */
     private static final int ROUGH = 32;
 
     private final List<Group> groups;
@@ -45,7 +40,7 @@ final class NearestExamples {
         }
     }
 
-    /** @param middle a vector that each member is nearer to than to those of the other groups */
+    /** @param middle the centre; each member is nearer to it than to any other group's centre */
     private record Group(SentenceEmbedding middle, List<Example> members) {}
 
     private record Near(String label, float similarity) {}
@@ -66,7 +61,7 @@ final class NearestExamples {
         groups = grouped(examples);
     }
 
-    /** Around examples at equal distances those that are most like them. */
+    /** Takes every n-th example as a centre and assigns each example to the nearest centre. */
     private static List<Group> grouped(List<Example> examples) {
         int size = (int) Math.ceil(Math.sqrt(examples.size()));
         List<Group> groups = new ArrayList<>();
@@ -86,12 +81,12 @@ final class NearestExamples {
             }
             nearest.members().add(example);
         }
-        // What is read one after the other must lie side by side in memory.
+        // Copy the members so that they are adjacent in memory.
         groups.forEach(group -> group.members().replaceAll(Example::copy));
         return groups;
     }
 
-    /** How probable each label is; together 1. */
+    /** Returns the probability of each label; they sum to 1. */
     Map<String, Double> probabilities(String sentence) {
         PriorityQueue<Near> nearest = nearest(SentenceEncoder.shipped().encode(PlainText.withoutAddress(sentence)));
         double best = nearest.stream().mapToDouble(Near::similarity).max().orElse(0);
@@ -107,9 +102,9 @@ final class NearestExamples {
     }
 
     /**
-     * How near the nearest sentence is that is not about a category.
+     * Returns the highest similarity to an example outside the category.
      *
-     * @param besides sentences of the category that are looked at nevertheless, without addresses
+     * @param besides sentences of the category that also count as outside, without addresses
      */
     double closestOutside(String category, Set<String> besides, SentenceEmbedding vector) {
         double closest = -1;
@@ -125,7 +120,7 @@ final class NearestExamples {
         return closest;
     }
 
-    /** The farthest of them first. */
+    /** Returns the nearest neighbours, the least similar first. */
     private PriorityQueue<Near> nearest(SentenceEmbedding vector) {
         PriorityQueue<Near> nearest = new PriorityQueue<>((a, b) -> Float.compare(a.similarity(), b.similarity()));
         groupsNear(vector.leading(ROUGH))

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds people's names where words beside them say that they are names: 我叫, 联系人, 师傅, 阿姨; and common names anywhere. */
+/** Finds personal names next to cue words (我叫, 联系人, 师傅, 阿姨), and common names anywhere. */
 final class PersonNames {
 
     private static final String COMPOUND = "欧阳|司马|上官|诸葛|夏侯|东方|皇甫|尉迟|公孙|慕容|令狐|司徒|司空|端木|长孙|宇文|南宫";
 
-    /** The surnames of some 97 of 100 people in China, most common first. */
+    /** The surnames of about 97% of people in China, most common first. */
     private static final String SURNAMES = "王李张刘陈杨赵黄周吴徐孙胡朱高林何郭马罗梁宋郑谢韩唐冯于董萧程曹袁邓许傅沈曾彭吕苏卢蒋蔡贾丁魏薛叶阎余潘杜戴夏钟汪田任姜范方石姚谭廖邹"
             + "熊金陆郝孔白崔康毛邱秦江史顾侯邵孟龙万段雷钱汤尹黎易常武乔贺赖龚文庞樊兰殷施陶洪翟安颜倪严牛温芦季俞章鲁葛伍韦申尤毕聂丛焦向柳邢路岳齐沿梅莫庄辛管祝左涂谷祁时舒耿"
             + "牟卜詹关苗凌费纪靳盛童欧甄项曲成游阳裴席卫查屈鲍位覃霍翁隋植甘景薄单包司柏宁柯阮桂闵解强柴华车冉房边净辜吉饶刁瞿戚丘古米池滕晋苑邬臧畅宫来嵺苟全褚廉简娄盖符奚木穆"
@@ -18,14 +18,14 @@ final class PersonNames {
 
     private static final String SURNAME = "(?:" + COMPOUND + "|[" + SURNAMES + "])";
 
-    /** Given names: one or two characters, none of those that begin or end other words than names. */
+    /** Characters excluded from given names, because they usually begin or end other words. */
     private static final String NOT_GIVEN =
             "的了是在有没不要来去到说给和跟与我你他她它们这那都也就还又再很太吗呢吧啊呀哦个几号栋楼单元室层房家住户门车位区路街前后上下报修问想请让把被用会能可该找联系电话手机姓名主任书记师傅经理物业";
 
     private static final String GIVEN = "[\\p{IsHan}&&[^" + NOT_GIVEN + "]]";
     private static final String FULL = SURNAME + GIVEN + "{1,2}";
 
-    /** Of the peoples whose names have a dot: 古丽·买买提. */
+    /** Names with a middle dot, as some ethnic groups have: 古丽·买买提. */
     private static final Pattern DOTTED =
             Pattern.compile("\\p{IsHan}{2,5}[·•‧]\\p{IsHan}{2,6}?(?=[^\\p{IsHan}]|[的在住是来说]|$)|"
                     + "\\p{IsHan}{2,5}[·•‧]\\p{IsHan}{2,4}");
@@ -33,13 +33,13 @@ final class PersonNames {
     private static final String TITLES =
             "先生|女士|小姐|阿姨|师傅|大爷|大妈|大叔|大伯|大娘|叔叔|伯伯|叔|婶|老师|书记|主任|医生|大夫|护士|奶奶|爷爷|大姐|大哥|经理|警官|队长|站长|会长|网格员|总";
 
-    /** Looked for first: comparing each character with hundreds of surnames is slow. */
+    /** A quick pre-check, because comparing each character with hundreds of surnames is slow. */
     private static final Pattern TITLE = Pattern.compile(TITLES);
 
     /** 王师傅, 王建国师傅. */
     private static final Pattern TITLED = Pattern.compile("(" + FULL + "|" + SURNAME + ")(?=" + TITLES + ")");
 
-    /** 张总共, 石主任务: the title is the beginning of another word; and what ends before it is no surname. */
+    /** Matches an apparent title that is part of another word: 张总共, 石主任务. */
     private static final Pattern OTHER_WORD = Pattern.compile(".*(?:总(?:[共是在要算数电计有]|不)|主任务|老师傅).*", Pattern.DOTALL);
 
     private static final Pattern ENDS_OTHER_WORD = Pattern.compile(
@@ -53,13 +53,13 @@ final class PersonNames {
             + "|(?:请联系|联系一下|转告|告诉|感谢|表扬)(?=(" + FULL + "))"
             + "|(?:我是|本人|找|找一下|(?<=[楼栋室元区])的)(?=(" + FULL + "))");
 
-    /** A name ends before these and at the end, or else it is the beginning of something else. */
+    /** What must follow a name. Otherwise the characters are the start of another word. */
     private static final Pattern ENDS = Pattern.compile(
             "(?:[^\\p{IsHan}]|$|的|是|在|住|有|来|说|和|跟|想|要|要求|反映|申请|电话|手机|身份|先生|女士|" + TITLES
                     + "|呀|啊|哈|啦|吗|呢|他|她|家|今年|一个|腿|已|把|这|报|问|请|等|不|没|从|上|打|现).*",
             Pattern.DOTALL);
 
-    /** Words that begin with a surname's character. */
+    /** Ordinary words that could be mistaken for a name. */
     private static final Pattern NO_NAME = Pattern.compile(
             "(?:万一|万不|白天|白班|高层|高空|高温|黄色|黄金|金毛|金额|金属|马上|马路|钱包|方便|温水|常常|常年|常住|安保|安排|安全|石头|石板|水管|水表|水电|花园|时候|"
                     + "江边|田地|张贴|孔洞|周末|周边|周围|周[一二三四五六日]|全体|党员|租户|明天|明白|成员|单独|单身|单元|管理|管道|路过|路灯|路边|车主|车子|房东|房子|房主|边上|左边|强烈|解决|解释|原来|原因|连续|连着|计划|计算|"
@@ -83,7 +83,7 @@ final class PersonNames {
     private static final String COMMON_GIVEN =
             "伟芳娜秀英敏静丽强磊军洋勇艳杰娟涛明超霞平刚桂兰华建国志文玉萍红玲芬燕彬鹏辉斌宇浩凯俊婷雪琳晓春梅海凤珍云莉淑荣德永庆福祥林峰波宁龙琴慧颖倩丹欣怡佳涵轩梓博思雅琪嘉晨阳瑞鑫振忠良义民成生东卫宏爱美素惠翠菊莲香芝蓉琼瑶璐薇媛茜洁健毅亮飞兵立光金宝贵富小亚";
 
-    /** 张建国 with no word beside it: one of the hundred most common surnames, and two such characters. */
+    /** Matches a name without a cue, such as 张建国: one of the hundred most common surnames and two common given-name characters. */
     private static final Pattern BARE = Pattern.compile("[" + SURNAMES.substring(0, 100)
             + "](?!成立|建立|建成|文明|卫生|光荣|强光|阳光|民生|美丽|明亮)[" + COMMON_GIVEN + "]{2}(?![路街区园苑村市县镇])");
 
@@ -106,7 +106,7 @@ final class PersonNames {
         return found;
     }
 
-    /** As much of the text as decides whether a name begins or ends here. */
+    /** Returns the few characters that decide whether a name begins or ends at this index. */
     private static String window(String text, int from) {
         return text.substring(from, Math.min(text.length(), from + WINDOW));
     }
@@ -115,14 +115,14 @@ final class PersonNames {
         return new PersonalData.Found(PersonalData.Kind.NAME, from, to);
     }
 
-    /** 联系人扎西·次旦 begins with 扎西. */
+    /** Returns the start of the name after any cue word: in 联系人扎西·次旦 it starts at 扎西. */
     private static int withoutCue(String text, int from, int to) {
         Matcher cue = Pattern.compile("^.*(?:叫|是|人|姓名|名|系|本人|找|主)").matcher(text.substring(from, to));
         int dot = text.substring(from, to).replaceAll("[•‧]", "·").indexOf('·');
         return cue.lookingAt() && cue.end() < dot ? from + cue.end() : from;
     }
 
-    /** 我姓陈. */
+    /** Finds stated surnames: 我姓陈. */
     private static void surnames(String text, List<PersonalData.Found> found) {
         Matcher said = SAID_SURNAME.matcher(text);
         while (said.find()) {
@@ -143,7 +143,7 @@ final class PersonNames {
         }
     }
 
-    /** 王秀兰 13987654321. */
+    /** Finds names before a mobile number: 王秀兰 13987654321. */
     private static void beforeNumber(String text, List<PersonalData.Found> found) {
         Matcher named = BEFORE_NUMBER.matcher(text);
         while (named.find()) {
@@ -153,7 +153,7 @@ final class PersonNames {
         }
     }
 
-    /** The longer of the names that could stand here and are followed by the end of one. */
+    /** Returns the end of the longest name that starts here, or {@code start} if there is none. */
     private static int endOfName(String text, int start) {
         if (NO_NAME.matcher(window(text, start)).matches()) {
             return start;

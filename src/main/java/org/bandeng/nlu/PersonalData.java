@@ -9,22 +9,25 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Finds who somebody is in what was written: telephone and identity numbers, number plates, names. Whatever goes to people who do
- * not deal with the matter, or is learned from, is masked first.
+ * Finds personal data in text: phone numbers, ID numbers, licence plates and names. Text is masked before it is used for
+ * training or shown to people who do not handle the ticket.
  */
 public final class PersonalData {
 
-    /** What comes later is neither looked at nor shown. */
+    /** Only this many characters are searched. Masked text is cut off there. */
     private static final int READ_AT_MOST = 600;
 
     private static final Pattern MOBILE = Pattern.compile(
             "(?<![0-9A-Za-z])(?:(?:\\(?\\+86\\)?|0086)[-\\s]?)?1[-\\s.]?[3-9](?:[-\\s.]?[0-9]){9}(?![-.]?[0-9])");
 
-    /** Said digit by digit. */
+    /** A mobile number in Chinese numerals. */
     private static final Pattern SPOKEN =
             Pattern.compile("(?<![零〇幺一二两三四五六七八九])[一幺]\\s?[三四五六七八九](?:\\s?[零〇幺一二两三四五六七八九]){9}(?![零〇幺一二两三四五六七八九])");
 
-    /** With its area, of eight digits, or after a word that says what it is; 400 and 95 are numbers of firms. */
+    /**
+     * A landline number that has an area code, has eight digits or follows a cue word. Numbers starting with 400 or 95 belong
+     * to companies.
+     */
     private static final Pattern LANDLINE =
             Pattern.compile("(?<![0-9])\\(?0[1-9][0-9]{1,2}\\)?[-\\s]?[2-8][0-9]{2,3}\\s?[0-9]{4}(?![0-9])"
                     + "|(?<![0-9A-Za-z号.-])(?!20[0-3])[2-8][0-9]{7}(?![0-9元块])"
@@ -39,7 +42,7 @@ public final class PersonalData {
 
     private static final Pattern CLAUSE = Pattern.compile("[^，。；！？,;!?\\s]+[，。；！？,;!?\\s]*");
 
-    /** What stands beside names and numbers and tells nothing itself. */
+    /** Words that introduce a name or number and carry no other information. */
     private static final Pattern CUES =
             Pattern.compile("我叫|我是|名叫|叫做?|姓名|本人|联系人|联系|我姓|免贵姓|业主|户主|电话|手机|号码?|身份证|座机|微信|打|找|请|的|是|为|先生|女士|阿姨|师傅");
 
@@ -49,7 +52,7 @@ public final class PersonalData {
 
     private PersonalData() {}
 
-    /** What was found. */
+    /** The type of personal data. */
     public enum Kind {
         PHONE,
         IDENTITY,
@@ -69,7 +72,7 @@ public final class PersonalData {
         }
     }
 
-    /** All that tells who somebody is, in its order. */
+    /** Finds all personal data, in text order. */
     public static List<Found> in(String text) {
         String narrow = narrow(text.length() <= READ_AT_MOST ? text : text.substring(0, READ_AT_MOST));
         List<Found> found = new ArrayList<>();
@@ -95,7 +98,7 @@ public final class PersonalData {
         }
     }
 
-    /** Sign by sign, so that every index stays what it was. */
+    /** Converts to half-width one character at a time, so that indexes do not change. */
     private static String narrow(String text) {
         StringBuilder narrow = new StringBuilder(text.length());
         for (int i = 0; i < text.length(); i++) {
@@ -107,10 +110,7 @@ public final class PersonalData {
         return narrow.toString();
     }
 
-    /**
-     * The text without who somebody is: without the names and numbers, and without the clauses in which nothing else was said. If
-     * nothing is left then, it is masked.
-     */
+    /** Removes personal data and the clauses that contain nothing else. Returns the masked text if nothing would remain. */
     public static String without(String text) {
         List<Found> found = in(text);
         String rest = CLAUSE.matcher(text)
@@ -137,12 +137,12 @@ public final class PersonalData {
         return telling ? rest.toString() : "";
     }
 
-    /** What may leave the house: without people, without the numbers of houses and doors. */
+    /** Removes personal data and building and room numbers, so that the text may leave the system. */
     public static String anonymous(String text) {
         return PlainText.withoutAddress(without(text));
     }
 
-    /** The text with stars in place of most of each: 138****5678, 王**. */
+    /** Replaces most characters of each item with asterisks: 138****5678, 王**. */
     public static String masked(String text) {
         StringBuilder masked =
                 new StringBuilder(text.length() <= READ_AT_MOST ? text : text.substring(0, READ_AT_MOST) + "…");

@@ -4,10 +4,10 @@ import java.text.Normalizer;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** What residents write without what differs from hand to hand and tells nothing. */
+/** Normalizes messages by removing irrelevant differences in writing. */
 public final class PlainText {
 
-    /** A larger place written with a letter in its stead, as in published petitions: A市B3县. */
+    /** An anonymised place name, as in published petitions: A市B3县. */
     private static final Pattern ANONYMOUS = Pattern.compile("[A-Za-z][0-9]*(市|县|省|镇|区(?!域))");
 
     private static final Pattern ADDRESS =
@@ -15,9 +15,9 @@ public final class PlainText {
 
     private PlainText() {}
 
-    /** Letters and digits alone, narrow, in lower case. */
+    /** Keeps only letters and digits, in half-width lower case. */
     static String of(String text) {
-        // A start reads 70,000 examples, so patterns run only where they can match.
+        // Start-up reads 70,000 examples, so run a pattern only if it can match.
         String narrow = narrow(text).toLowerCase(Locale.ROOT);
         String named = hasAny(narrow, "市县省镇区") ? ANONYMOUS.matcher(narrow).replaceAll("") : narrow;
         StringBuilder plain = new StringBuilder(named.length());
@@ -31,7 +31,7 @@ public final class PlainText {
         return plain.toString();
     }
 
-    /** The same without the numbers of houses and doors: what is the matter is the same everywhere. */
+    /** Normalizes the text and removes building and room numbers, which do not affect its meaning. */
     static String withoutAddress(String text) {
         String plain = of(text);
         return hasAny(plain, "号栋幢座元") ? ADDRESS.matcher(plain).replaceAll("") : plain;
@@ -46,7 +46,7 @@ public final class PlainText {
         return false;
     }
 
-    /** Full-width signs made narrow. */
+    /** Converts full-width characters to half-width. */
     public static String narrow(String text) {
         return Normalizer.normalize(text, Normalizer.Form.NFKC);
     }

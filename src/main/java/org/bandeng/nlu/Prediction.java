@@ -1,7 +1,7 @@
 package org.bandeng.nlu;
 
 /**
- * What a message probably is.
+ * The predicted class of a message.
  *
  * @param probability from 0 to 1
  */

@@ -9,21 +9,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds several requests in one message: 楼道灯坏了，还有电梯老是抖. Told apart by what their clauses are about; a clause that is
- * about nothing for itself belongs to the one before it. Two clauses about the same thing are one request.
+ * Splits a message into requests by the category of each clause: 楼道灯坏了，还有电梯老是抖. A clause without a category belongs to the
+ * previous one. Clauses of the same category form one request.
  */
 final class RequestSplitter {
 
     private static final Pattern CLAUSE =
             Pattern.compile("[，,。！!？?；;\\n]+|(?=(?:还有|另外|顺便|顺嘴|再就是|再一个|再有|对了|第[二三](?![天次层排回])))|\\s+");
 
-    /** Words that open another request; 一是, 2. and the like. */
+    /** Connectives that introduce another request, such as 一是 or 2. */
     private static final Pattern JOINT = Pattern.compile(
             "^(?:(?=[^也]{1,5}也(?:不(?:亮|通|热|转|动|走|出水|制冷|能用)|没[水电气]|坏|堵|漏|停|掉|裂|烂|松|破|锈))|还有|另外|顺便|顺带|顺嘴(?:提一句)?|再就是|再一个|再有|再说|对了|首先|其次|第[一二三][件个]?|一个是|[一二三]是|[一二三1-3][、.．]|(?:也|又)还?)");
 
     /**
-     * A clause without a joint tells how it is (半夜过车咣咣响), unless it names a place of its own and is plainly about something else. At the
-     * beginning it may just be anger (你们死哪去了).
+     * The probability that a clause without a connective must reach. Such a clause usually adds detail (半夜过车咣咣响), unless it
+     * names its own place. A first clause may only express anger (你们死哪去了).
      */
     private static final double PLAIN = 0.92;
 
@@ -38,10 +38,10 @@ final class RequestSplitter {
 
     private static final double AFTER_A_JOINT = 0.5;
 
-    /** Shorter ones are about nothing. */
+    /** The minimum length of a clause that can be a request. */
     private static final int SHORTEST = 6;
 
-    /** 电梯坏了 is enough where a second request follows. */
+    /** The minimum length of a first clause or of one after a connective: 电梯坏了 is enough. */
     private static final int SHORTEST_JOINED = 4;
 
     private static final int MOST = 3;
@@ -49,13 +49,13 @@ final class RequestSplitter {
     private final CharacterModel characters;
     private final Set<String> requests;
 
-    /** @param requests the categories that are requests of their own */
+    /** @param requests the categories that count as a separate request */
     RequestSplitter(CharacterModel characters, Set<String> requests) {
         this.characters = characters;
         this.requests = requests;
     }
 
-    /** The words of each request; the message itself if it is one. */
+    /** Returns the text of each request, or the whole message if it has only one. */
     List<String> in(String words) {
         Map<String, StringBuilder> byCategory = new LinkedHashMap<>();
         StringBuilder before = new StringBuilder();
@@ -100,7 +100,7 @@ final class RequestSplitter {
                 .toList();
     }
 
-    /** What a clause is about for itself; empty: nothing, or nothing that is clear. */
+    /** Returns the category of a clause, or an empty string if it has no clear one. */
     private String category(String clause, boolean first, boolean afterJoint) {
         Matcher joint = JOINT.matcher(clause);
         boolean found = joint.find();

@@ -3,14 +3,14 @@ package org.bandeng.nlu;
 import java.util.Arrays;
 
 /**
- * The meaning of a sentence as a vector of length one. Each number is kept in one byte, so that tens of thousands of examples need
- * little memory.
+ * The meaning of a sentence as a unit vector. Each component takes one byte, so tens of thousands of examples need little
+ * memory.
  */
 final class SentenceEmbedding {
 
     private final byte[] values;
 
-    /** What a value of one stands for. */
+    /** The scale of the quantised values. */
     private final float unit;
 
     private SentenceEmbedding(byte[] values, float unit) {
@@ -19,9 +19,9 @@ final class SentenceEmbedding {
     }
 
     /**
-     * The vector in the direction of some numbers.
+     * Normalizes and quantises a vector.
      *
-     * @param numbers all zeros: a vector that is similar to none
+     * @param numbers the components; all zeros give a vector that is similar to no other
      */
     static SentenceEmbedding of(float[] numbers) {
         double square = 0;
@@ -38,13 +38,13 @@ final class SentenceEmbedding {
         return new SentenceEmbedding(values, (float) (largest / length / Byte.MAX_VALUE));
     }
 
-    /** How similar the meanings are: 1 the same, about 0 nothing in common. */
+    /** Returns the cosine similarity: 1 for the same meaning, about 0 for unrelated ones. */
     float similarity(SentenceEmbedding other) {
         byte[] a = values;
         byte[] b = other.values;
         int sum = 0;
         int i = 0;
-        // Four at once: this is done thousands of times for one message, and the first compiler does not unroll loops.
+        // Unrolled by hand: this runs thousands of times per message, and the C1 compiler does not unroll loops.
         for (; i + 3 < a.length; i += 4) {
             sum += a[i] * b[i] + a[i + 1] * b[i + 1] + a[i + 2] * b[i + 2] + a[i + 3] * b[i + 3];
         }
@@ -54,7 +54,7 @@ final class SentenceEmbedding {
         return sum * unit * other.unit;
     }
 
-    /** The vector of the first numbers alone. They are the main directions of meaning, and enough for a rough comparison. */
+    /** Truncates to the first dimensions. They carry most of the meaning and suffice for a rough comparison. */
     SentenceEmbedding leading(int count) {
         byte[] first = Arrays.copyOf(values, count);
         int square = 0;

@@ -7,12 +7,12 @@ import java.io.UncheckedIOException;
 import org.springframework.core.io.ClassPathResource;
 
 /**
- * Turns a sentence into a vector: sentences of similar meaning have similar vectors, even in other words. It is linear over characters
- * and pairs of characters, and learned from a neural network (docs/understanding.md); it takes some microseconds.
+ * Computes a sentence embedding in a few microseconds; paraphrases get similar vectors. The model is linear over characters and
+ * character pairs, and is distilled from a neural network (docs/understanding.md).
  */
 final class SentenceEncoder {
 
-    /** Where {@code bin/train} writes it, among the resources. */
+    /** The resource that {@code bin/train} writes. */
     static final String FILE = "understanding/encoder.bin";
 
     private final LinearModel model;
@@ -21,7 +21,7 @@ final class SentenceEncoder {
         this.model = model;
     }
 
-    /** The one that comes with the program. */
+    /** Returns the packaged encoder. */
     static SentenceEncoder shipped() {
         return Shipped.ENCODER;
     }

@@ -1,18 +1,21 @@
 package org.bandeng.nlu;
 
 /**
- * What a text is about, in a form that can be compared.
+ * The lexical and semantic vectors of a text.
  *
- * @param grams its pairs and triples of characters as numbers, ascending
- * @param weights theirs, in the same order: rare ones have more; the squares add up to 1
- * @param meaning a vector of length 1
+ * @param grams its character pairs and triples, encoded as numbers, ascending
+ * @param weights their TF-IDF weights in the same order; the squares sum to 1
+ * @param meaning the embedding, of length 1
  */
 public record TextVector(long[] grams, float[] weights, SentenceEmbedding meaning) {
 
-    /** The words count more than what they mean: names of things and places are what tells two problems of one kind apart. */
+    /**
+     * The weight of lexical similarity. It outweighs meaning because names of things and places distinguish two problems of one
+     * kind.
+     */
     private static final double WORDS = 0.6;
 
-    /** How much alike two texts are: near 0 for strangers, 1 for equals. */
+    /** Returns the similarity: near 0 for unrelated texts, 1 for equal ones. */
     public double similarity(TextVector other) {
         return WORDS * wordedLike(other) + (1 - WORDS) * meansLike(other);
     }

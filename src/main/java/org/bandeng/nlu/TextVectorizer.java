@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /**
- * Makes texts comparable. How rare words are is learned from what residents say in general, not from the texts that are compared:
- * a vector is the same whatever else there is, and what a hundred people complain of does not become common by that.
+ * Converts texts to comparable vectors. Term rarity comes from the general examples, not from the compared texts. A vector
+ * therefore does not depend on other reports, and a hundred similar complaints do not make their terms common.
  */
 public final class TextVectorizer {
 
@@ -19,7 +19,7 @@ public final class TextVectorizer {
 
     private final int sentences;
 
-    /** @param sentences of residents about all sorts of things */
+    /** @param sentences residents' sentences of all categories */
     TextVectorizer(Collection<List<String>> sentences) {
         long[] all = sentences.stream()
                 .flatMap(List::stream)
@@ -59,7 +59,7 @@ public final class TextVectorizer {
         return new TextVector(distinct, weights, SentenceEncoder.shipped().encode(PlainText.withoutAddress(text)));
     }
 
-    /** A stream would box each of half a million numbers at every start. */
+    /** Removes duplicates without a stream, which would box half a million numbers at every start-up. */
     private static long[] distinct(long[] ascending) {
         long[] distinct = new long[ascending.length];
         int count = 0;

@@ -10,21 +10,21 @@ import java.util.TreeMap;
 import org.bandeng.chinese.Sounds;
 
 /**
- * Turns a text into weights of its characters and pairs of characters. Rare ones weigh more (TF-IDF); a weight vector has length one.
+ * Computes unit-length TF-IDF vectors over characters and character pairs.
  *
- * <p>A term is a number: maps of texts would take most of the program's memory.
+ * <p>Terms are encoded as numbers, because maps of strings would take most of the application's memory.
  */
 final class TfIdf {
 
     private static final long PAIR = 1L << 32;
     private static final long TRIPLE = 1L << 48;
 
-    /** 关在里头 and 关在电梯里 share pairs whose characters stand up to so far apart. */
+    /** The maximum distance between the characters of a pair with a gap, so that 关在里头 and 关在电梯里 share terms. */
     private static final int FARTHEST = 3;
 
     private static final long GAP = 1L << 33;
 
-    /** 电梯 written 店题 is still recognised. */
+    /** Marks syllable pairs, which recognise 电梯 even when it is written 店题. */
     private static final long SYLLABLES = 1L << 62;
 
     private static final int SYLLABLE_BITS = 31;
@@ -34,7 +34,7 @@ final class TfIdf {
     /** Ascending. */
     private final long[] terms;
 
-    /** In the order of the terms. */
+    /** The inverse document frequency of each term. */
     private final float[] rarity;
 
     private TfIdf(boolean extended, long[] terms, float[] rarity) {
@@ -44,9 +44,9 @@ final class TfIdf {
     }
 
     /**
-     * The terms that a text has of those that are known.
+     * A sparse vector of a text's known terms.
      *
-     * @param terms their numbers, from 0, ascending
+     * @param terms their indexes, from 0, ascending
      * @param values their weights, in the same order
      */
     record Weights(int[] terms, float[] values) {}
@@ -106,14 +106,14 @@ final class TfIdf {
         return new Weights(Arrays.copyOf(numbers, known), Arrays.copyOf(values, known));
     }
 
-    /** For each term of another vocabulary its number here; negative: it is not known here. */
+    /** Maps each term of another vocabulary to its index here, which is negative if the term is unknown. */
     int[] numbersOf(TfIdf other) {
         return Arrays.stream(other.terms)
                 .mapToInt(term -> Arrays.binarySearch(terms, term))
                 .toArray();
     }
 
-    /** The part of a text's pairs of characters that are known, from 0 to 1. */
+    /** Returns the share of the text's character pairs that are known, from 0 to 1. */
     double known(String text) {
         int known = 0;
         for (int i = 1; i < text.length(); i++) {

@@ -23,17 +23,17 @@ import org.slf4j.LoggerFactory;
 import org.springframework.core.io.ClassPathResource;
 
 /**
- * Character models, each found by the examples that it was trained with. Those for the shipped examples come with the program
- * ({@code bin/train} writes them), so that a start only reads them.
+ * Character models, keyed by their training examples. {@code bin/train} writes the models for the packaged examples, so
+ * start-up only has to read them.
  */
 final class TrainedModels {
 
-    /** The shipped models, among the resources. */
+    /** The resource with the packaged models. */
     static final String FILE = "understanding/models.bin";
 
     private static final Logger LOG = LoggerFactory.getLogger(TrainedModels.class);
 
-    /** Of the file and of what a model is trained from examples; another number makes older files useless. */
+    /** The version of the file format and of the training method. Changing it invalidates older files. */
     private static final int VERSION = 1;
 
     private final Map<UUID, CharacterModel> models;
@@ -67,7 +67,7 @@ final class TrainedModels {
         return models.containsKey(key(examples, extended));
     }
 
-    /** The shipped model of that name, for whose training more is needed than the program has. */
+    /** Returns a packaged model by name. The application lacks what is needed to train such a model. */
     CharacterModel named(String name) {
         return Objects.requireNonNull(models.get(key(name)), name);
     }
@@ -76,7 +76,7 @@ final class TrainedModels {
         return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The model for examples; if it is not here, the one that knows most of the labels is retrained. */
+    /** Returns the model for the examples. If there is none, retrains the model that shares the most labels. */
     CharacterModel get(Map<String, List<String>> examples, boolean extended) {
         CharacterModel known = models.get(key(examples, extended));
         return known != null
@@ -88,9 +88,9 @@ final class TrainedModels {
     }
 
     /**
-     * The same, with a file for what had to be trained, so that the next start reads it.
+     * Returns the model for the examples and caches a newly trained one in a file for the next start-up.
      *
-     * @param file need not exist; holds one model
+     * @param file holds one model; need not exist
      */
     CharacterModel get(Map<String, List<String>> examples, boolean extended, Path file) {
         if (has(examples, extended)) {
@@ -105,7 +105,7 @@ final class TrainedModels {
         return model;
     }
 
-    /** Writes a model of categories for the next start, unless it is a shipped one. */
+    /** Saves a category model for the next start-up, unless it is a packaged one. */
     void keep(Map<String, List<String>> examples, CharacterModel model, Path file) {
         if (!has(examples, false)) {
             keep(Map.of(key(examples, false), model), file);
@@ -144,7 +144,7 @@ final class TrainedModels {
         return new TrainedModels(models);
     }
 
-    /** Writes a whole file or none: another instance may read it at the same time. */
+    /** Writes the file atomically, because another instance may be reading it. */
     static void write(Map<UUID, CharacterModel> models, Path file) throws IOException {
         Path folder = Files.createDirectories(file.toAbsolutePath().getParent());
         Path part = folder.resolve(
@@ -161,7 +161,7 @@ final class TrainedModels {
         Files.move(part, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** Tells training data apart. */
+    /** Hashes the training data. */
     static UUID key(Map<String, List<String>> examples, boolean extended) {
         return UUID.nameUUIDFromBytes(
                 (VERSION + " " + extended + " " + new TreeMap<>(examples)).getBytes(StandardCharsets.UTF_8));

@@ -11,56 +11,56 @@ import org.bandeng.community.Position;
 import org.bandeng.nlu.place.PlaceReading;
 import org.jspecify.annotations.Nullable;
 
-/** Reads residents' words. */
+/** Analyses residents' messages (NLU). */
 public interface Understanding {
 
     /**
-     * Reads one message.
+     * Analyses one message.
      *
-     * @param words as written or spoken
-     * @param directory the places that there are
-     * @param within a place already named, in whose light 2单元 alone makes sense; null: none
-     * @param now when they were said, in the community's zone
+     * @param words the typed or transcribed text
+     * @param directory the known places
+     * @param within a place mentioned earlier, as context for a partial place such as 2单元; may be null
+     * @param now the time of the message in the community's time zone
      */
     Analysis understand(String words, PlaceDirectory directory, @Nullable Place within, LocalDateTime now);
 
-    /** What words are about, whoever says them and wherever: all categories, the most probable first. */
+    /** Classifies the text, ignoring personal data and addresses. Returns all categories, the most probable first. */
     List<Analysis.Guess> categories(String words);
 
-    /** The answer that is asked for; empty if none is, or it is not clear which. */
+    /** Finds the FAQ entry for a question. Returns empty if none matches clearly. */
     Optional<Faq.Entry> answer(String words);
 
     /**
-     * What the resident wants with the words.
+     * Predicts the intent.
      *
-     * @param possible what can be wanted: whoever has reported nothing does not ask how it stands
+     * @param possible the intents that apply; for example, a resident without tickets cannot ask for their status
      */
     Prediction<Intent> intent(String words, Set<Intent> possible);
 
-    /** What somebody who has just reported a danger means by the words. */
+    /** Predicts the intent of a message that follows an emergency report. */
     Prediction<EmergencyReply> emergencyReply(String words);
 
-    /** Compares what residents say. */
+    /** Returns the vectorizer for comparing messages. */
     TextVectorizer vectorizer();
 
     /**
-     * The danger that the words speak of as present.
+     * Detects a current emergency.
      *
-     * @param certainty how probable it must be at least, from 0 to 1; what is improbable never counts
-     * @return its kind; empty: none
+     * @param certainty the minimum probability, from 0 to 1; the detector's own threshold also applies
+     * @return the emergency type, or an empty string
      */
     String alarm(String words, double certainty);
 
-    /** The place that words name, whatever was spoken of before. */
+    /** Finds the place in the text, without conversation context. */
     PlaceReading place(String words, PlaceDirectory directory);
 
-    /** The place at a position that somebody shared; several if it could be any of them, none if nothing is near. */
+    /** Finds the place at a shared position. The result has several places if it is ambiguous, and none if nothing is near. */
     PlaceReading at(Position position, PlaceDirectory directory);
 
     /**
-     * Reads or trains its models, so that nobody's message has to wait for it. Training takes some seconds of one core.
+     * Loads or trains the models in advance, so that no message has to wait. Training takes a few seconds on one core.
      *
-     * @param trained a file that keeps what was trained for the next start
+     * @param trained a file that stores the trained model for the next start-up
      */
     default void prepare(Path trained) {}
 }

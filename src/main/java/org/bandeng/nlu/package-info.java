@@ -1,4 +1,7 @@
-/** What residents mean: the category and the place in their own words. Knows the directory, not tickets or WeChat. */
+/**
+ * Natural language understanding: finds the category and place in a message. Depends on the place directory, but not on tickets
+ * or WeChat.
+ */
 @ApplicationModule(allowedDependencies = {"chinese", "community", "yaml"})
 @NullMarked
 package org.bandeng.nlu;

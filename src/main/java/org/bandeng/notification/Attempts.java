@@ -12,7 +12,7 @@ import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Every try to reach a resident, with what came of it. */
+/** Stores every delivery attempt and its outcome. */
 @Repository
 public class Attempts {
 
@@ -33,14 +33,15 @@ public class Attempts {
     }
 
     /**
-     * One try.
+     * A delivery attempt.
      *
-     * @param outcome a name of {@link Delivery.Outcome} or {@code arrived}; null: under way, or the program stopped in it
+     * @param outcome the name of a {@link Delivery.Outcome}, or {@code arrived}; null if the attempt is running or the
+     *     application stopped during it
      */
     public record Attempt(
             Channel channel, Instant startedAt, @Nullable String outcome, String problem) {}
 
-    /** What was tried for a message of a resident's, in order. */
+    /** Returns the attempts for a resident's message, in order. */
     public Flux<Attempt> of(ResidentId resident, long messageId) {
         return sql.query(Attempt.class, """
                         select a.channel, a.started_at, a.outcome, a.problem
@@ -49,9 +50,9 @@ public class Attempts {
     }
 
     /**
-     * Takes one message of the way's allowance and notes that the try begins, both or neither.
+     * Atomically consumes one message of the route's quota and records the start of an attempt.
      *
-     * @return the try's id; empty if nothing is left of the allowance
+     * @return the attempt's id; empty if the quota is used up
      */
     Mono<Long> begin(PendingMessage message, DeliveryRoute route) {
         return transaction.transactional(messageQuota
@@ -85,13 +86,13 @@ public class Attempts {
     }
 
     /**
-     * The platform reports what became of a message that it had taken.
+     * Applies WeChat's delivery report for a message that it had accepted.
      *
-     * @param problem empty: it arrived
-     * @param refused whether the resident does not want messages with that template
+     * @param problem empty if the message arrived
+     * @param refused whether the resident refuses messages with that template
      */
     public Mono<Void> reported(ResidentId resident, String platformId, String problem, boolean refused) {
-        // The report may come before the answer to the call itself was written down.
+        // The report may arrive before the response to the send call is stored.
         return note(resident, platformId, problem)
                 .switchIfEmpty(Flux.defer(() -> Mono.delay(A_MOMENT).thenMany(note(resident, platformId, problem))))
                 .filter(each -> !problem.isEmpty())

@@ -15,15 +15,16 @@ import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Sends broadcasts. Each transaction writes the messages of one batch of residents and notes the last of them, so a stop of the
- * program sends nothing twice and leaves nobody out. What fails is retried after the others. What is new at night waits for the morning.
+ * Sends broadcasts. Each transaction writes the messages for one batch of residents and records the last of them, so a restart
+ * neither repeats nor skips anybody. A failed broadcast is retried after the others. Broadcasts created at night wait until
+ * morning.
  */
 @Component
 class BroadcastJob {
 
     private static final Logger LOG = LoggerFactory.getLogger(BroadcastJob.class);
 
-    /** Few statements for thousands of residents, and no long transactions. */
+    /** Needs few statements for thousands of residents, yet keeps transactions short. */
     private static final int BATCH_SIZE = 2000;
 
     private final Sql sql;
@@ -48,7 +49,11 @@ class BroadcastJob {
         this.clock = clock;
     }
 
-    /** @param lastId the last resident whose message is written; 0: none yet */
+    /**
+     * A queued broadcast.
+     *
+     * @param lastId the last resident whose message was written; 0 if none yet
+     */
     private record Broadcast(long id, @Nullable Long placeId, List<Long> firstIds, String notification, long lastId) {}
 
     @DueJob
@@ -66,7 +71,7 @@ class BroadcastJob {
                 .doOnError(problem -> LOG.warn("The broadcasts could not be read, trying again", problem))
                 .onErrorComplete();
     }
-    /** Takes the first that is due. Until its batch is written, or a minute has passed, nobody else does. */
+    /** Claims the first due broadcast until its batch is written or a minute has passed. */
     private Mono<Broadcast> claim() {
         return sql.queryFirst(Broadcast.class, """
                 update broadcast set again_at = $1 + interval '1 minute'
@@ -94,7 +99,7 @@ class BroadcastJob {
                 order by id limit $4""", broadcast.lastId, broadcast.firstIds, broadcast.placeId, BATCH_SIZE)
                 .collectList();
     }
-    /** Empty if another instance has written the batch meanwhile, or the broadcast was withdrawn. */
+    /** Records the progress. Returns empty if another instance has written the batch or the broadcast was withdrawn. */
     private Mono<Long> advance(Broadcast broadcast, List<ResidentId> batch) {
         return batch.size() < BATCH_SIZE
                 ? sql.queryFirst(

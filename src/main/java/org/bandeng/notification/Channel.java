@@ -2,9 +2,9 @@ package org.bandeng.notification;
 
 import java.util.Locale;
 
-/** The kinds of road from the account to a resident. */
+/** The channels for sending a message to a resident. */
 public enum Channel {
-    /** The answer to the webhook call; costs nothing, but there is one a call. */
+    /** The response to a webhook call. It uses no quota, but there is only one per call. */
     PASSIVE,
     /** 客服消息, within the windows of {@link MessagingWindow}. */
     SERVICE,

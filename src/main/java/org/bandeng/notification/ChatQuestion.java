@@ -5,14 +5,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A question that a feature asks in the chat. The answer runs a chat command, whether it is tapped or typed.
+ * A question that a feature asks in the chat. A tapped or typed answer runs a chat command.
  *
- * @param command the name of that command
- * @param subject the id of what the question is about
- * @param options none: those of the notice {@code COMMAND-options}, or none at all for free text
- * @param context words that an answer may repeat, such as a title; for free text, what the command gets back as comment
+ * @param command the command's name
+ * @param subject the id of the question's subject
+ * @param options if empty, the options of the notice {@code COMMAND-options} apply; free text has none
+ * @param context text that an answer may repeat, such as a title; for free text, the comment passed to the command
  * @param followUp whether only the next message can answer it
- * @param unclear the words after which it is asked again; null: it is asked for the first time
+ * @param unclear the unclear answer that caused it to be repeated; null the first time
  */
 public record ChatQuestion(
         String command,
@@ -27,7 +27,7 @@ public record ChatQuestion(
     public enum Type {
         SINGLE_CHOICE,
         MULTIPLE_CHOICE,
-        /** A mark from 1 to 5. */
+        /** A rating from 1 to 5. */
         RATING,
         /** The next message. */
         TEXT,
@@ -37,10 +37,10 @@ public record ChatQuestion(
         DICTATION
     }
     /**
-     * An answer to choose.
+     * A selectable answer.
      *
-     * @param value what the command gets
-     * @param wordings the caption, then other words for it
+     * @param value the value passed to the command
+     * @param wordings the caption, followed by synonyms
      */
     public record Option(String value, List<String> wordings) {
         public static Option of(long value, String caption) {
@@ -79,7 +79,7 @@ public record ChatQuestion(
     public boolean continuous() {
         return type == Type.STATEMENTS || type == Type.DICTATION;
     }
-    /** How long typed words may answer it. Taps name their question and have no limit. */
+    /** Returns how long typed answers are accepted. Taps identify their question and have no time limit. */
     public Duration lifetime() {
         if (followUp) {
             return type == Type.TEXT ? Duration.ofMinutes(15) : Duration.ofHours(12);

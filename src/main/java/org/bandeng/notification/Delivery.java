@@ -4,25 +4,25 @@ import java.time.Duration;
 import org.bandeng.community.OpenId;
 import reactor.core.publisher.Mono;
 
-/** The way out to residents; the platform's side implements it. */
+/** The port that sends messages to residents. The WeChat adapter implements it. */
 public interface Delivery {
 
-    /** Tries once, one way. Does not fail: whatever goes wrong is an {@link Resolution}. */
+    /** Makes one attempt on one route. Never fails: errors are returned as an {@link Outcome}. */
     Mono<Outcome> deliver(PendingMessage message, DeliveryRoute route);
 
-    /** Shows the resident that somebody is writing; whether it worked does not matter. */
+    /** Shows the typing indicator to a resident. Failures are ignored. */
     Mono<Void> typing(OpenId openId);
 
-    /** What came of one try. */
+    /** The result of one delivery attempt. */
     sealed interface Outcome {
 
-        /** In a few words, for the staff; empty: all is well. */
+        /** Returns a short error description for staff; empty on success. */
         String problem();
 
         /**
-         * The platform took it.
+         * WeChat accepted the message.
          *
-         * @param platformId its id for it, by which it may report later what became of it; empty: none
+         * @param platformId the id that WeChat uses in delivery reports; empty if there is none
          */
         record Sent(String platformId) implements Outcome {
             @Override
@@ -32,29 +32,29 @@ public interface Delivery {
         }
 
         /**
-         * The platform certainly did not take it, and a later try may do better.
+         * WeChat definitely did not accept the message, and a retry may succeed.
          *
-         * @param after at least so long before the next try
+         * @param after the minimum delay before the retry
          */
         record Retry(String problem, Duration after) implements Outcome {}
 
         /**
-         * This way is out of order for everybody, perhaps for long; another one may do.
+         * The route is down for everybody, possibly for a long time. Another route may work.
          *
-         * @param after at least so long before the next try
+         * @param after the minimum delay before a retry
          */
         record Unavailable(String problem, Duration after) implements Outcome {}
 
-        /** The platform takes nothing for this resident this way. */
+        /** WeChat accepts no messages for this resident on this route. */
         record Closed(String problem, MessageQuota.Closed why) implements Outcome {}
 
-        /** No try this way will ever do better. */
+        /** The message has failed permanently on this route. */
         record Failed(String problem) implements Outcome {}
 
         /**
-         * The platform may or may not have taken it.
+         * WeChat may or may not have accepted the message.
          *
-         * @param repeatable the platform tells the same try from another, so that a second one does no harm
+         * @param repeatable whether WeChat detects duplicates, so that a retry is safe
          */
         record Unconfirmed(String problem, boolean repeatable) implements Outcome {}
     }

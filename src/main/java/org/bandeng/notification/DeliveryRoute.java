@@ -1,12 +1,12 @@
 package org.bandeng.notification;
 
 /**
- * One road to a resident.
+ * The channel and template for sending a message.
  *
- * @param templateId the platform's id of the template; empty where none is needed
+ * @param templateId WeChat's template id; empty if none is needed
  */
 public record DeliveryRoute(Channel channel, String templateId) {
 
-    /** By customer-service message. */
+    /** The route for customer-service messages. */
     public static final DeliveryRoute SERVICE = new DeliveryRoute(Channel.SERVICE, "");
 }

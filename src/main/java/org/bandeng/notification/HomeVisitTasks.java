@@ -8,7 +8,7 @@ import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** The last plan: important messages that WeChat does not let through, for which somebody must knock on the door. */
+/** Stores home visit tasks, the last resort for important messages that WeChat cannot deliver. */
 @Repository
 public class HomeVisitTasks {
 
@@ -20,10 +20,10 @@ public class HomeVisitTasks {
         this.clock = clock;
     }
 
-    /** A message to be told at the door. */
+    /** A message to deliver in person. */
     public record Task(long messageId, String text) {}
 
-    /** Returns what a resident must still be told, oldest first. */
+    /** Returns the open tasks for a resident, oldest first. */
     public Flux<Task> open(ResidentId resident) {
         return sql.query(
                 Task.class,
@@ -31,7 +31,7 @@ public class HomeVisitTasks {
                 resident);
     }
 
-    /** Whom a message that is to be told is for; empty: it is not to be told at the door. */
+    /** Finds the recipient of a message; empty if the message has no open task. */
     public Mono<ResidentId> residentOf(long messageId) {
         return sql.queryFirst(
                 ResidentId.class,
@@ -39,7 +39,7 @@ public class HomeVisitTasks {
                 messageId);
     }
 
-    /** Somebody went and told it; it is not sent any more. */
+    /** Records that staff delivered the message in person, so that it is no longer sent. */
     public Mono<Void> told(long messageId, StaffId staff) {
         return sql.execute("""
                         with done as (
@@ -55,7 +55,7 @@ public class HomeVisitTasks {
                         on conflict (message_id) do update set done_at = null where doorstep_task.staff_id is null""", message.messageId(), message.resident(), clock.instant());
     }
 
-    /** It reached the resident after all. */
+    /** Closes the task because the message was delivered after all. */
     Mono<Void> noLongerNeeded(PendingMessage message) {
         return sql.execute(
                 "update doorstep_task set done_at = $1 where message_id = $2 and done_at is null",

@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Mono;
 
-/** The ledger of what the platform allows towards each resident. */
+/** Tracks how many messages WeChat allows to each resident. */
 @Repository
 public class MessageQuota {
 
-    /** Notes that a resident did something that opens a window; to be formatted with where the values come from. */
+    /** Opens or renews a messaging window. Format it with the SQL that supplies the values. */
     public static final String OPEN_WINDOW = """
             insert into service_window (resident_id, kind, until, remaining) %s
             on conflict (resident_id, kind) do update set
@@ -30,7 +30,7 @@ public class MessageQuota {
         this.clock = clock;
     }
 
-    /** How the resident can be reached now. */
+    /** Returns the resident's current quota. */
     public Mono<QuotaStatus> of(ResidentId resident) {
         return sql.query(Row.class, """
                         select r.followed, w.remaining, w.until, c.template_id, c.remaining as subscriptions, c.refused
@@ -46,7 +46,7 @@ public class MessageQuota {
                 .defaultIfEmpty(new QuotaStatus(false, 0, null, Map.of(), Set.of()));
     }
 
-    /** A row has one template; null: the resident was asked about none. */
+    /** Maps a row with one template. The template is null if the resident has no consent records. */
     private record Row(
             boolean followed,
             int remaining,
@@ -64,7 +64,7 @@ public class MessageQuota {
         }
     }
 
-    /** The resident did something that opens a window. */
+    /** Opens or renews a messaging window after an interaction. */
     Mono<Void> interacted(ResidentId resident, MessagingWindow messagingWindow, Instant at) {
         if (messagingWindow == MessagingWindow.NONE) {
             return Mono.empty();
@@ -77,7 +77,7 @@ public class MessageQuota {
                 messagingWindow.messages());
     }
 
-    /** The resident agreed to one more message with a template, or wants none. */
+    /** Records that the resident accepted one more message with a template, or refused the template. */
     public Mono<Void> consented(ResidentId resident, String templateId, boolean accepted) {
         return sql.execute("""
                         insert into template_consent (resident_id, template_id, remaining, refused)
@@ -87,9 +87,9 @@ public class MessageQuota {
     }
 
     /**
-     * Uses up one message of a way before it is tried: whatever happens then, never more is sent than is allowed.
+     * Consumes one message of a route's quota before the attempt, so that the quota is never exceeded.
      *
-     * @return false if nothing is left
+     * @return false if the quota is used up
      */
     Mono<Boolean> take(ResidentId resident, DeliveryRoute route) {
         return switch (route.channel()) {
@@ -107,7 +107,7 @@ public class MessageQuota {
         };
     }
 
-    /** The platform certainly did not take the message, so it did not count. */
+    /** Refunds the quota of a message that WeChat definitely did not accept. */
     Mono<Boolean> giveBack(ResidentId resident, DeliveryRoute route) {
         return switch (route.channel()) {
             case SERVICE ->
@@ -126,7 +126,7 @@ public class MessageQuota {
         };
     }
 
-    /** The platform says that nothing goes this way; it knows better than the ledger. */
+    /** Corrects the stored quota after WeChat has reported a route as closed. */
     Mono<Boolean> closed(ResidentId resident, DeliveryRoute route, Closed why) {
         return switch (why) {
             case UNFOLLOWED -> change("update resident set followed = false where id = $1", resident);
@@ -150,15 +150,15 @@ public class MessageQuota {
         return sql.update(statement, parameters).map(rows -> rows > 0);
     }
 
-    /** Why nothing goes a way to a resident. */
+    /** The reason why a route to a resident is closed. */
     public enum Closed {
-        /** They do not follow the account. */
+        /** The resident does not follow the account. */
         UNFOLLOWED,
-        /** The time since their last interaction is over. */
+        /** The messaging window has expired. */
         WINDOW,
-        /** The count is used up. */
+        /** The quota is used up. */
         USED_UP,
-        /** They do not want it. */
+        /** The resident refuses these messages. */
         REFUSED
     }
 }

@@ -3,15 +3,15 @@ package org.bandeng.notification;
 import java.time.Duration;
 
 /**
- * What a resident did, by how many customer-service messages it allows and for how long ("客服消息下发条数限制", WeChat docs,
- * since June 2023). Counts do not add up: each interaction sets them anew.
+ * The number of customer-service messages that an interaction allows, and for how long ("客服消息下发条数限制", WeChat docs, since June
+ * 2023). Quotas do not accumulate: each interaction resets them.
  */
 public enum MessagingWindow {
-    /** Wrote, spoke, sent a picture or a place. */
+    /** The resident sent text, voice, a picture or a position. */
     MESSAGE(5, Duration.ofHours(48)),
-    /** Tapped a menu that answers, followed, or scanned a code. */
+    /** The resident tapped a menu entry that triggers a reply, subscribed or scanned a QR code. */
     TAP(3, Duration.ofMinutes(1)),
-    /** Something that allows nothing. */
+    /** The event opens no window. */
     NONE(0, Duration.ZERO);
 
     private final int messages;
@@ -30,7 +30,7 @@ public enum MessagingWindow {
         return window;
     }
 
-    /** As it stands in the database. */
+    /** Returns the name used in the database. */
     public String stored() {
         return name().toLowerCase(java.util.Locale.ROOT);
     }

@@ -7,9 +7,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A text of {@code dialogs/notices*.yaml} with the values of its blanks: a reply, or a notification.
+ * A reply or notification: a text from {@code dialogs/notices*.yaml} with its placeholder values.
  *
- * @param question what it asks; null: nothing
+ * @param question the question that it asks; null if there is none
  * @param reserve how many of WeChat's five messages must remain for more urgent notices
  * @param confidential whether the inbox hides it
  */
@@ -19,7 +19,7 @@ public record Notice(
     public static Notice of(String name) {
         return new Notice(name, Map.of(), null, 1, false);
     }
-    /** Fills a blank. A collection gives one line per element. */
+    /** Fills a placeholder. A collection gives one line per element. */
     public Notice with(String blank, Object value) {
         Map<String, String> more = new HashMap<>(facts);
         more.put(
@@ -33,7 +33,7 @@ public record Notice(
     public Notice asking(ChatQuestion asked) {
         return new Notice(name, facts, asked, reserve, confidential);
     }
-    /** The same; it may use the last message that WeChat allows. */
+    /** Returns a copy that may use the last message of the quota. */
     public Notice urgent() {
         return new Notice(name, facts, question, 0, confidential);
     }

@@ -2,9 +2,9 @@ package org.bandeng.notification;
 
 import java.util.List;
 
-/** The templates that the account may use; the platform's side knows them. */
+/** The port for the account's message templates. The WeChat adapter implements it. */
 public interface NoticeTemplates {
 
-    /** The ways beside the customer-service message that can carry a notice, best first. */
+    /** Returns the routes for a notice other than the customer-service message, best first. */
     List<DeliveryRoute> waysFor(String notice);
 }

@@ -3,7 +3,7 @@ package org.bandeng.notification;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** A {@link Notice} in the words that are sent. */
+/** A {@link Notice} with its rendered text. */
 public record Notification(Notice notice, String text) {
 
     /** The answers to tap: caption by id, in the order shown. */

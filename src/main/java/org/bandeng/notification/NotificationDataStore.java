@@ -6,7 +6,7 @@ import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Mono;
 
-/** Erases what is known of deliveries. It runs first, because its rows refer to messages. */
+/** Erases delivery records. It runs first, because its rows refer to messages. */
 @Repository
 @Order(0)
 class NotificationDataStore implements PersonalDataStore {

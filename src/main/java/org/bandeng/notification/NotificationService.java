@@ -17,7 +17,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Notifies one resident, or everybody who lives at a place. Call it in the transaction of what it tells. */
+/** Notifies individual residents or everybody who lives at a place. Call it in the transaction of the change that it announces. */
 @Service
 public class NotificationService {
 
@@ -63,7 +63,7 @@ public class NotificationService {
                         .isEmpty())
                 .defaultIfEmpty(false);
     }
-    /** Whether a template takes the notice to a colleague who has not written for 48 hours. */
+    /** Returns whether a template can deliver the notice to a colleague who has not written for 48 hours. */
     public Mono<Boolean> alwaysReaches(StaffId colleague, String notice) {
         return weChatOf(colleague)
                 .flatMap(quota::of)
@@ -78,10 +78,10 @@ public class NotificationService {
                 .mapNotNull(StaffMember::weChat);
     }
     /**
-     * Notifies everybody who lives at a place, by day and in batches.
+     * Notifies everybody who lives at a place, in batches during the day.
      *
-     * @param place null: the whole community
-     * @param first are notified before the others, wherever they live
+     * @param place null for the whole community
+     * @param first the residents to notify first, wherever they live
      */
     public Mono<Void> broadcast(@Nullable PlaceId place, List<ResidentId> first, Notice notice) {
         return sql.execute(
@@ -90,7 +90,7 @@ public class NotificationService {
                 first,
                 json.writeValueAsString(render(notice)));
     }
-    /** Takes back a question from those who have not received it yet. */
+    /** Withdraws a question from residents who have not received it yet. */
     public Mono<Void> withdraw(String command, long subject) {
         return sql.execute("""
                 with unsent as (delete from broadcast where notification #> '{notice,question}' @> $1::jsonb),
@@ -105,11 +105,11 @@ public class NotificationService {
                     where starts_with(notice, $1) and facts ->> 'number' = any($2) returning id)
                 delete from delivery where status in ('pending', 'held') and message_id in (select id from erased)""", prefix, numbers);
     }
-    /** Returns the words of a notice. */
+    /** Returns the rendered text of a notice. */
     public String text(Notice notice) {
         return render(notice).text();
     }
-    /** Puts a notice into words. The blank {@code options} lists the numbered options of its question. */
+    /** Renders a notice. The placeholder {@code options} lists the numbered options of its question. */
     public Notification render(Notice notice) {
         ChatQuestion question = notice.question();
         Notice complete = notice;
@@ -153,7 +153,7 @@ public class NotificationService {
                 words);
     }
 
-    /** Erases what staff and volunteers were told of a resident's ticket. */
+    /** Erases the notifications to staff and volunteers about a resident's ticket. */
     public Mono<Void> eraseCopies(long ticketId, long ticketNumber) {
         return sql.execute("""
                 update message set content = '', facts = '{}'

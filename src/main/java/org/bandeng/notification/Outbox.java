@@ -23,20 +23,20 @@ import reactor.core.publisher.Sinks;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The messages that are to reach residents, with what became of each. */
+/** Stores outgoing messages and their delivery status. */
 @Repository
 public class Outbox {
 
     private static final TypeReference<Map<String, String>> FACTS = new TypeReference<>() {};
 
-    /** Which deliveries wait for a way to the resident. */
+    /** The SQL condition for deliveries that wait for an open route. */
     public static final String HELD =
             "(status = 'held' or status = 'pending' and channel is not null and template_id is null)";
 
     /**
-     * Writes the bot's answers to webhook calls that are being handled, to be formatted with where they come from: rows with
-     * {@code resident}, {@code message} that is answered, {@code reply}, {@code kind}, {@code choices} and {@code at}. If such a call turns
-     * out to be over, the message goes by {@link #pushNow}.
+     * Inserts the bot's replies to running webhook calls. Format it with a source of rows that have {@code resident}, {@code
+     * message} (the one answered), {@code reply}, {@code kind}, {@code choices} and {@code at}. If the call has timed out,
+     * {@link #pushNow} sends the reply.
      */
     public static final String PASSIVE_REPLIES = """
             replied as (
@@ -60,9 +60,9 @@ public class Outbox {
     }
 
     /**
-     * Writes a message into the transcript and the outbox; call it in the transaction of what it tells.
+     * Adds a message to the transcript and the outbox. Call it in the transaction of the change that it announces.
      *
-     * @return the message's id; empty if the resident was forgotten meanwhile
+     * @return the message's id; empty if the resident has been erased
      */
     public Mono<Long> put(OutgoingMessage message) {
         OutgoingMessage.Options options = message.options();
@@ -102,8 +102,8 @@ public class Outbox {
     }
 
     /**
-     * Writes a notification for each of the residents who can be written to, in one statement; call it in the transaction of what
-     * it tells.
+     * Adds a notification for each resident who has WeChat, in one statement. Call it in the transaction of the change that it
+     * announces.
      */
     Mono<Void> putAll(List<ResidentId> residents, Notification notification) {
         Notice notice = notification.notice();
@@ -142,9 +142,9 @@ public class Outbox {
     }
 
     /**
-     * Takes a message out to be the answer of a webhook call.
+     * Claims a message as the response to a webhook call.
      *
-     * @return true if it may be the answer: it was not pushed, and if it was an answer before, that call was repeated
+     * @return true if it has not been pushed; a repeated call may claim it again
      */
     public Mono<Boolean> takeAsPassiveReply(long messageId) {
         return passiveReplies.add(messageId).defaultIfEmpty(false);
@@ -158,7 +158,7 @@ public class Outbox {
                 .collectMap(id -> id, id -> true);
     }
 
-    /** The webhook call is over without the message that was to be its answer: it is pushed now. */
+    /** Pushes a reply whose webhook call has timed out. */
     public Mono<Void> pushNow(long messageId) {
         return sql.update("""
                         update delivery set status = 'pending', channel = null, sent_at = null, due_at = $1
@@ -167,12 +167,12 @@ public class Outbox {
                 .flatMap(rows -> wakeRelay());
     }
 
-    /** A way to the resident has opened, so whatever was held for them may go. */
+    /** Releases a resident's held messages after a route has opened. */
     public Mono<Void> releaseHeld(ResidentId resident) {
         return makePending("resident_id = :id and " + HELD, resident.value());
     }
 
-    /** Staff decided to send a resident's message again that failed or may not have arrived. */
+    /** Resends a failed, unconfirmed or held message at the request of staff. */
     public Mono<Void> sendAgain(ResidentId resident, long messageId) {
         return makePending(
                 "message_id = :id and resident_id = %d and status in ('failed', 'unconfirmed', 'held')"
@@ -180,7 +180,7 @@ public class Outbox {
                 messageId);
     }
 
-    /** What was out of order works again: whatever waits for its next try has waited long enough. */
+    /** Makes all scheduled retries due now, after an outage has ended. */
     public Mono<Void> tryNow() {
         return sql.execute(
                         "update delivery set due_at = $1 where status = 'pending' and channel is not null",
@@ -197,7 +197,7 @@ public class Outbox {
                 .flatMap(rows -> wakeRelay());
     }
 
-    /** Once the relay can see it: after the transaction, if there is one. */
+    /** Wakes the relay after the commit, or at once if there is no transaction. */
     private Mono<Void> wakeRelay() {
         return TransactionSynchronizationManager.forCurrentTransaction()
                 .doOnNext(transaction -> transaction.registerSynchronization(new TransactionSynchronization() {
@@ -214,14 +214,14 @@ public class Outbox {
         wakeUps.emitNext(true, Sinks.EmitFailureHandler.busyLooping(Duration.ofSeconds(1)));
     }
 
-    // For the relay.
+    // The following methods are used by the relay.
 
-    /** Emits when there is something to send that this instance put in; to be subscribed to once. */
+    /** Emits when this instance has added a message to send. Allows only one subscriber. */
     Flux<Boolean> wakeUps() {
         return wakeUps.asFlux();
     }
 
-    /** Takes what is due, at most one message a resident so that the order is kept, and marks it as being sent. */
+    /** Claims due messages and marks them as sending. Takes at most one per resident to preserve their order. */
     Flux<PendingMessage> claim(int limit, Duration lease) {
         Instant now = Instant.now(clock);
         return sql.query(Row.class, """
@@ -273,11 +273,11 @@ public class Outbox {
     }
 
     /**
-     * Deals with messages whose sender died in the act. They may have arrived: the platform tells repeats of a template message
-     * from new ones for a while, so that one is tried again; any other waits for the staff to decide.
+     * Recovers messages whose instance died while sending; they may have arrived. Template messages are retried while WeChat
+     * still detects duplicates. Staff decide about all others.
      *
-     * @param repeatable for how long the platform tells them apart
-     * @return how many wait for the staff
+     * @param repeatable how long WeChat detects duplicates
+     * @return the number of messages left to staff
      */
     Mono<Long> giveUpLapsed(Duration repeatable) {
         Instant now = Instant.now(clock);
@@ -298,7 +298,7 @@ public class Outbox {
                                 select count(*) from gone""", now, now.minus(repeatable)));
     }
 
-    /** Notes which way a message is about to go. */
+    /** Records the route that a message is about to use. */
     Mono<Void> goes(long messageId, DeliveryRoute route) {
         String repeatable = route.channel() == Channel.TEMPLATE ? route.templateId() : null;
         return sql.execute("""
@@ -308,9 +308,9 @@ public class Outbox {
     }
 
     /**
-     * Writes down where a message stands after a try.
+     * Stores a message's status after an attempt.
      *
-     * @param templateId the template whose try may be repeated; empty: what was tried was certainly not taken
+     * @param templateId the template to retry with; empty if the attempt was definitely not accepted
      */
     Mono<Void> record(PendingMessage pendingMessage, String status, String problem, Duration wait, String templateId) {
         Instant now = Instant.now(clock);
@@ -330,7 +330,7 @@ public class Outbox {
                         .with("id", pendingMessage.messageId()));
     }
 
-    /** The platform reports that a message which it had taken did not arrive after all. */
+    /** Holds a message that WeChat accepted but then reported as undelivered. */
     Mono<Void> didNotArrive(long messageId, String problem) {
         return sql.execute("""
                         update delivery set status = 'held', problem = $1

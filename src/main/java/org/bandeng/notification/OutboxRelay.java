@@ -18,22 +18,25 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
-/** Sends what is due, as often as needed and no oftener; any number of instances may do so side by side. */
+/** Sends due messages from the outbox and retries them only when needed. Any number of instances may run it concurrently. */
 @Component
 public class OutboxRelay implements SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(OutboxRelay.class);
 
-    /** Longer than the slowest send: a picture to upload, each call with its one repeat after a token refresh. */
+    /** Longer than the slowest send, which uploads a picture and retries each call once after a token refresh. */
     private static final Duration LEASE = Duration.ofMinutes(4);
 
     private static final Duration POLL_WHILE_STOPPING = Duration.ofMillis(20);
     private static final int AT_ONCE = 8;
 
-    /** About an hour and a half of tries; what is important is then told at the door, too. */
+    /** About an hour and a half of retries. After that, an important message also gets a home visit task. */
     private static final int TRIES_BEFORE_THE_DOOR = 16;
 
-    /** WeChat drops a repeat of a template message for 10 minutes ("模板消息 client_msg_id", WeChat docs); tries end well before. */
+    /**
+     * WeChat drops duplicate template messages for 10 minutes ("模板消息 client_msg_id", WeChat docs). Retries end well before
+     * that.
+     */
     private static final int REPEATS = 6;
 
     private static final Duration REPEATABLE = Duration.ofMinutes(8);
@@ -75,8 +78,8 @@ public class OutboxRelay implements SmartLifecycle {
     }
 
     /**
-     * Tells a resident something of which nothing can be written down, once and as well as it goes: the last resort, so that
-     * they do not wait for an answer that will never come.
+     * Makes one best-effort attempt to send a text that cannot be stored. This last resort keeps the resident from waiting for
+     * a reply that never comes.
      */
     public Mono<Void> tellUnrecorded(OpenId resident, String text) {
         return delivery.deliver(PendingMessage.unrecorded(resident, text), DeliveryRoute.SERVICE)
@@ -84,20 +87,20 @@ public class OutboxRelay implements SmartLifecycle {
                 .then();
     }
 
-    /** Whether WeChat allows a notification of that name to somebody now. Its delivery can still fail. */
+    /** Returns whether WeChat currently allows the named notification to a recipient. Its delivery can still fail. */
     public Mono<Boolean> canReach(ResidentId recipient, String notice) {
         return messageQuota.of(recipient).map(quota -> !quota.open(templates.waysFor(notice))
                 .isEmpty());
     }
 
-    /** Shows a resident whose answer takes long that somebody is writing. */
+    /** Shows the typing indicator to a resident whose reply is delayed. */
     public Mono<Void> typing(OpenId resident) {
         return delivery.typing(resident);
     }
 
     @Override
     public void start() {
-        // For messages of other instances and for those whose time has come.
+        // Poll for messages from other instances and for delayed messages that are now due.
         Flux<Boolean> ticks = Flux.interval(interval).onBackpressureDrop().map(tick -> true);
         running.set(Flux.merge(ticks, outbox.wakeUps())
                 .takeUntilOther(stopping.asMono())
@@ -112,14 +115,14 @@ public class OutboxRelay implements SmartLifecycle {
         return Mono.delay(interval).then();
     }
 
-    /** Sends all that is due, some at a time. */
+    /** Sends all due messages in batches. */
     Mono<Void> drain() {
-        // Not by calling itself: under steady load there is always more, and each call would keep the one before in
+        // Avoid recursion: under steady load there is always more to send, and each call would keep the previous one in
         // memory.
         return Mono.defer(this::sendSome).repeat().takeUntil(sent -> sent == 0).then();
     }
 
-    /** @return how many there were */
+    /** Sends one batch and returns the number of processed messages. */
     private Mono<Long> sendSome() {
         return outbox.giveUpLapsed(REPEATABLE)
                 .doOnNext(lapsed -> {
@@ -133,7 +136,7 @@ public class OutboxRelay implements SmartLifecycle {
                 .count();
     }
 
-    /** What goes wrong with one does not break the others off in the middle. */
+    /** Sends one message and logs errors, so that they do not cancel the rest of the batch. */
     private Mono<Long> sendAlone(PendingMessage message) {
         return send(message).onErrorResume(problem -> {
             LOG.warn("Message {} could not be written down while it was sent", message.messageId(), problem);
@@ -150,9 +153,9 @@ public class OutboxRelay implements SmartLifecycle {
     }
 
     /**
-     * How a message stands after all that could be tried now.
+     * A message's status after all currently possible attempts.
      *
-     * @param templateId the template whose try may be repeated; empty: nothing was taken for certain
+     * @param templateId the template to retry with; empty if there is no unconfirmed attempt to repeat
      */
     private record Standing(String status, String problem, Duration after, String templateId) {
         static Standing of(String status, String problem) {
@@ -162,7 +165,7 @@ public class OutboxRelay implements SmartLifecycle {
 
     private record Open(List<DeliveryRoute> ways, Standing otherwise) {}
 
-    /** The ways that are open for a message; after a try that may have been taken, only that one. */
+    /** Returns the open routes for a message. After an unconfirmed attempt, returns only that attempt's route. */
     private Mono<Open> ways(PendingMessage message) {
         if (!message.templateId().isEmpty()) {
             DeliveryRoute again = new DeliveryRoute(Channel.TEMPLATE, message.templateId());
@@ -248,7 +251,7 @@ public class OutboxRelay implements SmartLifecycle {
                 end.status.equals("sent") ? homeVisitTasks.noLongerNeeded(message) : homeVisitTasks.needed(message));
     }
 
-    /** Lets the messages on their way arrive first. */
+    /** Stops after the messages in flight have been sent. */
     @Override
     public void stop(Runnable callback) {
         stopping.tryEmitEmpty();

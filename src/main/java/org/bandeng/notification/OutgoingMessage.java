@@ -8,13 +8,13 @@ import org.bandeng.community.StaffId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something to tell a resident.
+ * A message to a resident.
  *
- * @param author who speaks
- * @param staff the member of the staff, when one speaks
- * @param text the words; empty for a picture
- * @param options what else there is to it
- * @param delay how long the webhook may still take it along as its answer before it is pushed
+ * @param author the kind of sender
+ * @param staff the sending staff member, if any
+ * @param text empty for a picture
+ * @param options the optional attributes
+ * @param delay how long the webhook may claim it as a passive reply before it is pushed
  * @param reserve how many customer-service messages it must leave for more urgent ones
  */
 public record OutgoingMessage(
@@ -26,12 +26,12 @@ public record OutgoingMessage(
         Duration delay,
         int reserve) {
 
-    /** The same; it leaves the last message that WeChat allows for an alarm. */
+    /** Returns a copy that leaves the last message of the quota for an emergency. */
     public OutgoingMessage keepingReserve() {
         return new OutgoingMessage(resident, author, staff, text, options, delay, 1);
     }
 
-    /** Who speaks to the resident. */
+    /** The kind of sender. */
     public enum Author {
         BOT,
         STAFF,
@@ -39,17 +39,17 @@ public record OutgoingMessage(
     }
 
     /**
-     * What a message may have beside its words.
+     * The optional attributes of a message.
      *
-     * @param notice what it tells, a name of the notices; empty: an answer of the bot
-     * @param facts what a template message may speak of
-     * @param choices answers to tap, caption by id, in the order shown
-     * @param media our id of the picture that it is
-     * @param ticketId the ticket that it is about
-     * @param eventId the ticket event that it tells of; one event is told once
+     * @param notice the notice's name; empty for a bot reply
+     * @param facts the values available to a template message
+     * @param choices the captions of tappable answers by id, in display order
+     * @param media our id of the picture to send
+     * @param ticketId the related ticket
+     * @param eventId the ticket event that it announces; each event is announced once
      * @param replyTo the inbound message that it answers
-     * @param important whether somebody must go there if it cannot be delivered
-     * @param aiMade whether a machine wrote the words
+     * @param important whether a home visit is needed if it cannot be delivered
+     * @param aiMade whether the text is AI-generated
      */
     public record Options(
             String notice,
@@ -62,15 +62,15 @@ public record OutgoingMessage(
             boolean important,
             boolean aiMade) {
 
-        /** Just the words. */
+        /** Plain text without attributes. */
         static final Options NONE = new Options("", Map.of(), Map.of(), null, null, null, null, false, false);
     }
 
     /**
-     * What the bot says.
+     * Creates a bot reply.
      *
-     * @param choices answers to tap where the channel has them, caption by id
-     * @param replyTo the inbound message that it answers; 0: none
+     * @param choices the captions of tappable answers by id, for channels that support them
+     * @param replyTo the inbound message that it answers; 0 if there is none
      */
     public static OutgoingMessage reply(
             ResidentId resident, String text, Map<String, String> choices, long replyTo, Duration delay) {
@@ -80,9 +80,9 @@ public record OutgoingMessage(
     }
 
     /**
-     * What a ticket's event means for the resident.
+     * Creates a notification about a ticket event.
      *
-     * @param important whether somebody must go there, or ring up, if it cannot be delivered
+     * @param important whether staff must visit or phone if it cannot be delivered
      */
     public static OutgoingMessage ofEvent(
             ResidentId resident,
@@ -97,19 +97,19 @@ public record OutgoingMessage(
         return new OutgoingMessage(resident, Author.SYSTEM, null, text, options, Duration.ZERO, 0);
     }
 
-    /** A picture that belongs to what a ticket's event means for somebody. */
+    /** Creates a picture message that accompanies the notification about a ticket event. */
     public static OutgoingMessage pictureOfEvent(
             ResidentId resident, String notice, long picture, long ticketId, long eventId) {
         Options options = new Options(notice, Map.of(), Map.of(), picture, ticketId, eventId, null, false, false);
         return new OutgoingMessage(resident, Author.SYSTEM, null, "", options, Duration.ZERO, 0);
     }
 
-    /** What a member of the staff writes or shows. */
+    /** Creates a text or picture message from a staff member. */
     public static OutgoingMessage fromStaff(ResidentId resident, StaffId staff, String text, Options options) {
         return new OutgoingMessage(resident, Author.STAFF, staff, text, options, Duration.ZERO, 0);
     }
 
-    /** What the program tells by itself. */
+    /** Creates a system notification. */
     public static OutgoingMessage ofSystem(ResidentId resident, String notice, String text) {
         Options options = new Options(notice, Map.of(), Map.of(), null, null, null, null, false, false);
         return new OutgoingMessage(resident, Author.SYSTEM, null, text, options, Duration.ZERO, 0);
@@ -126,7 +126,7 @@ public record OutgoingMessage(
         return stored(options.choices());
     }
 
-    /** How answers to tap stand in the database; null: none. */
+    /** Serializes tappable answers for the database. Returns null if there are none. */
     public static @Nullable String stored(Map<String, String> choices) {
         List<String> lines = choices.entrySet().stream()
                 .map(each -> each.getKey() + "\t" + each.getValue())

@@ -7,15 +7,15 @@ import org.bandeng.community.ResidentId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message on its way out.
+ * A message that is being sent.
  *
- * @param notice what it tells, a name of the notices; empty: an answer of the bot
- * @param facts what a template may speak of
- * @param media our id of the picture that it is; null: it is words
- * @param aiMade whether a machine wrote the words, which the platform wants to be marked
- * @param important whether somebody must go there if it cannot be delivered
- * @param templateId a try with this template may have been taken, so only that may be repeated; empty: any way
- * @param attempt from 1
+ * @param notice the notice's name; empty for a bot reply
+ * @param facts the values available to a template
+ * @param media our id of the picture to send; null for text
+ * @param aiMade whether the text is AI-generated, which WeChat requires to be marked
+ * @param important whether a home visit is needed if it cannot be delivered
+ * @param templateId the template of an unconfirmed attempt, which a retry must reuse; empty if any route is allowed
+ * @param attempt the attempt number, starting at 1
  * @param reserve how many customer-service messages it must leave for more urgent ones
  */
 public record PendingMessage(
@@ -33,7 +33,7 @@ public record PendingMessage(
         int attempt,
         int reserve) {
 
-    /** Words that are in no outbox. */
+    /** Creates a text message that is not stored in the outbox. */
     static PendingMessage unrecorded(OpenId openId, String text) {
         return new PendingMessage(
                 0, new ResidentId(0), openId, "", Map.of(), text, Map.of(), null, false, false, "", 1, 0);

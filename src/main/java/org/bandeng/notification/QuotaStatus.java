@@ -10,13 +10,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a resident can be reached at one moment.
+ * A snapshot of a resident's message quota.
  *
- * @param followed whether they follow the account at all
- * @param serviceLeft customer-service messages that are still allowed; 0: none
- * @param serviceUntil until when; null: not at all
- * @param subscriptions what is left of subscriptions, by template
- * @param refused the templates that the resident takes nothing with
+ * @param followed whether the resident follows the account
+ * @param serviceLeft the number of remaining customer-service messages
+ * @param serviceUntil the end of the messaging window; null if none is open
+ * @param subscriptions the remaining subscription messages, by template
+ * @param refused the templates that the resident has refused
  */
 public record QuotaStatus(
         boolean followed,
@@ -30,7 +30,7 @@ public record QuotaStatus(
         refused = Set.copyOf(refused);
     }
 
-    /** The same with the templates of another status, too. */
+    /** Returns a copy that also has the templates of another status. */
     QuotaStatus and(QuotaStatus other) {
         Map<String, Integer> left = new HashMap<>(subscriptions);
         left.putAll(other.subscriptions);
@@ -39,21 +39,21 @@ public record QuotaStatus(
         return new QuotaStatus(followed, serviceLeft, serviceUntil, left, none);
     }
 
-    /** Whether a free text arrives now. */
+    /** Returns whether free text can be sent now. */
     public boolean takesText() {
         return followed && serviceLeft > 0;
     }
 
     /**
-     * The open ways for a notice, best first.
+     * Returns the open routes for a notice, best first.
      *
-     * @param declared the ways that its templates offer
+     * @param declared the routes of its templates
      */
     public List<DeliveryRoute> open(List<DeliveryRoute> declared) {
         return open(declared, 0);
     }
 
-    /** The same for a notice that must leave some customer-service messages unused. */
+    /** Returns the open routes for a notice that must leave some customer-service messages unused. */
     List<DeliveryRoute> open(List<DeliveryRoute> declared, int reserve) {
         if (!followed) {
             return List.of();
@@ -71,7 +71,7 @@ public record QuotaStatus(
                 && (route.channel() == Channel.TEMPLATE || subscriptions.getOrDefault(route.templateId(), 0) > 0);
     }
 
-    /** Why nothing is open, in a few words for the staff. */
+    /** Returns a short explanation for staff of why no route is open. */
     String whyClosed() {
         if (!followed) {
             return "the resident does not follow the account";

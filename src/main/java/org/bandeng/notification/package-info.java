@@ -1,4 +1,7 @@
-/** What must reach a resident: written in the transaction of what it tells, sent in order, never twice, never dropped in silence. */
+/**
+ * Delivers messages to residents. They are stored in the transaction of the change that they announce. They are sent in order,
+ * never twice, and never dropped silently.
+ */
 @ApplicationModule(allowedDependencies = {"community", "data", "dialog", "live"})
 @NullMarked
 package org.bandeng.notification;

@@ -12,11 +12,11 @@ import org.springframework.http.ResponseEntity;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * An answer in both formats: XML, and JSON mapped from it by the Spark convention, as GeoReport v2 ("Format Support") wants it.
+ * A response that renders as XML, or as JSON following the Spark convention, as GeoReport v2 ("Format Support") requires.
  *
  * @param root the outer element
  * @param item the element of each row
- * @param rows each by the names of its elements, in their order; null stands for an empty one
+ * @param rows ordered maps from element name to value; null gives an empty element
  */
 record Answer(HttpStatus status, String root, String item, List<Map<String, @Nullable Object>> rows) {
 
@@ -27,7 +27,7 @@ record Answer(HttpStatus status, String root, String item, List<Map<String, @Nul
         return new Answer(HttpStatus.OK, root, item, rows);
     }
 
-    /** What went wrong, by its HTTP status and in words. */
+    /** Creates an error response with an HTTP status and a description. */
     static Answer error(HttpStatus status, String description) {
         return new Answer(
                 status, "errors", "error", List.of(Map.of("code", status.value(), "description", description)));
@@ -63,12 +63,12 @@ record Answer(HttpStatus status, String root, String item, List<Map<String, @Nul
         }
     }
 
-    /** Without the control characters that XML 1.0 has no way to write. */
+    /** Removes the control characters that XML 1.0 cannot represent. */
     private static String allowed(String text) {
         return text.replaceAll("[\\x00-\\x08\\x0B\\x0C\\x0E-\\x1F\\uFFFE\\uFFFF]", "");
     }
 
-    /** The formats, as they end an address. */
+    /** The response formats, selected by the URL suffix. */
     enum Format {
         XML("text/xml; charset=utf-8"),
         JSON("application/json; charset=utf-8");

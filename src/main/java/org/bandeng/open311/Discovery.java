@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Where the service is and what it speaks ("Service Discovery" of Open311), flat, as its one endpoint. */
+/** Builds the Open311 "Service Discovery" response, flattened to the single endpoint. */
 final class Discovery {
 
     private Discovery() {}

@@ -36,7 +36,7 @@ import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** The methods of GeoReport v2. There is one jurisdiction, so {@code jurisdiction_id} is taken and not looked at. */
+/** The GeoReport v2 endpoints. There is only one jurisdiction, so {@code jurisdiction_id} is ignored. */
 @RestController
 class Open311Controller {
 
@@ -70,7 +70,7 @@ class Open311Controller {
         this.clock = clock;
     }
 
-    /** Something is wrong with a request: its status of the specification's error table, and what. */
+    /** Rejects a request with a description and a status from the specification's error table. */
     static final class Refused extends RuntimeException {
         private final HttpStatus status;
 
@@ -90,7 +90,7 @@ class Open311Controller {
                         data.services().stream().map(data::row).toList())));
     }
 
-    /** No service needs more than the specification's own fields. */
+    /** Always returns 404, because no service has fields beyond the standard ones. */
     @GetMapping("/open311/v2/services/{code}.{format}")
     Mono<ResponseEntity<String>> definition(@PathVariable String code, @PathVariable String format) {
         return answered(format, () -> {
@@ -173,7 +173,7 @@ class Open311Controller {
             return Optional.empty();
         }
         try {
-            // A plus sign that was not encoded arrives as a blank.
+            // An unencoded plus sign arrives as a space.
             return Optional.of(
                     OffsetDateTime.parse(text.strip().replace(' ', '+')).toInstant());
         } catch (DateTimeException e) {
@@ -192,7 +192,7 @@ class Open311Controller {
         return Integer.parseInt(text);
     }
 
-    /** Declared several times, or once with commas between. */
+    /** Returns the values of a repeated or comma-separated parameter. */
     private static List<String> listed(MultiValueMap<String, String> given, String name) {
         return given.getOrDefault(name, List.of()).stream()
                 .flatMap(each -> Stream.of(each.split(",", -1)))
@@ -210,7 +210,7 @@ class Open311Controller {
                 .flatMap(ticket -> rows(Flux.just(ticket))));
     }
 
-    /** Every report has its number at once; a token is that number. */
+    /** Resolves a token. Every report gets its ticket number at once, so the token is that number. */
     @GetMapping("/open311/v2/tokens/{token}.{format}")
     Mono<ResponseEntity<String>> token(@PathVariable String token, @PathVariable String format) {
         return answered(format, () -> numbered(List.of(token))
@@ -233,7 +233,7 @@ class Open311Controller {
                 format, () -> Mono.just(Discovery.of(exchange.getRequest().getURI())));
     }
 
-    /** In the format that the address ends with; whatever goes wrong is told in it, too. */
+    /** Renders the result or error in the format named by the URL suffix. */
     private static Mono<ResponseEntity<String>> answered(String format, Supplier<Mono<Answer>> work) {
         Optional<Answer.Format> known = Stream.of(Answer.Format.values())
                 .filter(each -> each.name().toLowerCase(Locale.ROOT).equals(format))

@@ -5,10 +5,10 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * What others may read and report by Open311.
+ * Access settings for the Open311 API.
  *
- * @param apiKeys who knows one may report; without any, nobody may
- * @param hidden categories that are nobody else's business
+ * @param apiKeys the keys that allow reporting; if there are none, reporting is disabled
+ * @param hidden the categories that are not published
  */
 @ConfigurationProperties("bandeng.open311")
 public record Open311Properties(

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Tickets and categories as anybody may see them: what, at which building, how far; no words, no rooms, no names. Of an emergency nobody sees
- * where it was, nor at which hour: neighbours would know whom it struck.
+ * Maps tickets and categories to public data: category, building and status, but no free text, rooms or names. Emergencies also
+ * omit the place and time of day, because neighbours could identify the victim.
  */
 @Component
 class OpenData {
@@ -37,7 +37,7 @@ class OpenData {
         this.clock = clock;
     }
 
-    /** The categories that may be seen. */
+    /** Returns the public categories. */
     List<Script> services() {
         return dialogs.scripts().all().stream()
                 .filter(Script::isMatter)
@@ -95,12 +95,15 @@ class OpenData {
         return row;
     }
 
-    /** What is resolved is closed for everybody but those who reported it. */
+    /**
+     * Returns whether the ticket is published as open. A resolved ticket counts as closed, even before its reporters confirm
+     * it.
+     */
     private static boolean isOpen(Ticket ticket) {
         return ticket.status().isOpen();
     }
 
-    /** Not whose stairwell it is, nor what is in it: the building, or a spot in the open. */
+    /** Generalizes a stairwell, or a place inside one, to its building. Other places are unchanged. */
     private static Place outside(Place place, PlaceDirectory directory) {
         List<Place> around = directory.around(place);
         return around.stream().noneMatch(each -> each.kind() == Place.Kind.UNIT)

@@ -28,14 +28,14 @@ import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.util.MultiValueMap;
 import reactor.core.publisher.Mono;
 
-/** Takes reports of other systems. */
+/** Opens tickets for reports from other systems. */
 @Component
 class Reports {
 
     private static final int LONGEST = 4000;
     private static final int LONGEST_NAME = 20;
 
-    /** A point that is farther from everything than this is not here. */
+    /** Coordinates match no place that is farther away than this. */
     private static final double FARTHEST_METRES = 1000;
 
     private final Open311Properties properties;
@@ -66,14 +66,14 @@ class Reports {
         this.transaction = transaction;
     }
 
-    /** Where something is. */
+    /** The location of a report. */
     private record Where(@Nullable Place place, String text) {}
 
     /**
      * Opens a ticket.
      *
-     * @param given the form
-     * @return its number; fails with {@link Refused} if anything is missing
+     * @param given the form fields
+     * @return the response with the ticket number; fails with {@link Refused} if a field is missing or invalid
      */
     Mono<Answer> take(MultiValueMap<String, String> given) {
         requireKey(given);
@@ -152,7 +152,7 @@ class Reports {
                 .orElseGet(() -> new Where(null, written(there)));
     }
 
-    /** The smallest place that has all of them: a building that is named without a stairwell may be any of its stairwells. */
+    /** Returns the smallest place that contains all candidates. A building named without a stairwell matches all its stairwells. */
     private static @Nullable Place around(List<Place> places, PlaceDirectory directory) {
         return places.stream()
                 .limit(1)
@@ -164,7 +164,7 @@ class Reports {
                 .orElse(null);
     }
 
-    /** Where exactly it is stands behind the address: whoever goes there may need it. */
+    /** Appends the coordinates to the address, because the assignee may need them. */
     private static String with(String address, Optional<Position> point) {
         return point.map(there -> "%s（%s）".formatted(address, written(there))).orElse(address);
     }

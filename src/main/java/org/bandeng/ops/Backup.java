@@ -21,11 +21,11 @@ import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyManager;
 
 /**
- * Writes all that an office would miss into one ZIP file: the database as it is at one moment, the pictures, and the master key. The
- * program may run meanwhile. Redis holds nothing that must be kept.
+ * Writes a database snapshot, the media files and the master key to one ZIP file. The application may keep running. Redis holds
+ * nothing that needs a backup.
  *
- * <p>The file has the version of the database's schema, where its sequences are, for each table a text as PostgreSQL's {@code COPY} writes it, and
- * the files of the data directory.
+ * <p>The file contains the schema version, the sequence values, each table in PostgreSQL's {@code COPY} format, and the files
+ * from the data directory.
  */
 final class Backup {
 
@@ -36,10 +36,10 @@ final class Backup {
 
     private static final String MASTER_KEY = "master-key";
 
-    /** Flyway's own, which a restore makes anew. */
+    /** Flyway's history table, which a restore recreates. */
     static final String HISTORY = "flyway_schema_history";
 
-    /** A query for each sequence that sets it to where it is. */
+    /** Generates one statement per sequence that restores its current value. */
     private static final String SEQUENCE_STATES =
             "select format('select setval(%L, %s, %L)', quote_ident(sequencename), coalesce(last_value, start_value), last_value is not null)"
                     + " from pg_sequences where schemaname = current_schema()";
@@ -47,10 +47,10 @@ final class Backup {
     private Backup() {}
 
     /**
-     * Writes the file; half a file is never left under its name.
+     * Writes the backup file atomically.
      *
-     * @param withFiles whether the files of the data directory are taken, too
-     * @param masterKey the key of the settings, which goes before the file; empty: none is set
+     * @param withFiles whether to include the media files and the master key
+     * @param masterKey the configured key, which takes precedence over the key file; empty if none is set
      */
     static void write(Connection connection, Path dataDirectory, Path file, boolean withFiles, String masterKey)
             throws SQLException, IOException {
@@ -58,7 +58,7 @@ final class Backup {
         Files.createDirectories(part.toAbsolutePath().getParent());
         Files.deleteIfExists(part);
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(ownOnly(part)), StandardCharsets.UTF_8)) {
-            // All tables as they are at the same moment.
+            // Read all tables from one snapshot.
             connection.setAutoCommit(false);
             connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
             connection.setReadOnly(true);
@@ -68,7 +68,7 @@ final class Backup {
                 copy(connection).copyOut("copy \"%s\" to stdout".formatted(table), open(zip));
                 zip.closeEntry();
             }
-            // Afterwards, so that no number that a table has is given again: sequences do not stand still.
+            // Sequences ignore the snapshot. Read them after the tables, so that no saved id is issued again.
             add(zip, SEQUENCES, String.join("\n", strings(connection, SEQUENCE_STATES)));
             connection.rollback();
             if (withFiles) {
@@ -110,13 +110,13 @@ final class Backup {
             try {
                 Files.copy(file, zip);
             } catch (java.nio.file.NoSuchFileException gone) {
-                // Its resident was forgotten meanwhile.
+                // The file's resident was erased in the meantime.
             }
             zip.closeEntry();
         }
     }
 
-    /** The driver closes what it writes to. */
+    /** Shields a stream from the driver, which closes what it writes to. */
     private static OutputStream open(OutputStream out) {
         return new FilterOutputStream(out) {
             @Override
@@ -126,7 +126,7 @@ final class Backup {
 
             @Override
             public void close() {
-                // The next table follows.
+                // Stay open for the next table.
             }
         };
     }
@@ -135,7 +135,7 @@ final class Backup {
         return connection.unwrap(PGConnection.class).getCopyAPI();
     }
 
-    /** The version of the schema, as Flyway counts. */
+    /** Returns the Flyway schema version. */
     static String version(Connection connection) throws SQLException {
         return String.join(
                 "",

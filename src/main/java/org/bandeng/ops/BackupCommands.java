@@ -16,7 +16,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
 
-/** {@code backup FILE} and {@code restore FILE}: they need the settings and the stores, and nothing else of the program. */
+/** Runs {@code backup FILE} and {@code restore FILE}. They load only the settings and the stores. */
 public final class BackupCommands {
 
     private static final int DONE = 0;
@@ -26,13 +26,13 @@ public final class BackupCommands {
 
     private BackupCommands() {}
 
-    /** Nothing of the program is started. */
+    /** An empty configuration, so that no application beans start. */
     private static final class Nothing {}
 
     /**
-     * Runs the command among the arguments.
+     * Runs the backup or restore command in the arguments.
      *
-     * @return its exit code; empty if there is none among them
+     * @return the exit code; empty if the arguments contain neither
      */
     public static Optional<Integer> run(PrintStream out, String... arguments) {
         List<String> words =
@@ -47,7 +47,7 @@ public final class BackupCommands {
         Path file = Path.of(words.get(1)).toAbsolutePath().normalize();
         String[] settings = Stream.concat(
                         Stream.of(arguments).filter(each -> each.startsWith("--") && !each.equals(REPLACE)),
-                        // Uses the embedded stores of the program that runs, and asks for no port.
+                        // Use the running instance's embedded stores and require no fixed port.
                         Stream.of("--" + Commands.PROPERTY + "=" + words.get(0), "--server.port=0"))
                 .toArray(String[]::new);
         try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Nothing.class)

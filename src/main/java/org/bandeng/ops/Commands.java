@@ -11,7 +11,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/** What can be done from the command line instead of a page: {@code menu publish}, {@code qr make}. */
+/** Runs the command-line alternatives to admin pages: {@code menu publish} and {@code qr make}. */
 @Component
 public class Commands {
 
@@ -30,7 +30,7 @@ public class Commands {
         this.environment = environment;
     }
 
-    /** The command among the arguments; empty if the program is simply to run. */
+    /** Finds the command in the arguments; empty for a normal start. */
     public static Optional<String> in(String... arguments) {
         List<String> words = List.of(arguments).stream()
                 .filter(argument -> !argument.startsWith("-"))

@@ -13,7 +13,7 @@ import org.springframework.boot.flyway.autoconfigure.FlywayMigrationStrategy;
 import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 
-/** Changes the tables when a new release needs that, and makes a backup of the database before it. */
+/** Runs pending schema migrations and backs up the database first. */
 @Component
 class DatabaseUpgrade implements FlywayMigrationStrategy {
 

@@ -14,8 +14,8 @@ import org.springframework.boot.logging.StandardStackTracePrinter;
 import org.springframework.context.ApplicationListener;
 
 /**
- * Prints what went wrong on one line with an id. The same fault has the same id, also after a restart, and its stack trace follows the first
- * time alone: a store that is away for an hour fills no disk with copies of one trace.
+ * Logs an exception on one line with an id that is stable across restarts. It prints the stack trace only the first time, so a
+ * long store outage does not fill the disk with identical traces.
  */
 public final class FaultPrinter implements StackTracePrinter, ApplicationListener<ApplicationStartingEvent> {
 
@@ -24,20 +24,23 @@ public final class FaultPrinter implements StackTracePrinter, ApplicationListene
     private static final Cache<String, Boolean> SEEN =
             Caffeine.newBuilder().maximumSize(MOST_FAULTS).build();
 
-    /** Adds the word {@code %fault} to the patterns of the log, before the log begins. */
+    /** Registers the {@code %fault} conversion word before logging starts. */
     @Override
     public void onApplicationEvent(ApplicationStartingEvent starting) {
         PatternLayout.DEFAULT_CONVERTER_SUPPLIER_MAP.put("fault", Converter::new);
     }
 
-    /** Eight hexadecimal digits for the kinds of the exceptions and the places where they were thrown; what they say may differ. */
+    /**
+     * Hashes the exception types and Bandeng's classes in their stack traces into eight hexadecimal digits. Ignores the
+     * messages.
+     */
     static String idOf(Throwable fault) {
         int hash = 0;
         int depth = 0;
         for (Throwable each = fault; each != null && depth < 10; each = each.getCause()) {
             hash = 31 * hash + each.getClass().getName().hashCode();
             for (StackTraceElement frame : each.getStackTrace()) {
-                // The numbers of lines and of lambdas change with every version.
+                // Line numbers and lambda numbers change with every release.
                 if (frame.getClassName().startsWith("org.bandeng.")) {
                     hash = 31 * hash + frame.getClassName().hashCode();
                 }

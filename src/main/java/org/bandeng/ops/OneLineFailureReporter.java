@@ -5,7 +5,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.diagnostics.FailureAnalysisReporter;
 
-/** Says in one line why the program does not start and what to do; Spring Boot's own report takes twelve. */
+/** Reports a startup failure and its remedy in one line. Spring Boot's own report takes twelve. */
 final class OneLineFailureReporter implements FailureAnalysisReporter {
 
     private static final Logger LOG = LoggerFactory.getLogger("org.bandeng");

@@ -17,7 +17,7 @@ import java.util.zip.ZipFile;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.MigrationVersion;
 
-/** Puts what {@link Backup} wrote in place of what is there. */
+/** Replaces the current data with a file written by {@link Backup}. */
 final class Restore {
 
     private static final String FOREIGN_KEYS =
@@ -30,13 +30,13 @@ final class Restore {
     private final Flyway flyway;
     private final Path dataDirectory;
 
-    /** @param flyway for the database that is to have it */
+    /** @param flyway configured for the target database */
     Restore(Flyway flyway, Path dataDirectory) {
         this.flyway = flyway;
         this.dataDirectory = dataDirectory;
     }
 
-    /** A backup is not restored; nothing was changed. */
+    /** Thrown when a restore is refused before anything has changed. */
     static final class RefusedException extends RuntimeException {
         RefusedException(String message) {
             super(message);
@@ -44,10 +44,10 @@ final class Restore {
     }
 
     /**
-     * Restores a file. The schema is made as it was when the file was written, and brought up to date afterwards.
+     * Restores a backup into its original schema version, then migrates to the current one.
      *
-     * @param replace whether tickets that are there may be thrown away
-     * @throws RefusedException if they may not, or the file is newer than this program
+     * @param replace whether existing tickets may be discarded
+     * @throws RefusedException if tickets exist and may not be discarded, or the backup is from a newer release
      */
     void read(Path file, boolean replace) throws IOException, SQLException {
         try (ZipFile zip = new ZipFile(file.toFile(), StandardCharsets.UTF_8)) {
@@ -108,7 +108,7 @@ final class Restore {
         return schema == null ? "public" : schema;
     }
 
-    /** A program that runs would write into tables of another form. */
+    /** Refuses if other clients are connected. A running instance would write to a schema that it does not expect. */
     private static void alone(Connection connection) throws SQLException {
         List<String> others = Backup.strings(
                 connection,
@@ -122,7 +122,7 @@ final class Restore {
 
     private static void load(Connection connection, ZipFile zip) throws SQLException, IOException {
         List<String> tables = Backup.tables(connection);
-        // Tables refer to each other in circles, so no order of them would do.
+        // Foreign keys form cycles, so no load order would satisfy them.
         List<String> drop = Backup.strings(connection, "select " + FOREIGN_KEY_DROPPED + FOREIGN_KEYS);
         List<String> add = Backup.strings(connection, "select " + FOREIGN_KEY_ADDED + FOREIGN_KEYS);
         for (String each : drop) {

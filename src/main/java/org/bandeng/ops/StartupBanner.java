@@ -14,7 +14,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 
-/** Tells whoever started the program, in a few plain lines, where to go from here. */
+/** Logs the URLs, the login and the data location after startup. */
 @Component
 class StartupBanner {
 
@@ -59,7 +59,7 @@ class StartupBanner {
         return lines;
     }
 
-    /** Logs are read by many: with a real account the password stands in its file alone. */
+    /** Many people read logs. With a real WeChat account, this shows only the path of the password file. */
     private String login(Optional<String> password, boolean sandbox) {
         return password.map(word -> sandbox
                         ? FirstAccount.USERNAME + " / " + word + "   (change it at /inbox/account)"

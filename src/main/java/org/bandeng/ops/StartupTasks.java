@@ -13,7 +13,7 @@ import org.bandeng.wechat.WeChatProperties;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.stereotype.Component;
 
-/** What must be there before the first call comes in: the directory, the first account, the key of the links. */
+/** Prepares the directory, the first account and the keys before the first request arrives. */
 @Component
 class StartupTasks implements SmartInitializingSingleton {
 
@@ -50,10 +50,10 @@ class StartupTasks implements SmartInitializingSingleton {
         this.embedded = embedded;
     }
 
-    /** Runs on the starting thread, which has nothing else to do: the server must not listen before it is done. */
+    /** Blocks the startup thread, because the server must not listen before these tasks finish. */
     @Override
     public void afterSingletonsInstantiated() {
-        // Made-up places have no business in a database that somebody keeps.
+        // Never import demo places into an external database.
         boolean demo = weChat.appId().isBlank()
                 && community.importFiles().isEmpty()
                 && embedded.portByName().containsKey("PostgreSQL");

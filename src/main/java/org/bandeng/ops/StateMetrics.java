@@ -12,7 +12,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/** How many tickets and notifications there are in each state, counted once a minute. */
+/** Publishes the number of tickets and notifications in each status, counted once a minute. */
 @Component
 class StateMetrics {
 

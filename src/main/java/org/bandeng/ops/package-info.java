@@ -1,4 +1,4 @@
-/** What the operator needs: what happens at start, and what it says on the console. */
+/** Support for operators: startup tasks, backups and console output. */
 @ApplicationModule(
         allowedDependencies = {
             "community",

@@ -8,7 +8,10 @@ import org.bandeng.ticket.chat.TicketLinks;
 import org.bandeng.web.PublicAddress;
 import org.springframework.stereotype.Component;
 
-/** Links to the pages of tickets: good for one resident and one ticket, for a time, and not to be guessed. */
+/**
+ * Creates and verifies signed links to ticket pages. A link is valid for one resident and one ticket, expires, and cannot be
+ * guessed.
+ */
 @Component
 public class Links implements TicketLinks {
 
@@ -24,7 +27,7 @@ public class Links implements TicketLinks {
         this.address = address;
     }
 
-    /** What a link stands for. */
+    /** The resident and ticket that a link refers to. */
     public record Linked(ResidentId resident, TicketNumber ticket) {}
 
     @Override
@@ -32,13 +35,13 @@ public class Links implements TicketLinks {
         return address.get().map(here -> here + "/r/t/" + token(ticket));
     }
 
-    /** The last part of the address of a ticket's page. */
+    /** Returns the signed token that ends the URL of a ticket's page. */
     public String token(Ticket ticket) {
         return signedTokens.seal(
                 PURPOSE, ticket.number() + ":" + ticket.resident().value(), properties.linkLife());
     }
 
-    /** What a token stands for; empty if it is not ours or too old. */
+    /** Returns the token's resident and ticket, or empty if the token is invalid or expired. */
     public Optional<Linked> open(String token) {
         return signedTokens.open(PURPOSE, token).map(text -> {
             String[] parts = text.split(":", 2);

@@ -18,7 +18,7 @@ import reactor.core.publisher.Mono;
 @Service
 public class ParticipationService implements ChatFeature {
 
-    /** As many lines of each kind fit into one WeChat message. */
+    /** This many lines of each kind fit into one WeChat message. */
     private static final int IN_CHAT = 7;
 
     private final List<ParticipationSource> sources;
@@ -37,9 +37,13 @@ public class ParticipationService implements ChatFeature {
         this.address = address;
     }
 
-    /** @param path empty: there is no page */
+    /**
+     * One entry of a resident's participation history.
+     *
+     * @param path the path of its page; empty if it has none
+     */
     record Line(String text, String path) {}
-    /** Everything but tickets, latest first. */
+    /** Returns a resident's participation other than tickets, latest first. */
     public Flux<Line> of(ResidentId resident) {
         return Flux.fromIterable(sources)
                 .concatMap(source -> source.participationOf(resident))

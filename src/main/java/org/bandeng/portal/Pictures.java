@@ -12,14 +12,14 @@ import org.springframework.http.codec.multipart.FilePart;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/** The picture that comes with a form. One that cannot be kept is no reason to lose the words beside it. */
+/** Stores the picture uploaded with a form. A rejected picture raises no error, so the form's text is not lost. */
 @Component("portalPictures")
 public class Pictures {
 
     private static final Kept NONE = new Kept(null, false);
     private static final Kept UNFIT = new Kept(null, true);
 
-    /** A day's; more than anybody needs to show what is the matter. */
+    /** The daily limit per resident; more than anyone needs to show a problem. */
     private static final int MOST_A_DAY = 30;
 
     private final Media media;
@@ -31,14 +31,14 @@ public class Pictures {
     }
 
     /**
-     * What became of it.
+     * The result of an upload.
      *
-     * @param id ours; null: there is none
-     * @param unfit whether there was one that could not be kept
+     * @param id the stored picture's id; null if none was stored
+     * @param unfit whether a picture was sent but rejected
      */
     public record Kept(@Nullable Long id, boolean unfit) {}
 
-    /** Keeps it; null and a part without a name are no picture. */
+    /** Stores the picture. Null or a part without a file name means that none was sent. */
     public Mono<Kept> keep(ResidentId resident, @Nullable FilePart picture) {
         return picture == null || picture.filename().isEmpty()
                 ? Mono.just(NONE)

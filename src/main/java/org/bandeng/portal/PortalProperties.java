@@ -5,10 +5,10 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The pages of residents.
+ * The settings of the residents' pages.
  *
- * @param linkLife how long a link in a message is good
- * @param loginLife for how long a phone that WeChat vouched for is remembered
+ * @param linkLife how long a link in a message is valid
+ * @param loginLife how long a WeChat login is remembered
  */
 @ConfigurationProperties("bandeng.portal")
 public record PortalProperties(

@@ -5,7 +5,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
-/** Residents send pictures from a ticket's page if its link is good, and from the others if WeChat has said whose phone it is. */
+/** Allows uploads from a ticket's page if its link is valid, and from the other resident pages after a WeChat login. */
 @Component
 class ResidentUploads implements UploadPermission {
 

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/** Seals short texts so that nobody else can make or change them, until a time. All instances share one key, kept in the database. */
+/** Signs short texts as expiring tokens that cannot be forged or changed. All instances share one key, stored in the database. */
 @Component
 public class SignedTokens {
 
@@ -36,7 +36,7 @@ public class SignedTokens {
         this.clock = clock;
     }
 
-    /** Fetches the key, or makes it when there is none; nothing can be sealed before. */
+    /** Loads the key, creating it if there is none. Must complete before any token is signed or verified. */
     public Mono<Void> ready() {
         return secrets.key("seals", KEY_BYTES)
                 .doOnNext(kept -> key.set(new SecretKeySpec(kept, ALGORITHM)))
@@ -44,10 +44,10 @@ public class SignedTokens {
     }
 
     /**
-     * Seals a text.
+     * Returns a signed token that contains the text.
      *
-     * @param purpose a seal for one purpose is no good for another
-     * @return letters, digits, - and _
+     * @param purpose the only purpose for which the token is valid
+     * @return a token of letters, digits, - and _
      */
     String seal(String purpose, String text, Duration life) {
         byte[] words = text.getBytes(StandardCharsets.UTF_8);
@@ -63,7 +63,7 @@ public class SignedTokens {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(all);
     }
 
-    /** The sealed text; empty if the seal is broken or its time is over. */
+    /** Returns the token's text, or empty if the token is invalid or expired. */
     Optional<String> open(String purpose, String token) {
         byte[] all;
         try {

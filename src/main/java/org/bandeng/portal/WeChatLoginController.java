@@ -20,7 +20,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
-/** Lets WeChat say whose phone it is, and remembers that in a sealed cookie. */
+/** Logs residents in through WeChat OAuth and stores their openid in a signed cookie. */
 @Controller
 public class WeChatLoginController {
 
@@ -33,7 +33,7 @@ public class WeChatLoginController {
     private static final Pattern PAGES = Pattern.compile("[a-z]{1,20}(?:/[0-9]{1,18})?");
     private static final Duration STATE_LIFE = Duration.ofMinutes(10);
 
-    /** How often a phone is sent to WeChat in one visit. */
+    /** The maximum number of redirects to WeChat per login. */
     private static final int TRIES = 2;
 
     private final WeChatLogin weChat;
@@ -49,26 +49,26 @@ public class WeChatLoginController {
         this.properties = properties;
     }
 
-    /** Whose phone it is, if WeChat has said so before. */
+    /** Returns the logged-in resident's openid, or empty if nobody is logged in. */
     public Optional<OpenId> whose(ServerWebExchange exchange) {
         return cookie(exchange, RESIDENT)
                 .flatMap(token -> signedTokens.open(PURPOSE, token))
                 .map(OpenId::new);
     }
 
-    /** What stands in a form of whoever's phone it is, so that no other site can send one for them; empty if nobody has logged in. */
+    /** Returns a CSRF token for the logged-in resident's forms, or an empty string if nobody is logged in. */
     public String formToken(ServerWebExchange exchange) {
         return whose(exchange)
                 .map(openId -> signedTokens.seal(FORM, openId.value(), properties.loginLife()))
                 .orElse("");
     }
 
-    /** Whether a form comes from a page that whoever's phone it is has opened. */
+    /** Returns whether the CSRF token matches the current login. Also true if there is neither a login nor a valid token. */
     public boolean isOwnForm(ServerWebExchange exchange, String token) {
         return signedTokens.open(FORM, token).map(OpenId::new).equals(whose(exchange));
     }
 
-    /** Sends the phone to WeChat, to come back to the page that it wanted. */
+    /** Redirects to WeChat's login, which then returns to the requested page. */
     public String ask(ServerWebExchange exchange, int tries) {
         Optional<String> here = address.get();
         if (here.isEmpty()) {
@@ -81,7 +81,7 @@ public class WeChatLoginController {
         return "redirect:" + weChat.authorize(here.get() + "/r/oauth", state);
     }
 
-    /** Where WeChat sends the phone back to. */
+    /** Handles WeChat's OAuth callback. */
     @GetMapping("/r/oauth")
     Mono<String> back(
             @RequestParam(defaultValue = "") String code,
@@ -90,7 +90,7 @@ public class WeChatLoginController {
             Model model) {
         String[] expected = cookie(exchange, STATE).orElse("").split("\\.", 3);
         if (expected.length != 3 || !expected[0].equals(state)) {
-            // Somebody else's link, or a page of yesterday: from the beginning, the phone decides where to.
+            // The state is another person's or has expired. Start again from the resident's own page.
             return Mono.just("redirect:/r/me");
         }
         int tries = "1".equals(expected[1]) ? 1 : TRIES;
@@ -115,7 +115,7 @@ public class WeChatLoginController {
         return "portal/sorry";
     }
 
-    /** The page that the phone wanted before it was sent to WeChat: one of ours, whatever the cookie says. */
+    /** Returns the page requested before the login. It is always a portal page, even if the cookie was tampered with. */
     private static String wanted(ServerWebExchange exchange) {
         String path = exchange.getRequest().getPath().value();
         boolean back = path.endsWith("/oauth");

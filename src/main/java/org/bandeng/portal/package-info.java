@@ -1,4 +1,4 @@
-/** The pages of residents, opened from the chat: how far their matters are, and what they want to say about it. */
+/** The residents' pages, opened from the chat. Residents track their tickets and comment on them here. */
 @ApplicationModule(
         allowedDependencies = {
             "community",

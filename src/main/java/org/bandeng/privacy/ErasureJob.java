@@ -62,7 +62,7 @@ class ErasureJob {
                 .onErrorComplete();
     }
 
-    /** One erasure that fails must not hold up the others. */
+    /** Runs one erasure in its own transaction, so that a failure does not block the others. */
     private Mono<Void> alone(Mono<Void> work) {
         return transaction
                 .transactional(work)

@@ -17,17 +17,16 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Forgets conversations that nobody needs any more (个人信息保护法, Article 19: as short as the purpose allows): messages, pictures,
- * voices and videos that are older than an office wants to keep them. Nothing of a ticket that is still open or was changed since,
- * and nothing that its resident said from the day before it on, is forgotten. What was done, where and when stays in the ticket's
- * own history.
+ * Deletes messages and their media after the configured retention period (个人信息保护法, Article 19: as short as the purpose allows).
+ * If a ticket is open or changed within that period, its messages are kept. So are its resident's messages from one day before
+ * it was opened. The ticket's own history still records what was done, where and when.
  */
 @Component
 public class Retention {
 
     private static final Logger LOG = LoggerFactory.getLogger(Retention.class);
 
-    /** At once; between two of them others get at the tables. */
+    /** Messages per transaction. Other transactions can use the tables between batches. */
     private static final int BATCH = 500;
 
     private final Sql sql;
@@ -52,17 +51,17 @@ public class Retention {
         this.stores = stores;
     }
 
-    /** For how long conversations are kept; zero: for ever. */
+    /** Returns the retention period of conversations; zero means forever. */
     public Duration conversations() {
         return conversations;
     }
 
-    /** The time of the oldest message that there is; empty: there is none. */
+    /** Returns the time of the oldest stored message; empty if there is none. */
     public Mono<Instant> oldest() {
         return sql.queryFirst(Instant.class, "select created_at from message order by id limit 1");
     }
 
-    /** Forgets what is old. */
+    /** Deletes data older than the retention period. */
     @Scheduled(fixedDelay = 6, initialDelay = 1, timeUnit = java.util.concurrent.TimeUnit.HOURS)
     Mono<Void> forgetOld() {
         return conversations.isZero()

@@ -1,4 +1,4 @@
-/** What is held about somebody ends when they leave. */
+/** Erases personal data when a resident leaves or the retention period ends. */
 @ApplicationModule(allowedDependencies = {"community", "data", "media", "notification", "ticket"})
 @NullMarked
 package org.bandeng.privacy;

@@ -12,12 +12,12 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 
-/** What the platform holds for the account. */
+/** Holds the simulated official account's menu, QR codes and login codes. */
 @Component
 @Conditional(SandboxMode.class)
 class Account {
 
-    /** What the platform's QR codes contain. */
+    /** The prefix of the URL in the sandbox's QR codes. */
     private static final String CODE = "http://weixin.qq.com/q/sandbox-";
 
     private final AtomicReference<@Nullable JsonNode> menu = new AtomicReference<>();
@@ -50,12 +50,12 @@ class Account {
                 .toList();
     }
 
-    /** What the picture of a code for a scene contains. */
+    /** Returns the content of the QR code for a scene. */
     String codeFor(String scene) {
         return CODE + scene;
     }
 
-    /** The scene of one of the account's codes; empty if it is none. */
+    /** Returns the scene of a QR code, or empty if the code is not this account's. */
     static Optional<String> sceneOf(String code) {
         return code.startsWith(CODE) ? Optional.of(code.substring(CODE.length())) : Optional.empty();
     }
@@ -66,7 +66,7 @@ class Account {
         return code;
     }
 
-    /** A code is good once. */
+    /** Consumes a single-use login code. Returns its openid, or empty if the code is unknown or used. */
     Optional<String> useLoginCode(String code) {
         return Optional.ofNullable(openIdByCode.remove(code));
     }

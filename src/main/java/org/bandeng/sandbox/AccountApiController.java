@@ -25,7 +25,7 @@ import org.springframework.web.util.UriComponentsBuilder;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
 
-/** The APIs of the account itself: its menu, its QR codes, its media, and whose phone a page is open on. */
+/** Simulates WeChat's menu, QR code, media and OAuth APIs. */
 @RestController
 @RequestMapping("/sandbox")
 @Conditional(SandboxMode.class)
@@ -109,7 +109,7 @@ class AccountApiController {
         });
     }
 
-    /** Where a phone is sent to say whose it is: back at once, with a code. */
+    /** Simulates OAuth authorization: redirects straight back with a login code. */
     @GetMapping("/connect/oauth2/authorize")
     ResponseEntity<Void> authorize(
             @RequestParam("redirect_uri") URI redirect,

@@ -8,12 +8,12 @@ import org.bandeng.wechat.SandboxMode;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.stereotype.Component;
 
-/** What is made to go wrong just now, for all phones. */
+/** Holds the faults that are switched on. They apply to all phones. */
 @Component
 @Conditional(SandboxMode.class)
 class Faults {
 
-    /** Longer than anybody waits for an answer. */
+    /** Longer than any client timeout. */
     static final Duration NO_ANSWER = Duration.ofSeconds(20);
 
     private final Set<Fault> on = ConcurrentHashMap.newKeySet();

@@ -14,7 +14,7 @@ import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.util.retry.Retry;
 
-/** Publishes the menu at each start: unlike the real platform, this one forgets it. */
+/** Publishes the menu at each start because the sandbox, unlike WeChat, does not persist it. */
 @Component
 @Conditional(SandboxMode.class)
 class MenuAtStart implements DisposableBean {

@@ -16,7 +16,7 @@ import org.springframework.web.bind.annotation.RestController;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
 
-/** The APIs by which the account writes to phones: the same paths and shapes as the platform's. */
+/** Simulates WeChat's APIs for sending messages, with the same paths and payloads. */
 @RestController
 @RequestMapping("/sandbox/cgi-bin")
 @Conditional(SandboxMode.class)
@@ -55,7 +55,7 @@ class MessageApiController {
         return platform.call(token, () -> to(platform.read(body), (phone, message) -> 0));
     }
 
-    /** As the platform does, it reports later what became of it. */
+    /** Sends a template message. Like WeChat, it reports the delivery later in an event. */
     @PostMapping("/message/template/send")
     Mono<Map<String, Object>> template(
             @RequestParam(name = "access_token", defaultValue = "") String token, @RequestBody String body) {
@@ -83,7 +83,7 @@ class MessageApiController {
                 .ifPresent(phone -> webhookClient.event(phone, elements).subscribe());
     }
 
-    /** Each needs the resident's consent; the phone asks for it in the simulator. */
+    /** Sends a subscription message. Each one uses up a consent that the resident gave in the simulator. */
     @PostMapping("/message/subscribe/bizsend")
     Mono<Map<String, Object>> subscribe(
             @RequestParam(name = "access_token", defaultValue = "") String token, @RequestBody String body) {
@@ -138,7 +138,7 @@ class MessageApiController {
         return 0;
     }
 
-    /** Real phones show a card: the values, a line each, and a link. */
+    /** Shows one value per line and a link, like the card on a real phone. */
     private int showTemplate(Phone phone, JsonNode message) {
         if (!phone.isFollowing()) {
             return 43004;

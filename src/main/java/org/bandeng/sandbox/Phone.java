@@ -6,13 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** One resident's WeChat: the chat with the official account, and how often the account may still write. Thread-safe. */
+/** One resident's simulated WeChat: the chat with the official account and the account's remaining message quota. Thread-safe. */
 final class Phone {
 
-    /** A phone that shows more is slow, and nobody scrolls that far. */
+    /** More lines would slow the page, and nobody scrolls that far. */
     private static final int LINES_KEPT = 300;
 
-    /** What an interaction allows ("客服消息", WeChat docs, since 2023). */
+    /** The message quota and window that an interaction grants ("客服消息", WeChat docs, since 2023). */
     enum Interaction {
         WROTE(5, Duration.ofDays(2)),
         TAPPED_OR_FOLLOWED(3, Duration.ofMinutes(1));
@@ -29,9 +29,9 @@ final class Phone {
     /**
      * One bubble of the chat.
      *
-     * @param from me, account, template or notice: what WeChat itself says
-     * @param picture id of a picture; empty: none
-     * @param choices a menu to tap, caption by id
+     * @param from me, account, template, or notice (from WeChat itself)
+     * @param picture the media id of a picture; empty if none
+     * @param choices the tappable options, caption by id
      */
     record Line(long at, String from, String text, String picture, Map<String, String> choices) {}
 
@@ -85,7 +85,7 @@ final class Phone {
         allowances.put(interaction, new Allowance(interaction, now));
     }
 
-    /** The resident agrees to one more message with a template. */
+    /** Records the resident's consent to one more message with this template. */
     synchronized void consent(String templateId) {
         consents.merge(templateId, 1, Integer::sum);
     }
@@ -97,7 +97,7 @@ final class Phone {
         return left > 0;
     }
 
-    /** Uses up one message of the account's allowance: the errcode that the platform would answer, 0 if it may be sent. */
+    /** Uses up one message of the quota. Returns 0 if the message may be sent, otherwise WeChat's errcode. */
     synchronized int takeMessage(Instant now) {
         if (!following) {
             return 43004;

@@ -25,7 +25,7 @@ import reactor.core.publisher.Sinks;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** All phones of the sandbox. Like real ones they remember their chat whatever happens to the program. */
+/** Holds all simulated phones. Their chats are stored in files and survive restarts. */
 @Component
 @Conditional(SandboxMode.class)
 class Phones {
@@ -48,7 +48,7 @@ class Phones {
         this.clock = clock;
     }
 
-    /** The phone with that openid; empty if no phone of the sandbox can have it. */
+    /** Returns the phone with this openid, creating it if needed. Returns empty if the openid is not in the sandbox's format. */
     Optional<Phone> find(String openId) {
         return openId.matches(OPEN_ID)
                 ? Optional.of(byOpenId.computeIfAbsent(openId, this::remembered))
@@ -75,12 +75,12 @@ class Phones {
         add(phone, new Phone.Line(now(), "notice", text, "", Map.of()));
     }
 
-    /** Openids of phones whose chat has grown. */
+    /** Emits a phone's openid whenever its chat gets a new line. */
     Flux<String> changes() {
         return changes.asFlux();
     }
 
-    /** Before the web server waits for its last requests: pages that listen would keep it waiting. */
+    /** Completes the change stream before graceful shutdown, which open event streams would otherwise delay. */
     @EventListener(ContextClosedEvent.class)
     void close() {
         changes.tryEmitComplete();
@@ -101,7 +101,10 @@ class Phones {
         changes.emitNext(phone.openId(), Sinks.EmitFailureHandler.busyLooping(java.time.Duration.ofSeconds(1)));
     }
 
-    /** After a restart the account may write as if the resident had just written: when they really did is forgotten. */
+    /**
+     * Loads a phone from its file. Quotas are not stored, so a phone with a chat gets a full quota, as if the resident had just
+     * written.
+     */
     private Phone remembered(String openId) {
         List<Phone.Line> lines = List.of();
         if (Files.exists(file(openId))) {

@@ -12,14 +12,14 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-/** The pictures that residents sent, as the platform keeps them. */
+/** Simulates WeChat's storage for the media that residents send. */
 @Component
 @Conditional(SandboxMode.class)
 class Pictures {
 
     private static final String MEDIA_ID = "sandbox-[0-9a-f-]{36}";
 
-    /** The media id of the voice that simulated phones send. */
+    /** The media id of the voice message that simulated phones send. */
     static final String VOICE = "sandbox-voice";
 
     private final Path folder;
@@ -29,7 +29,7 @@ class Pictures {
                 dataDir.resolve("sandbox").resolve("pictures").toAbsolutePath().normalize();
     }
 
-    /** Keeps a picture and returns the media id for it. */
+    /** Stores a picture and returns its media id. */
     Mono<String> keep(byte[] bytes) {
         String mediaId = "sandbox-" + UUID.randomUUID();
         return Mono.fromCallable(() -> {
@@ -40,12 +40,12 @@ class Pictures {
                 .subscribeOn(Schedulers.boundedElastic());
     }
 
-    /** Empty if there is none with that media id. */
+    /** Returns the content for a media id, or empty if it is unknown. */
     Mono<byte[]> find(String mediaId) {
         return Mono.fromCallable(() -> read(mediaId)).subscribeOn(Schedulers.boundedElastic());
     }
 
-    /** Whether it is a video, by its beginning. */
+    /** Returns whether the file header is that of a video. */
     static boolean isVideo(byte[] bytes) {
         return bytes.length > 8 && bytes[4] == 'f' && bytes[5] == 't' && bytes[6] == 'y' && bytes[7] == 'p';
     }

@@ -18,7 +18,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What all of the platform's APIs share: tokens, the shape of answers, and the faults that are switched on. */
+/** Provides what all simulated WeChat APIs share: access tokens, the response format and fault injection. */
 @Component
 @Conditional(SandboxMode.class)
 class Platform {
@@ -61,7 +61,7 @@ class Platform {
         this.clock = clock;
     }
 
-    /** A new access token, for who knows the secret. */
+    /** Issues an access token if the app id and secret are correct. */
     Map<String, Object> token(JsonNode request) {
         if (faults.has(Fault.ADDRESS_NOT_LISTED)) {
             return answer(40164);
@@ -79,7 +79,7 @@ class Platform {
                 "access_token", token, "expires_in", properties.tokenLife().toSeconds());
     }
 
-    /** Lets a call through to its work, unless its token is no good or something is made to go wrong. */
+    /** Runs an API call unless its token is invalid or an active fault rejects it. */
     Mono<Map<String, Object>> call(String token, Supplier<Map<String, Object>> work) {
         return callLater(token, () -> Mono.fromSupplier(work));
     }

@@ -15,7 +15,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
-/** The made-up official account, with secrets that nobody knows beforehand, in safe mode. */
+/** Configures the simulated official account, with random secrets and encrypted messages (safe mode). */
 @Configuration(proxyBeanMethods = false)
 @Conditional(SandboxMode.class)
 class SandboxConfiguration {
@@ -29,7 +29,7 @@ class SandboxConfiguration {
                 appId, secret(), List.of(secret()), List.of(crypto), platform, () -> URI.create("/sandbox"));
     }
 
-    /** The phones of the simulator send pictures by themselves. */
+    /** Lets simulated phones upload pictures without logging in. */
     @Bean
     UploadPermission simulatorUploads() {
         return new Anybody("/simulator/");
@@ -47,7 +47,7 @@ class SandboxConfiguration {
         }
     }
 
-    /** This program as it reaches itself. */
+    /** Returns this application's loopback URL. */
     static String here(Environment environment) {
         return "http://127.0.0.1:" + environment.getRequiredProperty("local.server.port");
     }

@@ -5,9 +5,9 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * How the stand-in behaves.
+ * The settings of the simulated WeChat platform.
  *
- * @param tokenLife for how long an access token is good
+ * @param tokenLife how long an access token is valid
  */
 @ConfigurationProperties("bandeng.sandbox")
 public record SandboxProperties(@DefaultValue("2h") Duration tokenLife) {}

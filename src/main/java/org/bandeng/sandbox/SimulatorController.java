@@ -40,7 +40,7 @@ import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** A resident's phone in the browser; each browser is another resident. */
+/** Simulates a resident's phone in the browser. Each browser is a different resident. */
 @Controller
 @RequestMapping("/simulator")
 @Conditional(SandboxMode.class)
@@ -55,7 +55,7 @@ class SimulatorController {
     private static final Safelist WHAT_WECHAT_SHOWS =
             Safelist.none().addTags("a").addAttributes("a", "href").addProtocols("a", "href", "https", "http");
 
-    /** Nothing to show in place of the form, but the chat has grown. */
+    /** An empty response that tells the page to reload the chat. */
     private static final ResponseEntity<Void> GROWN =
             ResponseEntity.noContent().header("HX-Trigger", "changed").build();
 
@@ -81,7 +81,7 @@ class SimulatorController {
         this.clock = clock;
     }
 
-    /** A bubble with its text made safe to show: of all HTML, WeChat shows links. */
+    /** A chat bubble with sanitized HTML. Only links remain, as in WeChat. */
     record Bubble(String from, String html, String picture, Map<String, String> choices) {
         static Bubble of(Phone.Line line) {
             String html = Jsoup.clean(line.text(), "", WHAT_WECHAT_SHOWS, new OutputSettings().prettyPrint(false));
@@ -89,7 +89,7 @@ class SimulatorController {
         }
     }
 
-    /** What a form of the page sends. */
+    /** The form data of a sent message. */
     record Said(
             @Nullable String text,
             @Nullable String choice,
@@ -120,7 +120,7 @@ class SimulatorController {
         return "simulator :: chat";
     }
 
-    /** An event whenever the chat of this phone has grown. */
+    /** Streams an event whenever this phone's chat gets a new line. */
     @GetMapping(path = "/live", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
     @ResponseBody
     Flux<ServerSentEvent<String>> live(@CookieValue(COOKIE) String cookie) {
@@ -141,7 +141,7 @@ class SimulatorController {
         return GROWN;
     }
 
-    /** What a form of the page sends, in WeChat's terms. */
+    /** A submitted message in WeChat's format. */
     private record Message(String type, Map<String, String> elements, String shown, Phone.Interaction interaction) {
 
         static Message of(String text, Said said) {
@@ -202,7 +202,7 @@ class SimulatorController {
                 .switchIfEmpty(Mono.error(new ResponseStatusException(HttpStatus.NOT_FOUND)));
     }
 
-    /** What a tapped entry of the account's menu sends. */
+    /** The form data of a tap on the account's menu. */
     record Tapped(
             @Nullable String type,
             @Nullable String key,
@@ -221,7 +221,7 @@ class SimulatorController {
         return GROWN;
     }
 
-    /** Points the phone's camera at a code; whoever does not follow yet does so by that. */
+    /** Simulates scanning a QR code. A resident who does not follow the account yet becomes a follower. */
     @GetMapping("/scan")
     String scan(@CookieValue(name = COOKIE, defaultValue = "") String cookie, @RequestParam String code) {
         Phone phone = phones.find(cookie).orElse(null);
@@ -240,7 +240,7 @@ class SimulatorController {
         return "redirect:/simulator";
     }
 
-    /** Agrees to one message with a template, as a phone does when a page asks for it. */
+    /** Simulates the resident's consent to one subscription message with a template. */
     @PostMapping("/consent")
     ResponseEntity<Void> consent(@CookieValue(COOKIE) String cookie, @ModelAttribute Consent consent) {
         Phone phone = following(cookie);
@@ -254,10 +254,10 @@ class SimulatorController {
         return GROWN;
     }
 
-    /** Which template is agreed to. */
+    /** The template that the resident consents to. */
     record Consent(@Nullable String template) {}
 
-    /** Which faults are switched on; none: all is well. */
+    /** The faults to switch on; null or empty switches all off. */
     record Chosen(@Nullable List<String> fault) {}
 
     @PostMapping("/faults")
@@ -295,7 +295,7 @@ class SimulatorController {
         inBackground(webhookClient.event(phone, ordered("Event", "subscribe", "EventKey", eventKey)));
     }
 
-    /** Who writes follows; a phone that is new here does so first. */
+    /** Returns the phone, first making it follow the account if it does not. */
     private Phone following(String cookie) {
         Phone phone = phone(cookie);
         if (!phone.isFollowing()) {
@@ -317,7 +317,7 @@ class SimulatorController {
         model.addAttribute("following", phone.isFollowing());
     }
 
-    /** A phone does not wait for the account's answer: it shows it when it comes. {@link WebhookClient} handles every failure. */
+    /** Starts the call without waiting; the phone shows the reply when it arrives. {@link WebhookClient} handles every failure. */
     private static void inBackground(Mono<Void> call) {
         call.subscribe();
     }

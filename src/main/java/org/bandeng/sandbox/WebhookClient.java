@@ -21,7 +21,7 @@ import org.springframework.web.reactive.function.client.WebClient;
 import org.springframework.web.util.UriComponentsBuilder;
 import reactor.core.publisher.Mono;
 
-/** Brings what phones send to the webhook as WeChat does: signed, encrypted, with 5 s of patience, three times. */
+/** Posts the phones' messages to the webhook as WeChat does: signed and encrypted, with a 5 s timeout and up to three attempts. */
 @Component
 @Conditional(SandboxMode.class)
 class WebhookClient {
@@ -31,7 +31,7 @@ class WebhookClient {
     private static final int REPEATS = 2;
     private static final String NOTHING = "success";
 
-    /** What real phones show then. */
+    /** The text that real phones show when the webhook fails. */
     private static final String OUT_OF_SERVICE = "该公众号提供的服务出现故障，请稍后再试";
 
     private final WeChatAccount account;
@@ -51,17 +51,17 @@ class WebhookClient {
         this.lastMsgId = new AtomicLong(clock.millis() * 1_000_000);
     }
 
-    /** Sends a message; the phone shows what comes back. */
+    /** Sends a message and shows the reply on the phone. */
     Mono<Void> message(Phone phone, String type, Map<String, String> elements) {
         return deliver(phone, body(phone, type, elements) + "<MsgId>" + lastMsgId.incrementAndGet() + "</MsgId></xml>");
     }
 
-    /** Sends an event; the phone shows what comes back. */
+    /** Sends an event and shows the reply on the phone. */
     Mono<Void> event(Phone phone, Map<String, String> elements) {
         return deliver(phone, body(phone, "event", elements) + "</xml>");
     }
 
-    /** Sends an event with elements inside others. */
+    /** Sends an event with nested XML elements. */
     Mono<Void> event(Phone phone, String event, String nested) {
         return deliver(phone, body(phone, "event", Map.of("Event", event)) + nested + "</xml>");
     }
@@ -122,7 +122,10 @@ class WebhookClient {
         return account.crypto().orElseThrow();
     }
 
-    /** The text of an answer; as WeChat does, whatever is neither a signed message nor "success" counts as broken. */
+    /**
+     * Returns the text of the webhook's reply. Like WeChat, it rejects a reply unless it is a signed message, "success" or
+     * empty.
+     */
     private String text(String answer) {
         if (answer.equals(NOTHING) || answer.isEmpty()) {
             return "";

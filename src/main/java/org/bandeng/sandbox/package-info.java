@@ -1,6 +1,6 @@
 /**
- * A stand-in for the WeChat platform and residents' phones, there only while no official account is configured. It knows
- * the platform's wire format and nothing of what the program does with it, so that the production path is exercised whole.
+ * Simulates the WeChat platform and residents' phones while no official account is configured. It knows only WeChat's wire
+ * format, so messages take the whole production path.
  */
 @ApplicationModule(allowedDependencies = {"web", "wechat"})
 @NullMarked

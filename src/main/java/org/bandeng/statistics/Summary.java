@@ -8,15 +8,15 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Some cases in numbers. Shares are percents, rounded; null where there is nothing to have a share of.
+ * Statistics for a set of tickets. Rates are rounded percentages, or null if the denominator is zero.
  *
- * @param opened how many there are; withdrawn and merged ones are not among them
- * @param open those of them that are not done yet
- * @param done 办结率: those that were said to be done, of all
- * @param onTime 按时率: those never late, of those that are done or late
- * @param satisfied 满意率: marks of four and five, of all marks
- * @param untilAccepted the median by the clock, from the first word; null: none was accepted
- * @param untilResolved the same until it was first said to be done
+ * @param opened the number of tickets, excluding withdrawn and merged ones
+ * @param open the number still open
+ * @param done 办结率: the share of tickets that were resolved
+ * @param onTime 按时率: the share of resolved or late tickets that never missed a deadline
+ * @param satisfied 满意率: the share of ratings that are four or five
+ * @param untilAccepted the median elapsed time from opening to acceptance; null if none was accepted
+ * @param untilResolved the median elapsed time from opening to the first resolution; null if none was resolved
  */
 public record Summary(
         long opened,
@@ -30,7 +30,7 @@ public record Summary(
     private static final int CONTENT = 4;
     private static final double ALL = 100.0;
 
-    /** What these cases amount to. */
+    /** Computes the statistics for these tickets. */
     public static Summary of(Collection<TicketTimes> cases) {
         List<TicketTimes> resolved =
                 cases.stream().filter(each -> each.resolvedAt() != null).toList();
@@ -54,7 +54,7 @@ public record Summary(
         return whole == 0 ? null : (int) Math.round(part * ALL / whole);
     }
 
-    /** Of an even number of times the mean of the two in the middle. */
+    /** Returns the median. For an even count, it is the mean of the two middle values. */
     private static @Nullable Duration median(
             Collection<TicketTimes> cases, Function<TicketTimes, @Nullable Duration> time) {
         List<Duration> times =

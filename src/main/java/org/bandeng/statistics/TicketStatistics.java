@@ -11,11 +11,11 @@ import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Reads cases out of the history: only what really happened, and when, is counted. */
+/** Reads ticket statistics from the recorded event history. */
 @Repository
 public class TicketStatistics {
 
-    /** A large district's year. */
+    /** The row limit, about one year of a large district. */
     private static final int MOST = 200_000;
 
     private final Sql sql;
@@ -26,7 +26,7 @@ public class TicketStatistics {
         this.clock = clock;
     }
 
-    /** The cases that were opened in that time, of those that somebody sees; at most 200,000. */
+    /** Returns up to 200,000 tickets that were opened in the period within the user's scope. */
     public Flux<TicketTimes> opened(Instant from, Instant until, TicketVisibility visibility) {
         return sql.stream(
                 TicketTimes.class,
@@ -49,7 +49,7 @@ public class TicketStatistics {
                         .with("most", MOST));
     }
 
-    /** How many tickets are open now, by how long they have been: up to a day, three days, a week, two weeks, longer. */
+    /** Counts open tickets by age: under a day, three days, a week, two weeks, and older. */
     public Mono<Map<String, Long>> openByAge(TicketVisibility visibility) {
         return sql.query(
                         Age.class,

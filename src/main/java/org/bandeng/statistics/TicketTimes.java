@@ -7,14 +7,14 @@ import org.bandeng.community.StaffId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How it went with one ticket, as far as figures are about it.
+ * The data of one ticket that statistics need.
  *
- * @param title of its category
- * @param acceptedAt when it was accepted first; null: not yet
- * @param resolvedAt when it was said to be done first; null: not yet
- * @param open whether somebody still has to do something
- * @param late whether it was ever not accepted or not resolved in time
- * @param mark the last mark that it got; null: none
+ * @param title the category's display name
+ * @param acceptedAt the first acceptance, or null
+ * @param resolvedAt the first resolution, or null
+ * @param open whether the ticket is still open
+ * @param late whether it ever missed an acceptance or resolution deadline
+ * @param mark the latest rating, or null
  */
 public record TicketTimes(
         String title,
@@ -27,12 +27,12 @@ public record TicketTimes(
         boolean late,
         @Nullable Integer mark) {
 
-    /** By the clock; null: not accepted yet. */
+    /** Returns the elapsed time until acceptance, or null if not accepted yet. */
     @Nullable Duration untilAccepted() {
         return acceptedAt == null ? null : Duration.between(openedAt, acceptedAt);
     }
 
-    /** By the clock; null: not resolved yet. */
+    /** Returns the elapsed time until resolution, or null if not resolved yet. */
     @Nullable Duration untilResolved() {
         return resolvedAt == null ? null : Duration.between(openedAt, resolvedAt);
     }

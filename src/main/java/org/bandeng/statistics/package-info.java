@@ -1,4 +1,4 @@
-/** What the history of tickets yields in numbers. */
+/** Statistics computed from the ticket history. */
 @ApplicationModule(allowedDependencies = {"community", "inbox", "ticket", "ui", "web"})
 @NullMarked
 package org.bandeng.statistics;

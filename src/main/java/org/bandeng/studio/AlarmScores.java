@@ -6,12 +6,16 @@ import java.util.List;
 import java.util.Map;
 import org.bandeng.nlu.Analysis;
 
-/** How many dangers are found, and how many alarms are none. */
+/** Measures the recall and precision of emergency detection. */
 final class AlarmScores {
 
     private AlarmScores() {}
 
-    /** @param rows with the column urgency: the danger, or "-" or nothing if there is none */
+    /**
+     * Scores the analyses against their labels.
+     *
+     * @param rows labelled messages; the column urgency names the emergency, or is "-" or empty if there is none
+     */
     static Map<String, Object> of(List<Map<String, String>> rows, List<Analysis> analyses) {
         int dangers = 0;
         int alarms = 0;

@@ -7,12 +7,16 @@ import java.util.Map;
 import java.util.Optional;
 import org.bandeng.nlu.Understanding;
 
-/** How many questions of those that the FAQ answers are answered, and how many of the answers are right. */
+/** Measures how many answerable questions the FAQ lookup answers, and how many of its answers are right. */
 final class AnswerScores {
 
     private AnswerScores() {}
 
-    /** @param rows with the column answer: the first question of the entry that is asked for, or "-" */
+    /**
+     * Scores the FAQ lookup against the labels.
+     *
+     * @param rows labelled messages; the column answer holds the first question of the expected FAQ entry, or "-"
+     */
     static Map<String, Object> of(List<Map<String, String>> rows, Understanding understanding) {
         int answerable = 0;
         int answered = 0;

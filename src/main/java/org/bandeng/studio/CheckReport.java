@@ -15,7 +15,7 @@ import org.bandeng.yaml.ProblemTranslator;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Tells what the checker found, to people and to tools. */
+/** Formats the checker's report as text or JSON. */
 final class CheckReport {
 
     private static final JsonMapper MAPPER =
@@ -25,7 +25,7 @@ final class CheckReport {
 
     private CheckReport() {}
 
-    /** The report with a note for each example that would not start its own script. */
+    /** Returns the report with an added note for each example that would not start its own script. */
     static Report withExamples(Report report, DialogRelease release) {
         List<Problem> notes = new ArrayList<>(report.notes());
         PlaceDirectory nowhere = new PlaceDirectory(List.of());
@@ -52,7 +52,10 @@ final class CheckReport {
         return new Report(report.problems(), notes, report.explored());
     }
 
-    /** One object: {@code problems} and {@code notes} with file, line, column and message, and what was {@code explored}. */
+    /**
+     * Returns one JSON object with {@code problems}, {@code notes} and {@code explored}. Each problem and note has a file,
+     * line, column and message.
+     */
     static String json(Report report) {
         return MAPPER.writeValueAsString(report);
     }

@@ -8,7 +8,7 @@ import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
 import org.bandeng.dialog.Step;
 
-/** Which steps and which sides of branches the stories have been through. */
+/** Records which steps and branches the stories have covered. */
 public final class Coverage {
 
     private final Set<String> steps = new HashSet<>();
@@ -21,7 +21,7 @@ public final class Coverage {
         }
     }
 
-    /** What of a script no story has been through, as {@code line: what}. */
+    /** Lists the steps and branches of a script that no story covers, as {@code line: what}. */
     public List<String> missing(Script script) {
         List<String> missing = new ArrayList<>();
         for (int i = 0; i < script.steps().size(); i++) {
@@ -49,7 +49,7 @@ public final class Coverage {
         }
     }
 
-    /** How many steps and sides there are, and how many of them were seen, in words. */
+    /** Returns a text that says how many of all steps and branches are covered. */
     public String summary(Scripts scripts) {
         int all = 0;
         int missing = 0;

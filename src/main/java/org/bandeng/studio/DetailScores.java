@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import org.bandeng.nlu.PersonalData;
 import org.bandeng.nlu.time.TimeReading;
 
-/** How well times, and who somebody is, are found in messages. */
+/** Measures how well times and personal data are found in messages. */
 final class DetailScores {
 
     private static final Pattern MARK = Pattern.compile("\\{(phone|id|plate|name):([^}]*)}");
@@ -28,11 +28,12 @@ final class DetailScores {
     private DetailScores() {}
 
     /**
-     * Of times.
+     * Scores time parsing.
      *
-     * @param rows with the columns from and to in ISO form, local (times of the day alone if every is not empty), and every: days of
-     *     the week from 1 for Monday, with commas between; all empty: no time
-     * @param read reads the time in a row
+     * @param rows labelled messages. The columns from and to hold local ISO date-times, or only times of day if the column
+     *     every is set. The column every lists weekdays, separated by commas (1 is Monday). All three are empty if the message
+     *     names no time.
+     * @param read returns the time found in a row
      */
     static Map<String, Object> times(
             List<Map<String, String>> rows, Function<Map<String, String>, Optional<TimeReading>> read) {
@@ -70,13 +71,18 @@ final class DetailScores {
                         + (midnight ? "24:00" : time.to().toLocalTime()) + " " + days;
     }
 
-    /** When a row was said; now, if it does not say so. */
+    /** Returns the time in the row's column now, or the current time if it is empty. */
     static LocalDateTime now(Map<String, String> row) {
         String now = row.getOrDefault("now", "");
         return now.isEmpty() ? LocalDateTime.now() : LocalDateTime.parse(now);
     }
 
-    /** @param rows with the column marked: a message with {name:…}, {phone:…}, {id:…} and {plate:…} around what tells who somebody is */
+    /**
+     * Scores the detection of personal data.
+     *
+     * @param rows labelled messages; the column marked holds the text with {name:…}, {phone:…}, {id:…} and {plate:…} around
+     *     personal data
+     */
     static Map<String, Object> personal(List<Map<String, String>> rows) {
         int meant = 0;
         int found = 0;
@@ -106,7 +112,7 @@ final class DetailScores {
         return report;
     }
 
-    /** Where the marked pieces are in the message without its marks. */
+    /** Returns the positions that the marked spans have once the markup is removed. */
     private static List<PersonalData.Found> marks(String marked) {
         List<PersonalData.Found> marks = new ArrayList<>();
         int signs = 0;
@@ -120,7 +126,7 @@ final class DetailScores {
         return marks;
     }
 
-    /** A marked message without its marks. */
+    /** Removes the markup from a message. */
     static String plain(String marked) {
         return MARK.matcher(marked).replaceAll(mark -> Matcher.quoteReplacement(mark.group(2)));
     }

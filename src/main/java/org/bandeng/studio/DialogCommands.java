@@ -30,9 +30,9 @@ import org.bandeng.yaml.ProblemTranslator;
 import org.bandeng.yaml.ProblemsException;
 
 /**
- * {@code dialogs check}, {@code test}, {@code graph} and {@code schema}, without starting a server.
+ * Runs {@code dialogs check}, {@code test}, {@code graph} and {@code schema} without starting a server.
  *
- * <p>Exit codes: 0 all is well, 1 something is wrong with the dialogs, 2 the command itself was not understood.
+ * <p>Exit codes: 0 success, 1 the dialogs have errors, 2 invalid command line.
  */
 public final class DialogCommands {
 
@@ -64,9 +64,9 @@ public final class DialogCommands {
     }
 
     /**
-     * Runs the command among the arguments.
+     * Runs the {@code dialogs} command if the arguments name it.
      *
-     * @return its exit code; empty if there is none among them
+     * @return the exit code, or empty if they do not
      */
     public static Optional<Integer> run(PrintStream out, String... arguments) {
         List<String> words = List.of(arguments).stream()
@@ -146,7 +146,7 @@ public final class DialogCommands {
                     List.of(new Problem(name, 1, 1, "this is no script; give a script or its folder")));
         }
         if (DialogFiles.isScript(name)) {
-            // Most mistakes show here, within a moment.
+            // Reading the file alone is fast and finds most errors.
             DialogFiles.readAlone(folder, name);
         }
         DialogRelease release = DialogRelease.read(folder);
@@ -256,7 +256,7 @@ public final class DialogCommands {
         Map<String, List<Story>> byFile = new LinkedHashMap<>();
         StoryFile.readAll(folder).forEach(story -> byFile.computeIfAbsent(story.dialog(), key -> new ArrayList<>())
                 .add(story));
-        // What goes as it should is left as its author wrote it.
+        // Do not rewrite files whose stories all pass.
         byFile.values().removeIf(stories -> stories.stream()
                 .allMatch(story -> player.play(story).isEmpty()));
         byFile.forEach((dialog, stories) -> {

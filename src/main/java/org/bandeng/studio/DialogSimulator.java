@@ -24,19 +24,19 @@ import org.bandeng.dialog.json.DialogJson;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A conversation without a server: real scripts, real understanding, real places, and made-up outcomes of what is done outside.
- * Between any two turns the state is written out and read back, as it is between two messages.
+ * Simulates a conversation without a server. Scripts, language understanding and places are real; the results of dialog actions
+ * are faked. The state is serialized and read back between turns, as it is between real messages.
  */
 final class DialogSimulator {
 
-    /** The number of every ticket here. */
+    /** The number of every simulated ticket. */
     static final String NUMBER = "1013";
 
     private static final String DUE = "明天12:00";
 
     private static final String COMMUNITY = "幸福里社区";
 
-    /** How long a resident may think before the bot reminds them, and then puts the draft by. */
+    /** The idle times after which the bot first reminds the resident and then pauses the dialog. */
     private static final Duration REMINDER = Duration.ofMinutes(30);
 
     private static final Duration PUT_BY = Duration.ofHours(12);
@@ -59,10 +59,12 @@ final class DialogSimulator {
     private boolean reminded;
 
     /**
-     * @param dialog the script that it is about
-     * @param home where the resident lives, as they would say it; empty: not known
-     * @param outcome what comes of what is done outside, by name, where it is to differ
-     * @param offered the tickets that the resident has
+     * Creates a simulator for one conversation.
+     *
+     * @param dialog the name of the script under test
+     * @param home the resident's address in their own words; empty if unknown
+     * @param outcome overrides for the faked action results, by variable name
+     * @param offered the resident's tickets
      */
     DialogSimulator(
             DialogRelease release,
@@ -84,10 +86,10 @@ final class DialogSimulator {
     }
 
     /**
-     * What came of a turn.
+     * The result of one turn.
      *
-     * @param deeds what was done outside, looking things up left out
-     * @param opened the ticket that was opened; null: none
+     * @param deeds the actions performed, except queries and opening a ticket
+     * @param opened the ticket that was opened, or null
      */
     record Turned(
             List<String> replies,
@@ -110,7 +112,7 @@ final class DialogSimulator {
         return state;
     }
 
-    /** Goes back to an earlier state. */
+    /** Restores an earlier state. */
     void setState(ConversationState earlier) {
         state = earlier;
     }
@@ -123,12 +125,12 @@ final class DialogSimulator {
         return new InputInterpreter(release, directory, homeAddress, now);
     }
 
-    /** The resident says something. */
+    /** Simulates a text message from the resident. */
     Turned say(String words) {
         return take(List.of(interpreter().interpret(words, "", state)));
     }
 
-    /** Nobody says anything for a while. */
+    /** Advances the time without a message. */
     Turned silence(Duration after) {
         now = now.plus(after);
         List<Input> inputs = new ArrayList<>();

@@ -29,13 +29,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import reactor.core.publisher.Mono;
 
-/** Checks a draft and talks to it. Nothing here reaches a resident or opens a ticket. */
+/** Checks a draft script and simulates conversations with it. Never contacts a resident or opens a ticket. */
 @Service
 public class DraftService {
 
     private static final String PLACEHOLDER = "【请填写";
 
-    /** What the author says to send a picture. */
+    /** The message with which the author simulates sending a picture. */
     private static final String PICTURE = "📷";
 
     private final PublishedDialogs dialogs;
@@ -85,13 +85,13 @@ public class DraftService {
         return file.replaceFirst("\\..*", "");
     }
 
-    /** One message and what came of it. */
+    /** One message and its result. */
     public record Turn(String said, DialogSimulator.Turned result, List<RanStep> steps) {}
 
     /**
-     * A step that ran.
+     * An executed step.
      *
-     * @param outcome the end of the key of the message that explains it; empty: it needs no explanation
+     * @param outcome the suffix of the message key that explains the step; empty if it needs no explanation
      */
     record RanStep(String file, String title, int line, String source, String outcome) {}
 
@@ -181,7 +181,7 @@ public class DraftService {
                 (release, directory) -> save(story, new StoryPlayer(release, directory, new Coverage()).record(story)));
     }
 
-    /** The same conversation replaces its earlier story. */
+    /** Saves a story, replacing an earlier story with the same messages. */
     private synchronized Path save(Story story, List<Story.Turn> played) {
         List<Story> others = stories(story.file()).stream()
                 .filter(each -> !each.title().equals(story.title()))
@@ -195,7 +195,7 @@ public class DraftService {
                                 .toList()));
     }
 
-    /** Reads files; call it on a worker thread. */
+    /** Reads a script's stories. Blocks on file I/O, so call it on a worker thread. */
     public List<Story> stories(String file) {
         return StoryFile.read(dialogs.updatedFolder(), (nameOf(file) + ".test.yaml")::equals);
     }

@@ -25,10 +25,10 @@ import org.bandeng.yaml.Nearest;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * {@code eval FILE.tsv}: measures on labelled messages how well the dialogs' examples let residents be understood, without starting
- * a server.
+ * Runs {@code eval FILE.tsv} without starting a server. It measures on labelled messages how well the bot understands residents
+ * with the dialogs' examples.
  *
- * <p>Exit codes: 0 measured, 2 the command or a file was not understood.
+ * <p>Exit codes: 0 success, 2 invalid command line or file.
  */
 public final class EvalCommand {
 
@@ -38,7 +38,7 @@ public final class EvalCommand {
     /** The label of messages that must not be forced into a category. */
     private static final String OTHER = "other";
 
-    /** Instead of the column text. */
+    /** The column with marked personal data; it replaces the column text. */
     private static final String MARKED = "marked";
 
     private static final String USAGE = """
@@ -71,9 +71,9 @@ public final class EvalCommand {
     }
 
     /**
-     * Runs the command among the arguments.
+     * Runs the {@code eval} command if it is the first argument.
      *
-     * @return its exit code; empty if it is not among them
+     * @return the exit code, or empty if it is not
      */
     public static Optional<Integer> run(PrintStream out, String... arguments) {
         if (arguments.length == 0 || !arguments[0].equals("eval")) {
@@ -143,7 +143,7 @@ public final class EvalCommand {
             Tsv.read(Path.of(options.get("--alt")), List.of("source_id", "alt_category"))
                     .forEach(row -> alternatives.put(row.get("source_id"), row.get("alt_category")));
         }
-        // Once for the just-in-time compiler, once with nothing remembered for the clock.
+        // The first pass warms up the JIT compiler. The second is timed and starts with empty caches.
         PlaceDirectory directory = options.containsKey("--directory")
                 ? FileDirectory.read(Path.of(options.get("--directory")))
                 : FileDirectory.demo();
@@ -191,7 +191,7 @@ public final class EvalCommand {
 
     private record Reading(List<Analysis> analyses, long[] nanos) {
 
-        /** Of all messages, and of those that each stage settled. */
+        /** Returns the latency of all messages, and by the stage that decided them. */
         Map<String, Object> latency() {
             Map<String, Object> latency = new LinkedHashMap<>();
             latency.put("all", latency(i -> true));
@@ -265,7 +265,7 @@ public final class EvalCommand {
         report.put("confusion", scores.confusion());
     }
 
-    /** What the file does not know, such as thanks, is none of its categories. */
+    /** Maps a category that the file does not use, such as thanks, to "other". */
     private static String known(String category, Set<String> labels) {
         return labels.contains(category) ? category : OTHER;
     }

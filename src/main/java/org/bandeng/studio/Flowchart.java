@@ -12,9 +12,9 @@ import org.bandeng.dialog.Variable;
 import org.bandeng.dialog.slot.ChoiceSlot;
 
 /**
- * A script as blocks in blocks, the way its author wrote it, in words that its readers know.
+ * A script as nested blocks that follow its source, labelled in everyday Chinese.
  *
- * @param blocks in order
+ * @param blocks the top-level blocks, in order
  */
 public record Flowchart(Script script, List<Block> blocks) {
 
@@ -22,7 +22,7 @@ public record Flowchart(Script script, List<Block> blocks) {
     private static final Pattern BARE = Pattern.compile("(?<![\"\\w.])([a-z][a-z0-9_.]*)(?![\"\\w.(])");
     private static final Pattern EQUALS = Pattern.compile("([a-z][a-z0-9_.]*) (==|!=) \"([^\"]*)\"");
 
-    /** What a box does, for its colour. */
+    /** The type of a box, which determines its colour. */
     enum Look {
         SAY,
         ASK,
@@ -30,21 +30,21 @@ public record Flowchart(Script script, List<Block> blocks) {
         WAY
     }
 
-    /** A part of the picture. */
+    /** An element of the flowchart. */
     sealed interface Block {
-        /** Which step of the script it is. */
+        /** Returns the index of the step in the script. */
         int step();
     }
 
-    /** One thing that happens. */
+    /** A step that does not branch. */
     record Box(int step, Look look, String text) implements Block {
-        /** Whether nothing in the script comes after it. */
+        /** Returns whether the script ends at this box. */
         boolean isLast() {
             return look == Look.WAY && !text.startsWith("先做");
         }
     }
 
-    /** One of two ways. */
+    /** A condition with its two branches. */
     record Fork(int step, String condition, List<Block> then, List<Block> otherwise) implements Block {}
 
     public static Flowchart of(Script script) {
@@ -81,7 +81,7 @@ public record Flowchart(Script script, List<Block> blocks) {
             return new Box(at, box.look(), withBlanksNamed(box.text()));
         }
 
-        /** {@code {ticket.number}} as 〔编号〕. */
+        /** Replaces placeholders with their labels: {@code {ticket.number}} becomes 〔编号〕. */
         private String withBlanksNamed(String text) {
             return BLANK.matcher(text).replaceAll(blank -> Matcher.quoteReplacement("〔" + label(blank.group(1)) + "〕"));
         }
@@ -177,7 +177,7 @@ public record Flowchart(Script script, List<Block> blocks) {
             };
         }
 
-        /** {@code lamp == "street"} as 哪里的灯：小区路灯. */
+        /** Describes a condition in Chinese: {@code lamp == "street"} becomes 哪里的灯：小区路灯. */
         private String inWords(String condition) {
             Map<String, String> known = Map.of(
                     "similar.number != \"\"",

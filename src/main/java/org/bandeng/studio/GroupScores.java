@@ -18,7 +18,7 @@ import org.bandeng.nlu.TextVectorizer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** How well it is found which texts are about one problem, looked at pair by pair. */
+/** Measures the pairwise precision and recall of duplicate detection. */
 final class GroupScores {
 
     private static final Pattern NUMBER = Pattern.compile("[0-9]+");
@@ -30,9 +30,9 @@ final class GroupScores {
     }
 
     /**
-     * Of pairs of titles.
+     * Scores labelled pairs of titles.
      *
-     * @param file with the columns title1, title2 and duplicate (1 or 0)
+     * @param file a TSV file with the columns title1, title2 and duplicate (1 or 0)
      */
     Map<String, Object> ofPairs(Path file) throws IOException {
         List<Map<String, String>> rows = Tsv.read(file, List.of("title1", "title2", "duplicate"));
@@ -56,9 +56,9 @@ final class GroupScores {
     }
 
     /**
-     * Of groups.
+     * Scores labelled clusters. The titles are clustered oldest first.
      *
-     * @param file a JSON object a line, with {@code cluster}, {@code title} and {@code time}, oldest first after sorting by time
+     * @param file one JSON object per line, with {@code cluster}, {@code title} and {@code time}
      */
     Map<String, Object> ofIssues(Path file) throws IOException {
         List<JsonNode> rows = new ArrayList<>();
@@ -82,7 +82,7 @@ final class GroupScores {
         return report;
     }
 
-    /** 2019/8/7 is earlier than 2019-08-23. */
+    /** Pads the numbers so that 2019/8/7 sorts before 2019-08-23. */
     private static String sortable(String time) {
         return NUMBER.matcher(time)
                 .results()
@@ -90,7 +90,7 @@ final class GroupScores {
                 .reduce("", String::concat);
     }
 
-    /** The group of each title, found in their order. */
+    /** Clusters the titles in order and returns the cluster id of each. */
     private List<Long> grouped(List<String> titles) {
         List<TextVector> vectors = titles.stream().map(vectorizer::vector).toList();
         List<Long> groups = new ArrayList<>();

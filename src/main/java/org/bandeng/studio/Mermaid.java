@@ -21,7 +21,7 @@ final class Mermaid {
         return mermaid.lines.toString();
     }
 
-    /** A way that still leads nowhere. */
+    /** An edge that has no target yet. */
     private record Way(String from, String label) {}
 
     private List<Way> draw(List<Flowchart.Block> blocks, List<Way> incoming) {

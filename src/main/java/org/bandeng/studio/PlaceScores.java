@@ -9,12 +9,12 @@ import org.bandeng.community.Place;
 import org.bandeng.nlu.Analysis;
 import org.bandeng.nlu.place.PlaceReading;
 
-/** How well places were read: what was meant beside what was understood. */
+/** Measures how well places are parsed. */
 final class PlaceScores {
 
     private PlaceScores() {}
 
-    /** The share that is right in everything, in the place, and in floor and room, and each reading that is wrong. */
+    /** Returns the accuracy overall, for the place, and for floor and room. Also lists every error. */
     static Map<String, Object> of(List<Map<String, String>> rows, List<Analysis> analyses) {
         int exact = 0;
         int places = 0;

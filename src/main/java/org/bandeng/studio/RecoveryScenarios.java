@@ -18,9 +18,9 @@ import org.bandeng.dialog.slot.ChoiceSlot;
 import org.bandeng.dialog.slot.NumberSlot;
 
 /**
- * The repairs that every script must survive, at every question that lies on its straight way: correction, cancelling the inner of
- * two, digression and return, disambiguation, refusing, negation, the wrong kind of input, two answers at once, another matter, a
- * step back, a person, an emergency. No author writes these stories; they are played with every script.
+ * Runs the standard recovery scenarios at every question on each script's happy path. They cover correction, cancelling a
+ * nested dialog, digression and return, disambiguation, refusal, negation, the wrong input type, two answers at once, a second
+ * request, going back, asking for staff, and an emergency. Script authors do not have to write them.
  */
 public final class RecoveryScenarios {
 
@@ -39,7 +39,7 @@ public final class RecoveryScenarios {
         this.directory = directory;
     }
 
-    /** A repair that a script did not survive. */
+    /** A scenario that a script failed. */
     public record Failure(String dialog, String repair, String question, String what) {
         @Override
         public String toString() {
@@ -47,12 +47,12 @@ public final class RecoveryScenarios {
         }
     }
 
-    /** How many repairs were played. */
+    /** Returns the number of scenarios run. */
     public int played() {
         return played;
     }
 
-    /** Plays them with all scripts; returns what was not survived. */
+    /** Runs the scenarios on all scripts and returns the failures. */
     public List<Failure> playAll() {
         for (Script script : release.scripts().all()) {
             if (begins(script).isPresent()) {
@@ -62,7 +62,7 @@ public final class RecoveryScenarios {
         return failures;
     }
 
-    /** How residents come to the first question of a script: with words, where words start it. */
+    /** Returns a message that starts the script, or empty if there is none or the script has no questions. */
     private static Optional<String> begins(Script script) {
         return script.head().starts().stream()
                 .sorted()
@@ -106,7 +106,7 @@ public final class RecoveryScenarios {
                 : simulator.say(words(question, which));
     }
 
-    /** What a resident could answer: the first or the second way. */
+    /** Returns the first (0) or second (1) sample answer to a question. */
     private static String words(Question question, int which) {
         if (question.kind() instanceof ChoiceSlot choice) {
             return List.copyOf(choice.options().values()).get(which).label();
@@ -125,7 +125,7 @@ public final class RecoveryScenarios {
         };
     }
 
-    /** One question of one script, with the state in which it waits. */
+    /** Runs the scenarios at one question, each from the state in which the script awaits the answer. */
     private final class At {
         private final Script script;
         private final DialogSimulator simulator;
@@ -309,7 +309,7 @@ public final class RecoveryScenarios {
     }
 
     private interface Repair {
-        /** What went wrong; empty: nothing. */
+        /** Runs the scenario and returns the failure message, or an empty string if it passes. */
         String play();
     }
 }

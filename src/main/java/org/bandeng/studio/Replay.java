@@ -22,12 +22,12 @@ import org.bandeng.dialog.Variables;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a draft over real conversations: the same words at the same moments, with the same outcomes of what was done outside, once
- * with what is published and once with the draft.
+ * Replays recorded conversations against the published dialogs and a draft, and compares the results. Both runs use the
+ * recorded messages, times and action results.
  */
 public final class Replay {
 
-    /** Telephones, rooms, documents, tickets: nothing with three digits or more is needed to judge a script. */
+    /** Matches three or more digits: phone, room, ID and ticket numbers. A reviewer of a script needs none of them. */
     private static final Pattern NUMBER = Pattern.compile("[0-9０-９](?:[ -]?[0-9０-９]){2,}+");
 
     private static final Pattern NAME = Pattern.compile("(我叫|我姓|姓名|联系人)[是:：]?\\s*\\p{IsHan}{1,4}");
@@ -42,7 +42,7 @@ public final class Replay {
         this.directory = directory;
     }
 
-    /** One turn, as it goes now and as it would go. Personal details are taken out. */
+    /** One turn with the published replies ({@code now}) and the draft's ({@code then}). Personal data is masked. */
     record Line(String said, String now, String then, boolean differs) {
         static Line of(String said, String now, String then) {
             return new Line(anonymous(said), anonymous(now), anonymous(then), !now.equals(then));
@@ -53,14 +53,18 @@ public final class Replay {
     record Difference(List<Line> lines) {}
 
     /**
-     * What would go differently.
+     * The result of a replay.
      *
-     * @param conversations how many were run
-     * @param differences those that differ, the latest first
+     * @param conversations the number of conversations replayed
+     * @param differences the conversations that differ, latest first
      */
     public record Outcome(int conversations, List<Difference> differences) {}
 
-    /** @param turns each resident's together and in order */
+    /**
+     * Replays the turns against both releases.
+     *
+     * @param turns the recorded turns, grouped by resident and in order
+     */
     public Outcome run(List<DialogHistory.Turn> turns) {
         List<Difference> differences = new ArrayList<>();
         List<List<DialogHistory.Turn>> conversations = conversations(turns);
@@ -87,7 +91,7 @@ public final class Replay {
                     .computeIfAbsent(turn.resident() + "/" + number, key -> new ArrayList<>())
                     .add(turn);
         }
-        // One that began before the time looked at cannot be played from its middle.
+        // Skip conversations that began before the period: a replay cannot start in the middle.
         return conversations.values().stream()
                 .filter(each -> each.get(0).first())
                 .toList();
@@ -118,7 +122,7 @@ public final class Replay {
         return input instanceof Input.Picture ? "（照片）" : "（位置）";
     }
 
-    /** Without what could tell who it was. */
+    /** Masks names and numbers that could identify the resident. */
     static String anonymous(String text) {
         return NAME.matcher(NUMBER.matcher(text).replaceAll("***")).replaceAll("$1***");
     }
@@ -131,7 +135,7 @@ public final class Replay {
             this.release = release;
         }
 
-        /** What is said and done in a turn. */
+        /** Replays a turn and returns its replies, opened tickets and handovers as text. */
         String play(DialogHistory.Turn turn) {
             Map<String, List<Input.Outcome>> outcomes = outcomes(turn);
             List<String> told = new ArrayList<>();
@@ -153,7 +157,7 @@ public final class Replay {
             return String.join("\n", told);
         }
 
-        /** The words as this release would understand them. */
+        /** Interprets a text input again with this release. */
         private Input interpreted(Input input, Variables variables) {
             if (!(input instanceof Input.Words words)) {
                 return input;
@@ -186,7 +190,7 @@ public final class Replay {
         return outcomes;
     }
 
-    /** What really came of it; where it was not done then, what usually comes of it. */
+    /** Returns the recorded result of the action, or a default if none was recorded. */
     private static Input.Outcome outcome(DialogAction action, Map<String, List<Input.Outcome>> outcomes) {
         List<Input.Outcome> real = outcomes.getOrDefault(action.getClass().getSimpleName(), List.of());
         if (!real.isEmpty()) {

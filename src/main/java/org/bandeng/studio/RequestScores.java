@@ -7,12 +7,16 @@ import java.util.Map;
 import org.bandeng.nlu.Analysis;
 import org.bandeng.nlu.Understanding;
 
-/** Whether every request in a message was found, and no other: those of many and those of one. */
+/** Measures how well messages are split into requests. Messages with one request and with several are scored separately. */
 final class RequestScores {
 
     private RequestScores() {}
 
-    /** @param rows with the column categories: that of each request, with commas between */
+    /**
+     * Scores the analyses against their labels.
+     *
+     * @param rows labelled messages; the column categories lists each request's category, separated by commas
+     */
     static Map<String, Object> of(
             Understanding understanding, List<Map<String, String>> rows, List<Analysis> analyses) {
         Map<String, Object> report = new LinkedHashMap<>();

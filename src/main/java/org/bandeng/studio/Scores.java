@@ -8,18 +8,18 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** How well categories were guessed: what was meant beside what was understood. */
+/** Computes classification metrics from expected and predicted categories. */
 final class Scores {
 
     private final List<Guessed> all = new ArrayList<>();
 
     /**
-     * One message.
+     * The prediction for one message.
      *
-     * @param meant the category it belongs to
-     * @param alternative a second one that would do as well; empty: none
-     * @param understood the category taken if one must be named
-     * @param answered whether it would be taken without asking
+     * @param meant the expected category
+     * @param alternative a second acceptable category; empty if none
+     * @param understood the predicted category when a choice is forced
+     * @param answered whether the bot would accept the prediction without asking
      */
     record Guessed(String meant, String alternative, String understood, boolean answered) {
         boolean isRight() {
@@ -31,7 +31,7 @@ final class Scores {
         }
     }
 
-    /** Of one category; each from 0 to 1. */
+    /** The metrics of one category. Precision, recall and F1 range from 0 to 1. */
     record Category(double precision, double recall, double f1, int messages) {}
 
     void add(Guessed guessed) {
@@ -50,18 +50,18 @@ final class Scores {
         return share(all.stream().filter(Guessed::isAcceptable).count(), all.size());
     }
 
-    /** The part that is answered without asking. */
+    /** Returns the share of messages classified without asking. */
     double coverage() {
         return share(all.stream().filter(Guessed::answered).count(), all.size());
     }
 
-    /** The part of what is answered without asking that is right. */
+    /** Returns the accuracy on the messages classified without asking. */
     double coveredAccuracy() {
         List<Guessed> answered = all.stream().filter(Guessed::answered).toList();
         return share(answered.stream().filter(Guessed::isRight).count(), answered.size());
     }
 
-    /** Every category that was meant or understood. */
+    /** Returns the metrics of every expected or predicted category. */
     Map<String, Category> perCategory() {
         Set<String> names = new TreeSet<>();
         all.forEach(each -> names.addAll(List.of(each.meant(), each.understood())));
@@ -84,7 +84,7 @@ final class Scores {
         return new Category(precision, recall, f1, (int) meant);
     }
 
-    /** The mean of F1 over the categories that were meant. */
+    /** Returns the mean F1 of the expected categories. */
     double macroF1() {
         return perCategory().values().stream()
                 .filter(each -> each.messages() > 0)
@@ -93,7 +93,7 @@ final class Scores {
                 .orElse(0);
     }
 
-    /** What was taken for what, most frequent first: {@code noise → parking} and how often. */
+    /** Counts the errors by expected and predicted category ({@code noise → parking}), most frequent first. */
     Map<String, Integer> confusion() {
         Map<String, Integer> counts = new TreeMap<>();
         all.stream()

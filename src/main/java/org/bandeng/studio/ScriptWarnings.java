@@ -12,7 +12,7 @@ import org.bandeng.ticket.routing.Routing;
 import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.YamlLinter;
 
-/** Finds what works, but not as its author expects. Pure. */
+/** Warns about parts of a script that are valid but do not behave as the author expects. Pure. */
 final class ScriptWarnings {
 
     private ScriptWarnings() {}

@@ -7,18 +7,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A conversation as it should go.
+ * A test case for a script: the expected course of a conversation.
  *
- * @param file and {@code line}: where it stands
- * @param dialog the script that it is about
- * @param title what it shows
- * @param now when it begins, in the community's zone
- * @param home where the resident lives, as they would say it; empty: not known
- * @param event what happens at its beginning; empty: the resident just writes
- * @param given what is known of that event
- * @param offered the tickets that the event offers to choose from, caption by number
- * @param known answers that the script has already, as the resident would give them: the story starts in the middle
- * @param outcome what comes of what the script has done outside, by name
+ * @param file the file that defines the story, at {@code line}
+ * @param dialog the name of the script under test
+ * @param title describes the case
+ * @param now the start time, in the community's zone
+ * @param home the resident's address in their own words; empty if unknown
+ * @param event the event that starts the story; empty if a message starts it
+ * @param given the event's variables
+ * @param offered the tickets that the event offers as choices, caption by number
+ * @param known answers already given, in the resident's words, for a story that starts mid-script
+ * @param outcome the results of the script's actions, by variable name
  */
 public record Story(
         String file,
@@ -35,14 +35,14 @@ public record Story(
         List<Turn> turns) {
 
     /**
-     * One turn of it.
+     * One input and the expected reaction.
      *
-     * @param words what the resident says; null: something else happens
-     * @param picture whether they send a picture
-     * @param after how long nobody says anything; null: they do
-     * @param bot what the bot says, each exactly, or as a regular expression between slashes
-     * @param does what is done outside, in order
-     * @param opens the ticket that is opened; null: none
+     * @param words the resident's message; null for other input
+     * @param picture whether the resident sends a picture
+     * @param after how long the resident stays silent; null for other input
+     * @param bot the expected replies, each as exact text or as a regular expression between slashes
+     * @param does the expected actions, in order
+     * @param opens the expected new ticket, or null
      */
     record Turn(
             int line,

@@ -35,9 +35,9 @@ final class StoryFile {
     private StoryFile() {}
 
     /**
-     * The stories of a folder.
+     * Reads all stories in a folder.
      *
-     * @throws ProblemsException with every mistake in them
+     * @throws ProblemsException listing every error in them
      */
     static List<Story> readAll(Path folder) {
         return read(folder, name -> name.endsWith(ENDING));

@@ -15,7 +15,7 @@ import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Script;
 import org.jspecify.annotations.Nullable;
 
-/** Plays stories and compares what happens with what they say. */
+/** Plays stories and compares the actual results with the expected ones. */
 public final class StoryPlayer {
 
     private final DialogRelease release;
@@ -29,9 +29,9 @@ public final class StoryPlayer {
     }
 
     /**
-     * A turn that went otherwise than the story says.
+     * A turn whose result differs from the story.
      *
-     * @param what bot, does or opens
+     * @param what the key that differs: bot, does or opens
      */
     public record Mismatch(String file, int line, String title, String what, String expected, String found) {
         @Override
@@ -40,12 +40,12 @@ public final class StoryPlayer {
         }
     }
 
-    /** Plays a story; returns what went otherwise. */
+    /** Plays a story and returns the mismatches. */
     List<Mismatch> play(Story story) {
         return new Play(story).run();
     }
 
-    /** What really happened in each turn of a story. */
+    /** Plays a story and returns its turns with the actual results. */
     List<Story.Turn> record(Story story) {
         Play play = new Play(story);
         play.run();

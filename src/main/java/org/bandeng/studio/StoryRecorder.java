@@ -15,22 +15,22 @@ import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Variables;
 import org.jspecify.annotations.Nullable;
 
-/** Makes a story of a conversation that was held, to be put into a {@code NAME.test.yaml}. */
+/** Converts a recorded conversation into a story for a {@code NAME.test.yaml} file. */
 public final class StoryRecorder {
 
     private static final Duration REMINDER = Duration.ofMinutes(30);
     private static final Duration PUT_BY = Duration.ofHours(12);
 
-    /** Outcomes that stories make up by themselves. */
+    /** The action results that the simulator fakes, so a story does not record them. */
     private static final List<String> MADE_UP =
             List.of("ticket.number", "ticket.office", "ticket.title", "ticket.line", "ticket.status", "ticket.due");
 
     private StoryRecorder() {}
 
     /**
-     * The story.
+     * A story as YAML.
      *
-     * @param dialog the script whose stories it belongs to
+     * @param dialog the script that the story tests
      */
     public record Recorded(String dialog, String yaml) {}
 
@@ -47,7 +47,7 @@ public final class StoryRecorder {
             Input input = turn.played().inputs().get(0);
             if (input instanceof Input.Event happened) {
                 if (turn != first) {
-                    // A story has one event, at its beginning; what came of another is a story of its own.
+                    // A story has at most one event, at its start. A later event belongs to a separate story.
                     break;
                 }
                 event = happened.name();

@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** Writes stories as people would write them. */
+/** Writes stories as YAML in the style of the hand-written files. */
 final class StoryWriter {
 
     private StoryWriter() {}
 
-    /** The file of some stories, with the turns that really happened. */
+    /** Returns the YAML of the stories, with the given turns in place of their own. */
     static String file(List<Story> stories, List<List<Story.Turn>> turns) {
         StringBuilder yaml = new StringBuilder("stories:\n");
         for (int i = 0; i < stories.size(); i++) {
@@ -91,7 +91,7 @@ final class StoryWriter {
         return "|-\n            " + text.replace("\n", "\n            ");
     }
 
-    /** In quotation marks where YAML would read something else into it. */
+    /** Quotes the text if YAML could misread it. */
     static String scalar(String text) {
         boolean plain = text.matches("[\\p{IsHan}a-zA-Z][^:#\\[\\]{}&*!|>'\"%@`,?-]*")
                 && !List.of("true", "false", "null", "yes", "no", "on", "off", "y", "n")

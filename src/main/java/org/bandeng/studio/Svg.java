@@ -9,8 +9,8 @@ import org.bandeng.studio.Flowchart.Fork;
 import org.bandeng.studio.Flowchart.Look;
 
 /**
- * Draws a flowchart as SVG, with what is known about residents beside each question. Colours are attributes, so that the picture
- * needs no style sheet and fits a strict content security policy.
+ * Draws a flowchart as SVG, with usage statistics beside each question. Colours are attributes, so the image needs no style
+ * sheet and works under a strict content security policy.
  */
 public final class Svg {
 
@@ -21,12 +21,12 @@ public final class Svg {
     private static final int BETWEEN = 28;
     private static final int MARGIN = 16;
 
-    /** Half-width units in a line of a box: a Chinese character is two. */
+    /** The line length in a box, in half-width units. A Chinese character counts as two. */
     private static final int UNITS = 32;
 
     private static final int CHARACTER = 14;
 
-    /** Room for the figures on the right of a box. */
+    /** The width reserved for statistics to the right of a box. */
     private static final int FIGURES = 104;
 
     private final Map<Integer, Figures> figures;
@@ -37,21 +37,25 @@ public final class Svg {
     }
 
     /**
-     * How residents fare at a question.
+     * The usage statistics of a question.
      *
-     * @param waiting who are at it now
+     * @param waiting how many residents are at it now
      * @param asked how often it was asked
      * @param gaveUp how often residents gave up at it
-     * @param person how often they asked for a person at it, or nobody understood each other
+     * @param person how often residents asked for staff at it, or they and the bot failed to understand each other
      */
     public record Figures(int waiting, int asked, int gaveUp, int person) {}
 
-    /** @param figures by step; empty: none are shown */
+    /**
+     * Returns the flowchart as SVG.
+     *
+     * @param figures the statistics by step index; empty to show none
+     */
     public static String of(Flowchart chart, Map<Integer, Figures> figures) {
         return new Svg(figures).draw(chart);
     }
 
-    /** A part that has been measured; {@code axis} is where the way enters it from above and leaves it below. */
+    /** A laid-out element. {@code axis} is the x offset at which the flow enters at the top and leaves at the bottom. */
     private sealed interface Part {
         int width();
 
@@ -88,7 +92,7 @@ public final class Svg {
         return svg.append("</svg>").toString();
     }
 
-    // Measuring.
+    // Layout.
 
     private Column column(List<Block> blocks) {
         List<Part> parts = new ArrayList<>();

@@ -8,12 +8,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Files of tab-separated columns with a header line, without quotes. */
+/** Reads tab-separated files that have a header line and no quoting. */
 final class Tsv {
 
     private Tsv() {}
 
-    /** The names of the columns. */
+    /** Returns the column names. */
     static List<String> header(Path file) throws IOException {
         return header(Files.readAllLines(file));
     }
@@ -23,10 +23,11 @@ final class Tsv {
     }
 
     /**
-     * Reads the rows, each by the names of its columns; empty lines are none.
+     * Reads each row as a map by column name. Skips blank lines.
      *
-     * @param needed columns that must be there
-     * @throws IllegalArgumentException if one is missing, or a row has more columns than the header; with the line
+     * @param needed the required columns
+     * @throws IllegalArgumentException if a required column is missing or a row has more columns than the header; the message
+     *     names the line
      */
     static List<Map<String, String>> read(Path file, List<String> needed) throws IOException {
         List<String> lines = Files.readAllLines(file);

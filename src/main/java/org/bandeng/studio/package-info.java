@@ -1,4 +1,4 @@
-/** Where scripts are tried without a server: stories are played, the whole is checked. */
+/** Tools that check scripts and play their stories without a server. */
 @ApplicationModule(
         allowedDependencies = {
             "chinese",

@@ -1,8 +1,8 @@
 package org.bandeng.text;
 
 /**
- * Formulas in cells that somebody typed. Spreadsheets run what begins like a formula, also in a CSV file, whoever wrote it (OWASP, "CSV
- * Injection").
+ * Escapes user input for spreadsheet cells. Spreadsheets execute any cell that starts like a formula, even in a CSV file
+ * (OWASP, "CSV Injection").
  */
 public final class Formulas {
 
@@ -11,12 +11,12 @@ public final class Formulas {
 
     private Formulas() {}
 
-    /** The cell as a text: with a quote before what would be taken for a formula. */
+    /** Prefixes a quote if the cell would be read as a formula. */
     public static String escaped(String cell) {
         return isFormula(cell, 0) ? QUOTE + cell : cell;
     }
 
-    /** The cell as it was before {@link #escaped}. */
+    /** Reverses {@link #escaped}. */
     public static String unescaped(String cell) {
         return cell.indexOf(QUOTE) == 0 && isFormula(cell, 1) ? cell.substring(1) : cell;
     }

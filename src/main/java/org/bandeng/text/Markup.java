@@ -6,25 +6,22 @@ import org.jsoup.nodes.Element;
 import org.jsoup.nodes.TextNode;
 
 /**
- * HTML in words that somebody typed. WeChat makes links of {@code <a href="…">} in whatever the account sends ("发送客服消息",
- * 文本消息): what a resident or a colleague typed and others get to read must not become one.
+ * Removes HTML from user input. WeChat renders {@code <a href="…">} as a link in any message that the account sends ("发送客服消息",
+ * 文本消息). Text typed by residents or staff must not become a link.
  */
 public final class Markup {
 
-    /** What is no tag to its end would take the words behind it along. */
+    /** Matches an unclosed bracket, which would make the parser drop the text after it. */
     private static final Pattern UNCLOSED = Pattern.compile("<(?![^<>]*>)");
 
     private static final Pattern TAG_BEGINS = Pattern.compile("<(?=[a-zA-Z/!?])");
 
-    /** Looks like it and begins nothing. */
+    /** A full-width bracket, which looks similar but cannot start a tag. */
     private static final String HARMLESS = "＜";
 
     private Markup() {}
 
-    /**
-     * The words alone: without tags, and with nothing in them that would begin one; whatever is no tag stays. To remove it twice
-     * changes nothing more.
-     */
+    /** Removes tags and neutralises anything that could start one. Keeps all other text. Idempotent. */
     public static String removed(String typed) {
         if (typed.indexOf('<') < 0) {
             return typed;
@@ -34,7 +31,7 @@ public final class Markup {
         return TAG_BEGINS.matcher(body.wholeText()).replaceAll(HARMLESS);
     }
 
-    /** The same with the captions of links in 【】: what staff see of what the account sends. */
+    /** Removes tags and puts link captions in 【】. Staff see the account's messages in this form. */
     public static String withLinksNamed(String sent) {
         if (sent.indexOf('<') < 0) {
             return sent;
@@ -44,7 +41,7 @@ public final class Markup {
         return body.wholeText();
     }
 
-    /** Entities are no markup to WeChat: they are kept as they were typed, and not read. */
+    /** Parses the text without decoding entities, because WeChat does not treat them as markup. */
     private static Element body(String words) {
         String closed = UNCLOSED.matcher(words).replaceAll(HARMLESS);
         return Jsoup.parseBodyFragment(closed.replace("&", "&amp;")).body();

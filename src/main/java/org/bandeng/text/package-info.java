@@ -1,4 +1,4 @@
-/** Words that somebody typed, whoever it was: nothing in them may act. */
+/** Sanitises user input so that it cannot act as markup or as a formula. */
 @ApplicationModule(allowedDependencies = {})
 @NullMarked
 package org.bandeng.text;

@@ -6,32 +6,32 @@ import org.bandeng.community.StaffMember;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who did something to a ticket.
+ * The person or system that performs a ticket action.
  *
  * @param staff set for staff and stewards only
  */
 public record Actor(Kind kind, @Nullable StaffId staff) {
 
-    /** A resident who reported it. */
+    /** The resident who reported the ticket. */
     public static final Actor RESIDENT = new Actor(Kind.RESIDENT, null);
 
-    /** A neighbour of theirs who follows it. */
+    /** A neighbour who follows the ticket. */
     public static final Actor NEIGHBOUR = new Actor(Kind.NEIGHBOUR, null);
 
-    /** A rule of the program. */
+    /** The application, acting on a rule. */
     public static final Actor SYSTEM = new Actor(Kind.SYSTEM, null);
 
-    /** Somebody at a desk, who sees all tickets. */
+    /** Returns the actor for a staff member who uses the inbox. */
     public static Actor staff(StaffId id) {
         return new Actor(Kind.STAFF, id);
     }
 
-    /** Somebody with WeChat only, who deals with what was given to them: a steward, a volunteer, a fitter. */
+    /** Returns the actor for a steward, volunteer or fitter. They use only WeChat and handle only their own tickets. */
     public static Actor steward(StaffId id) {
         return new Actor(Kind.STEWARD, id);
     }
 
-    /** Somebody who works here, with a desk or without. */
+    /** Returns a steward or staff actor, depending on the member's role. */
     public static Actor of(StaffMember member) {
         return member.role() == StaffMember.Role.STEWARD ? steward(member.id()) : staff(member.id());
     }

@@ -6,13 +6,14 @@ import org.bandeng.community.StaffId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who answers for a ticket, and by when the next thing must have happened.
+ * The office and person responsible for a ticket, and its deadlines.
  *
- * @param office never empty: somebody always answers
- * @param assignee who has it, or is asked to take it; null: nobody in person
- * @param remindAt when somebody is reminded before it is due; null: nobody is, or was already
- * @param dueAt by when it must be accepted, resolved, or confirmed by who reported it, as its status is; null: it has ended
- * @param resolveBy by when it must be resolved at this level; null: it is resolved, or has ended
+ * @param office the responsible office; never blank
+ * @param assignee the person who has the ticket or is asked to accept it; null if there is none
+ * @param remindAt the time of the reminder; null if none is planned or it was already sent
+ * @param dueAt the deadline for acceptance, resolution or the reporters' confirmation, depending on the status; null if the
+ *     ticket has ended
+ * @param resolveBy the resolution deadline at this level; null if the ticket is resolved or has ended
  */
 public record Assignment(
         Level level,
@@ -32,7 +33,7 @@ public record Assignment(
         return new Assignment(level, office, who, remindAt, dueAt, resolveBy);
     }
 
-    /** The same, but due no later than the other: to hand an emergency on gives nobody more time. */
+    /** Takes over the other assignment's deadlines if it is due earlier. Reassigning an emergency must not extend its deadline. */
     Assignment noLaterThan(Assignment other) {
         boolean later = dueAt != null && other.dueAt != null && dueAt.isAfter(other.dueAt);
         return later ? new Assignment(level, office, assignee, other.remindAt, other.dueAt, other.resolveBy) : this;
@@ -46,7 +47,10 @@ public record Assignment(
         return new Assignment(level, office, assignee, remind, due, resolve);
     }
 
-    /** The same, due at an agreed time. The reminder comes whole days earlier, halfway there. */
+    /**
+     * Returns a copy that is due at an agreed time. The reminder comes about halfway, a whole number of days before the
+     * deadline.
+     */
     Assignment plannedFor(Instant due, Instant now) {
         long days = Duration.between(now, due).toDays() / 2;
         return due(days == 0 ? null : due.minus(Duration.ofDays(days)), due, due);

@@ -2,37 +2,37 @@ package org.bandeng.ticket;
 
 import java.util.Locale;
 
-/** Why a ticket was given to somebody else, climbed or was taken up again. */
+/** The reason for a ticket change, such as reassignment, escalation or reopening. */
 public enum ChangeReason {
-    /** A rule of {@code routing.yaml}. */
+    /** A rule in {@code routing.yaml} matched. */
     ROUTED,
-    /** No rule fits: a dispatcher decides. */
+    /** No rule matched, so a dispatcher decides. */
     NO_RULE,
     /** Nobody accepted it in time. */
     NOT_ACCEPTED,
-    /** Whoever was asked cannot take it. */
+    /** The assignee declined the ticket. */
     DECLINED,
-    /** Whoever had it works here no longer. */
+    /** The assignee no longer works here. */
     LEFT,
     /** It was not resolved in time. */
     NOT_RESOLVED,
     /** Nobody of this level is on duty. */
     NOBODY_ON_DUTY,
-    /** Somebody decided so, and said why in the note. */
+    /** A person made the change and gave the reason in the note. */
     BY_HAND,
-    /** Somebody takes back what they have just done. */
+    /** A person undid their last action. */
     UNDONE,
-    /** A resident gave a low mark. */
+    /** A resident gave a low rating. */
     LOW_MARK,
     /** A resident says that it is not fixed. */
     NOT_FIXED,
-    /** What was waited for did not come in time. */
+    /** The hold expired. */
     WAITED_LONG_ENOUGH,
-    /** A resident whom it waited for has answered. */
+    /** The ticket was on hold for a resident, who has now answered. */
     ANSWERED,
-    /** Enough of those who reported it say that it is fixed. */
+    /** Enough reporters confirmed the fix. */
     CONFIRMED,
-    /** Nobody who reported it has answered. */
+    /** No reporter answered. */
     NO_ANSWER;
 
     /** The name in the database and in message keys. */

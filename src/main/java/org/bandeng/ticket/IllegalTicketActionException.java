@@ -1,6 +1,6 @@
 package org.bandeng.ticket;
 
-/** The action is not possible as the ticket stands, or not for whoever tried it. */
+/** Thrown when an action is not allowed in the ticket's status or for the actor. */
 public final class IllegalTicketActionException extends RuntimeException {
 
     private final TicketStatus status;

@@ -4,16 +4,16 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What staff stick on a ticket to find it and to order their work.
+ * The priority and tags that staff use to sort and find tickets.
  *
- * @param tags short words, each once, in the order given
+ * @param tags short, distinct words in the order entered
  */
 public record Labels(Priority priority, List<String> tags) {
 
-    /** What a new ticket has. */
+    /** The labels of a new ticket. */
     public static final Labels NONE = new Labels(Priority.NORMAL, List.of());
 
-    /** More is no help. */
+    /** The maximum number of tags per ticket. */
     public static final int MOST_TAGS = 8;
 
     /** The longest tag, in characters. */
@@ -23,7 +23,7 @@ public record Labels(Priority priority, List<String> tags) {
         tags = List.copyOf(tags);
     }
 
-    /** In which order staff do their work; danger is {@link Ticket#urgent()}. */
+    /** The order in which staff work on tickets. Emergencies use {@link Ticket#urgent()} instead. */
     public enum Priority {
         LOW,
         NORMAL,

@@ -6,15 +6,15 @@ import java.util.stream.Stream;
 import org.bandeng.ticket.routing.Routing;
 
 /**
- * Who deals with a request, from the smallest circle to the largest: 小事不出楼栋、大事不出社区. A ticket that stalls climbs to the
- * next level that {@link Routing} knows.
+ * The escalation levels, lowest first: 小事不出楼栋、大事不出社区. A stalled ticket is escalated to the next level configured in {@link
+ * Routing}.
  */
 public enum Level {
-    /** 楼栋: the people of the stairwell; there is no office, so where nobody is on duty it climbs at once. */
+    /** 楼栋: the people of the stairwell. This level has no office, so a ticket is escalated at once if nobody is on duty. */
     BUILDING,
-    /** 小区: the office that answers for the place. */
+    /** 小区: the office responsible for the place. */
     COMPOUND,
-    /** 社区: the office of the community, whose dispatchers get what no rule fits. */
+    /** 社区: the community office. Its dispatchers get the tickets that match no rule. */
     COMMUNITY,
     /** 街道: the office above the community. */
     STREET;

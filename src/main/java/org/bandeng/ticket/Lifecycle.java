@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Objects;
 import org.bandeng.ticket.routing.Deadlines;
 
-/** What each action makes of a ticket: pure, so that it can be tried by the million. */
+/** Computes the state of a ticket after an action. Has no side effects, so tests can run millions of transitions. */
 final class Lifecycle {
 
     private final Deadlines deadlines;
@@ -14,10 +14,10 @@ final class Lifecycle {
     }
 
     /**
-     * The ticket after a command.
+     * Returns the ticket after a command.
      *
-     * @param command with the promise that a ticket given to somebody else has from then on
-     * @throws IllegalTicketActionException if it cannot be done as the ticket stands, or not by who wants to
+     * @param command carries the new assignment if the ticket is reassigned
+     * @throws IllegalTicketActionException if the action is not allowed in this status or for this actor
      */
     Ticket after(Ticket ticket, TicketCommand command, Instant now) {
         TicketAction action = command.action();
@@ -79,7 +79,7 @@ final class Lifecycle {
         };
     }
 
-    /** Who hands an emergency on before it is due gives nobody more time. */
+    /** Returns the new assignment. Manually reassigning an unaccepted emergency does not extend its deadline. */
     private static Assignment handedOn(Ticket ticket, TicketCommand command) {
         Assignment assignment = Objects.requireNonNull(command.assignment());
         boolean byHand =

@@ -6,10 +6,10 @@ import org.bandeng.text.Markup;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a ticket is opened with.
+ * The data needed to open a ticket.
  *
- * @param words what the resident began with, from which it may be learned what such words mean
- * @param place null when the directory does not know the place
+ * @param words the resident's first message, which may become a training example
+ * @param place null if the place is not in the directory
  * @param urgent whether somebody must go at once
  */
 public record NewTicket(

@@ -9,32 +9,35 @@ import java.time.ZoneId;
 import java.util.Locale;
 
 /**
- * What a ticket waits for.
+ * The reason why a ticket is on hold.
  *
- * @param since when it began to wait
+ * @param since the start of the hold
  */
 public record OnHold(For what, Instant since) {
 
     private static final LocalTime END_OF_DAY = LocalTime.of(18, 0);
 
-    /** The end of work on a day from now on. */
+    /** Returns the end of work (18:00) on the given day. */
     public static Instant evening(LocalDate day, ZoneId zone) {
         return day.atTime(END_OF_DAY).atZone(zone).toInstant();
     }
 
-    /** The end of work in so many days, but never later than the longest that may be waited. */
+    /**
+     * Returns the end of work {@code days} days from today. The number of days is capped at {@code longest} and is at least
+     * one.
+     */
     public static Instant untilEvening(int days, Duration longest, Clock clock) {
         long whole = Math.max(1, Math.min(days, longest.toDays()));
         return evening(LocalDate.now(clock).plusDays(whole), clock.getZone());
     }
 
-    /** What can be waited for, and what the clock does meanwhile. */
+    /** The reasons for a hold. Some pause the SLA clock. */
     public enum For {
-        /** 等居民: for an answer or to be let in; the clock stands still. */
+        /** 等居民: waits for the resident to answer or give access. Pauses the SLA clock. */
         RESIDENT(true),
-        /** 等配件: for something that was ordered; the clock stands still. */
+        /** 等配件: waits for ordered parts. Pauses the SLA clock. */
         PARTS(true),
-        /** 等别的单位: the residents care little who of us is slow; the clock goes on. */
+        /** 等别的单位: waits for another office. The SLA clock keeps running, because residents do not care which office is slow. */
         OFFICE(false);
 
         private final boolean still;
@@ -43,7 +46,7 @@ public record OnHold(For what, Instant since) {
             this.still = still;
         }
 
-        /** Whether the time that is waited does not count. */
+        /** Returns whether the time on hold is excluded from the deadline. */
         public boolean stopsTheClock() {
             return still;
         }

@@ -1,6 +1,6 @@
 package org.bandeng.ticket;
 
-/** A ticket of its category cannot be resolved without a picture of what was done. */
+/** Thrown when a ticket is resolved without the photo of the work that its category requires. */
 public final class PhotoMissingException extends RuntimeException {
     PhotoMissingException(TicketNumber number) {
         super("Ticket %s needs a picture of what was done".formatted(number));

@@ -19,7 +19,7 @@ import org.springframework.stereotype.Service;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Opens tickets for work that has an agreed day, and resolves reports that other work has solved. */
+/** Opens tickets for work with an agreed due date, and resolves tickets that other work has solved. */
 @Service
 public class PlannedTicketService {
 
@@ -45,11 +45,11 @@ public class PlannedTicketService {
     }
 
     /**
-     * Work that the office gives itself.
+     * Work that the office plans itself.
      *
      * @param origin where it was decided, such as a forum; shown as the reporter
-     * @param title stands where reports have their category
-     * @param place null: the whole community
+     * @param title shown in place of the category
+     * @param place null for the whole community
      */
     public record Plan(
             String origin,
@@ -58,7 +58,10 @@ public class PlannedTicketService {
             @Nullable PlaceId place,
             StaffId assignee,
             LocalDate dueOn) {}
-    /** Opens a ticket and notifies its assignee. It is not escalated before the evening of its day, whoever gets it. */
+    /**
+     * Opens a ticket and notifies its assignee. The ticket is not escalated before the evening of its due date, even if it is
+     * reassigned.
+     */
     public Mono<Ticket> open(Plan plan, Actor actor) {
         Instant due = Collections.max(List.of(
                 plan.dueOn.atTime(END_OF_WORK).atZone(clock.getZone()).toInstant(),
@@ -77,8 +80,8 @@ public class PlannedTicketService {
                 .flatMap(ticket -> service.openPlanned(ticket, actor, plan.assignee, due));
     }
     /**
-     * Resolves the tickets that are still open; their reporters are asked whether it is true.
-     * Fails with a {@link ValidationException} if one needs a photo or has open parts.
+     * Resolves the tickets that are still open. Their reporters are asked to confirm. Fails with a {@link ValidationException}
+     * if one needs a photo or has open subtasks.
      */
     public Mono<Void> resolve(List<TicketNumber> numbers, StaffId staff, String result) {
         Actor actor = Actor.staff(staff);
@@ -99,7 +102,10 @@ public class PlannedTicketService {
                         problem -> new ValidationException("unresolvable", "solved"))
                 .then();
     }
-    /** Finds tickets by typed numbers. Fails with a {@link ValidationException} if one is unknown, urgent or outside the scope. */
+    /**
+     * Finds tickets by the numbers a user entered. Fails with a {@link ValidationException} if one is unknown, an open
+     * emergency or outside the scope.
+     */
     public Mono<List<Ticket>> findAll(List<Long> numbers, Scope scope) {
         return Flux.fromIterable(numbers)
                 .concatMap(number -> Mono.justOrEmpty(TicketNumber.parse(number.toString()))

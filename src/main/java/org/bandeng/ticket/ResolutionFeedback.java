@@ -2,22 +2,22 @@ package org.bandeng.ticket;
 
 import reactor.core.publisher.Mono;
 
-/** What those who reported a ticket say of its resolution; whoever asks them implements it. */
+/** Provides the reporters' feedback on a resolution. Implemented by the module that asks them. */
 public interface ResolutionFeedback {
 
-    /** What they said since it was last resolved. */
+    /** Counts the answers given since the ticket was last resolved. */
     Mono<Tally> of(Ticket ticket);
 
     /**
-     * The answers so far.
+     * The answer counts so far.
      *
-     * @param asked how many were asked
+     * @param asked the number of reporters asked
      */
     record Tally(int asked, int fixed, int notFixed) {
 
         private static final int ALL = 100;
 
-        /** What counts when nobody is asked any longer: the share of those who answered. */
+        /** Returns the verdict at the end of the feedback period. The required percentage applies only to those who answered. */
         Last atLast(int share) {
             int answered = fixed + notFixed;
             if (answered == 0) {
@@ -26,19 +26,19 @@ public interface ResolutionFeedback {
             return fixed * ALL >= share * answered ? Last.FIXED : Last.NOT_FIXED;
         }
 
-        /** The end of all asking. */
+        /** The verdict at the end of the feedback period. */
         enum Last {
             FIXED,
             NOT_FIXED,
             SILENCE
         }
 
-        /** Whether enough of them say that it is fixed. */
+        /** Returns whether at least {@code share} percent of those asked confirm the fix. */
         boolean confirms(int share) {
             return fixed > 0 && fixed * ALL >= share * asked;
         }
 
-        /** Whether so many say that it is not that enough can no longer say it is. */
+        /** Returns whether so many deny the fix that confirmations can no longer reach {@code share} percent. */
         boolean refutes(int share) {
             return notFixed > 0 && (asked - notFixed) * ALL < share * asked;
         }

@@ -2,9 +2,9 @@ package org.bandeng.ticket;
 
 import reactor.core.publisher.Mono;
 
-/** Pictures of what was done; whoever keeps pictures implements it. */
+/** Checks for photos of the completed work. Implemented by the module that stores photos. */
 public interface ResolutionPhotos {
 
-    /** Whether anybody who works on a ticket has put a picture to it since it was accepted. */
+    /** Returns whether anybody working on the ticket has attached a photo since it was accepted. */
     Mono<Boolean> isShown(Ticket ticket);
 }

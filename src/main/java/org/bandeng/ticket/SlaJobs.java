@@ -16,9 +16,9 @@ import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Mono;
 
 /**
- * Does by itself what time brings about: reminds, asks the next in line, lets tickets climb, ends what nobody answers. What is due
- * stands in the ticket's row, so that it survives a restart, and is done in one transaction with the row locked, so that it
- * happens once however many instances look.
+ * Handles ticket deadlines: sends reminders, reassigns, escalates, and closes tickets that get no feedback. Deadlines are
+ * stored in the ticket's row, so they survive a restart. Each ticket is handled in one transaction under a lock, so only one
+ * instance acts on it.
  */
 @Component
 public class SlaJobs {
@@ -27,7 +27,7 @@ public class SlaJobs {
 
     private static final int AT_ONCE = 50;
 
-    /** What failed waits a while, so that it does not keep what is due after it from its turn. */
+    /** Tickets that failed recently. They are skipped for a minute so that they do not block the others. */
     private final Cache<TicketNumber, Boolean> failed =
             Caffeine.newBuilder().expireAfterWrite(Duration.ofMinutes(1)).build();
 
@@ -56,7 +56,7 @@ public class SlaJobs {
         this.transaction = transaction;
     }
 
-    /** Does whatever is due now. */
+    /** Processes the tickets whose reminder or deadline is due. */
     @DueJob
     public Mono<Void> run() {
         return Mono.defer(() -> tickets.withTimeUp(
@@ -77,7 +77,7 @@ public class SlaJobs {
         return transaction
                 .transactional(tickets.byNumber(number)
                         .flatMap(ticket -> residents.tryLock(ticket.resident()))
-                        // Whoever had it before may have done it.
+                        // Reload, because the previous lock holder may have handled it.
                         .flatMap(locked -> tickets.byNumber(number))
                         .flatMap(this::due)
                         .flatMap(due -> ticketService.applyDecided(due.ticket(), due.command())))
@@ -111,7 +111,7 @@ public class SlaJobs {
         };
     }
 
-    /** Nobody is asked any longer: what was said counts, and where nobody said anything, that is said. */
+    /** Closes or reopens the ticket at the end of the feedback period. A fix that got no answers is closed as unconfirmed. */
     private TicketCommand atLast(Ticket ticket, ResolutionFeedback.Tally tally) {
         return switch (tally.atLast(rules.routing().after().share())) {
             case FIXED -> system(TicketAction.CLOSE, ChangeReason.CONFIRMED);

@@ -11,16 +11,16 @@ import org.jspecify.annotations.Nullable;
  * A resident's request. Immutable; every change yields the next version.
  *
  * @param category the script's name, such as {@code lighting}
- * @param title the category for people, such as 照明报修
- * @param summary the resident's words, put together for who must go there
- * @param words what the resident began with
- * @param placeText the place in words, also when the directory does not know it
+ * @param title the category's display name, such as 照明报修
+ * @param summary the resident's statements, combined for the assignee
+ * @param words the resident's first message
+ * @param placeText the place as text, even if it is not in the directory
  * @param urgent whether somebody must go at once
- * @param promise who answers for it, and by when
- * @param outcome how it ended; null: it has not, or was taken back
- * @param waiting what it waits for; null: it does not
- * @param mergedInto the ticket that goes on for both; null: it was not merged
- * @param version counts the events of its history
+ * @param assignment the responsible party and the deadlines
+ * @param outcome null if the ticket is open, withdrawn or merged
+ * @param waiting null if the ticket is not on hold
+ * @param mergedInto the ticket that replaces this one; null if it was not merged
+ * @param version the number of events in its history
  */
 public record Ticket(
         TicketId id,
@@ -45,12 +45,12 @@ public record Ticket(
 
     private static final int LONGEST_SUMMARY = 400;
 
-    /** Who answers for it. */
+    /** Returns the responsible office. */
     public String office() {
         return assignment.office();
     }
 
-    /** Who has it, or is asked to take it; null: nobody in person. */
+    /** Returns the person who has the ticket or is asked to accept it, or null if there is none. */
     public @Nullable StaffId assignee() {
         return assignment.assignee();
     }
@@ -59,12 +59,12 @@ public record Ticket(
         return assignment.level();
     }
 
-    /** By when the next thing must have happened; null: it has ended. */
+    /** Returns the next deadline, or null if the ticket has ended. */
     public @Nullable Instant dueAt() {
         return assignment.dueAt();
     }
 
-    /** As it is told to somebody whose door it is not at. */
+    /** Returns a copy with another place text, for showing to somebody who does not live there. */
     public Ticket withPlaceText(String otherPlaceText) {
         return located(place, otherPlaceText);
     }
@@ -77,7 +77,7 @@ public record Ticket(
         return action.isPossibleFrom(status);
     }
 
-    /** Whether somebody may do that as it stands. Stewards may only change what they were given. */
+    /** Returns whether the actor may perform the action in the current status. Stewards may change only their own tickets. */
     public boolean allows(TicketAction action, Actor actor) {
         return allows(action)
                 && action.isPossibleBy(actor.kind())
@@ -108,7 +108,7 @@ public record Ticket(
                 now);
     }
 
-    /** With more that its resident said, for who must go there; what is longer stands in the history alone. */
+    /** Appends text to the summary. If the summary would become too long, the text appears only in the history. */
     Ticket saying(String more) {
         String all = more.isBlank() ? summary : summary + "；" + more.strip();
         return all.length() > LONGEST_SUMMARY ? this : summarized(all);
@@ -191,7 +191,7 @@ public record Ticket(
                 updatedAt);
     }
 
-    /** The same ticket with its free texts in other words. */
+    /** Returns a copy with the function applied to the summary, the first message and the place text. */
     public Ticket worded(UnaryOperator<String> change) {
         return new Ticket(
                 id,

@@ -21,38 +21,38 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What can be done to a ticket: the table of its state machine. Each line says from where, to where and by whom; whatever is in
- * no line is refused. {@code docs/tickets.md} shows it as a picture.
+ * The transitions of the ticket state machine. Each action lists its source statuses, target status and allowed actors.
+ * Everything else is refused. See {@code docs/tickets.md} for a diagram.
  */
 public enum TicketAction {
-    /** 点单: somebody reports it. A dispatcher has it until it is dispatched. */
+    /** 点单: opens the ticket. The dispatchers are responsible until it is dispatched. */
     OPEN(Set.of(), OPENED, by(RESIDENT, STEWARD, STAFF, SYSTEM)),
-    /** 派单: gives it to an office or a person, by a rule or by hand. */
+    /** 派单: assigns the ticket to an office or a person, by rule or manually. */
     DISPATCH(Sets.OPEN, DISPATCHED, by(STEWARD, STAFF, SYSTEM)),
-    /** 接单: takes it. */
+    /** 接单: accepts the ticket. */
     ACCEPT(from(OPENED, DISPATCHED), ACCEPTED, by(STEWARD, STAFF)),
-    /** 退回: whoever was asked or has it cannot do it; the next in line is asked. */
+    /** 退回: the assignee returns the ticket, and the next candidate is asked. */
     DECLINE(from(DISPATCHED, ACCEPTED, IN_PROGRESS), DISPATCHED, by(STEWARD, STAFF, SYSTEM)),
     /** Begins the work. */
     START(from(ACCEPTED), IN_PROGRESS, by(STEWARD, STAFF)),
-    /** 等待: for the resident, for parts, for another office. */
+    /** 等待: puts the ticket on hold for the resident, parts or another office. */
     WAIT(from(ACCEPTED, IN_PROGRESS), WAITING, by(STEWARD, STAFF)),
-    /** The waiting is over. */
+    /** Ends the hold. */
     RESUME(from(WAITING), IN_PROGRESS, by(STEWARD, STAFF, SYSTEM)),
-    /** 上报: the next level has it, because it stalled or because somebody says that it must. */
+    /** 上报: moves the ticket to the next level, on request or because it stalled. */
     ESCALATE(Sets.OPEN, DISPATCHED, by(STEWARD, STAFF, SYSTEM)),
     /** 办结: says what was done, or why it cannot be done. */
     RESOLVE(from(ACCEPTED, IN_PROGRESS, WAITING), RESOLVED, by(STEWARD, STAFF)),
-    /** Ends it, because the residents confirm it or have not answered. */
+    /** Closes the ticket after the residents have confirmed it or failed to answer. */
     CLOSE(from(RESOLVED), CLOSED, by(SYSTEM)),
-    /** Takes it up again. */
+    /** Reopens the ticket. */
     REOPEN(from(RESOLVED, CLOSED), DISPATCHED, by(RESIDENT, NEIGHBOUR, STAFF, SYSTEM)),
-    /** 撤回: the matter is off. */
+    /** 撤回: cancels the request. */
     WITHDRAW(Sets.OPEN, WITHDRAWN, by(RESIDENT, STAFF)),
-    /** 合并: another ticket goes on for both; who reported this one follows that. */
+    /** 合并: replaces the ticket with another one, which its reporters then follow. */
     MERGE(Sets.OPEN, MERGED, by(STAFF)),
 
-    /** 进展: a word on how it goes. */
+    /** 进展: adds a progress note. */
     NOTE(Sets.ALIVE, null, by(STEWARD, STAFF, SYSTEM)),
     /** 补充: a resident adds words or a picture. */
     ADD(Sets.ALIVE, null, by(RESIDENT, NEIGHBOUR)),
@@ -60,29 +60,29 @@ public enum TicketAction {
     URGE(Sets.OPEN, null, by(RESIDENT, NEIGHBOUR)),
     /** 关注: a neighbour reports the same thing. */
     JOIN(Sets.OPEN, null, by(NEIGHBOUR)),
-    /** 评单: the mark of one who reported it; of somebody without WeChat staff write it down. */
+    /** 评单: records a reporter's rating. Staff enter it for residents without WeChat. */
     RATE(from(RESOLVED, CLOSED), null, by(RESIDENT, NEIGHBOUR, STAFF)),
-    /** 提醒: it will soon be due. */
+    /** 提醒: sends a reminder before the deadline. */
     REMIND(Sets.ALIVE, null, by(SYSTEM)),
-    /** 超时: it is overdue and there is no higher level; it is told again and again. */
+    /** 超时: the ticket is overdue and there is no higher level. The notification repeats. */
     OVERDUE(Sets.OPEN, null, by(SYSTEM)),
-    /** 分办: another party has to do something for it, too. */
+    /** 分办: adds a subtask for another party. */
     ADD_TASK(Sets.OPEN, null, by(STEWARD, STAFF)),
-    /** Another party has done its part. */
+    /** Completes a subtask. */
     FINISH_TASK(Sets.ALIVE, null, by(STEWARD, STAFF)),
-    /** 回访: another than the handler has asked the resident how it was. */
+    /** 回访: records a follow-up call to the resident by somebody other than the resolver. */
     CALL_BACK(Sets.ALIVE, null, by(STAFF)),
-    /** 关联: it belongs together with another. */
+    /** 关联: links the ticket to another one. */
     LINK(Sets.ALIVE, null, by(STAFF)),
-    /** 标签: other words to find it by. */
+    /** 标签: changes the tags. */
     TAG(Sets.ALIVE, null, by(STAFF)),
-    /** 优先级: it comes earlier or later than others. */
+    /** 优先级: changes the priority. */
     PRIORITIZE(Sets.OPEN, null, by(STAFF)),
-    /** 改内容: staff describe it in other words. */
+    /** 改内容: changes the summary. */
     EDIT(Sets.OPEN, null, by(STAFF)),
-    /** 改类别: it is about something else than was understood. */
+    /** 改类别: corrects the category. */
     RECATEGORIZE(Sets.ALIVE, null, by(STAFF)),
-    /** 改地点: it is somewhere else than was understood. */
+    /** 改地点: corrects the place. */
     RELOCATE(Sets.OPEN, null, by(RESIDENT, NEIGHBOUR, STAFF));
 
     private final Set<TicketStatus> from;
@@ -101,7 +101,7 @@ public enum TicketAction {
                 EnumSet.of(OPENED, DISPATCHED, ACCEPTED, IN_PROGRESS, WAITING, RESOLVED, CLOSED);
     }
 
-    /** Whether residents read what is said with it, unless it is private. */
+    /** Returns whether residents can read the action's note, unless it is private. */
     public boolean isReadByResidents() {
         return switch (this) {
             case RESOLVE, NOTE, WAIT, WITHDRAW, RATE, ADD, URGE, RELOCATE, RECATEGORIZE -> true;
@@ -117,12 +117,12 @@ public enum TicketAction {
         return EnumSet.of(first, more);
     }
 
-    /** Where a ticket that stands at {@code status} stands after it. */
+    /** Returns the status after this action for a ticket in {@code status}. */
     public TicketStatus leadsTo(TicketStatus status) {
         return to == null ? status : to;
     }
 
-    /** Whether it moves the ticket; else it is noted in its history. */
+    /** Returns whether the action has a target status. */
     public boolean moves() {
         return to != null;
     }

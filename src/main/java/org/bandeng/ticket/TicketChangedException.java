@@ -1,6 +1,6 @@
 package org.bandeng.ticket;
 
-/** Somebody else changed the ticket since it was looked at. */
+/** Thrown when somebody else has changed the ticket since the caller read it. */
 public final class TicketChangedException extends RuntimeException {
     TicketChangedException(TicketNumber number) {
         super("Ticket %s was changed by somebody else meanwhile".formatted(number));

@@ -7,17 +7,17 @@ import org.bandeng.ticket.mention.Mentions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is to be done to a ticket.
+ * A requested change to a ticket.
  *
- * @param note goes into the history and, where the notice has room for it, to the residents
- * @param cause why; null: it needs no reason
- * @param assignee who is to have it; null: whoever has it, or as the directory says
- * @param level whose it is to be; null: as it is
- * @param promise who answers for it then, and by when; null: as the desk finds
- * @param outcome how it ends; of {@link TicketAction#RESOLVE} and of what confirms it
- * @param waitingFor of {@link TicketAction#WAIT}
- * @param until of {@link TicketAction#WAIT}: when it waits no longer
- * @param isPrivate whether what it says is for the staff alone
+ * @param note stored in the history, and sent to residents if the notification has room for it
+ * @param cause null if no reason is needed
+ * @param assignee the new assignee; null to keep the current one or use the directory
+ * @param level the new level; null to keep the current one
+ * @param assignment the new responsible party and deadlines; null to let {@link TicketService} decide
+ * @param outcome the resolution, for {@link TicketAction#RESOLVE} and the actions that confirm it
+ * @param waitingFor the reason for the hold, for {@link TicketAction#WAIT}
+ * @param until the end of the hold, for {@link TicketAction#WAIT}
+ * @param isPrivate whether only staff may read the note
  */
 public record TicketCommand(
         TicketAction action,
@@ -36,22 +36,22 @@ public record TicketCommand(
         note = Markup.removed(note);
     }
 
-    /** Something that needs no more than a word. */
+    /** Creates a command that needs only a note. */
     public static TicketCommand of(TicketAction action, Actor actor, String note) {
         return new TicketCommand(action, actor, note, null, null, null, null, null, null, null, false);
     }
 
-    /** What was done: it is mended. */
+    /** Creates a command that resolves a ticket as fixed. */
     public static TicketCommand fixed(Actor actor, String result) {
         return of(TicketAction.RESOLVE, actor, result).as(Resolution.FIXED);
     }
 
-    /** Why it is not done. */
+    /** Creates a command that resolves a ticket by explaining why it is not fixed. */
     public static TicketCommand explained(Actor actor, String why) {
         return of(TicketAction.RESOLVE, actor, why).as(Resolution.EXPLAINED);
     }
 
-    /** It waits for something until then. */
+    /** Creates a command that puts a ticket on hold until the given time. */
     public static TicketCommand waits(Actor actor, OnHold.For what, Instant until, String note) {
         return new TicketCommand(TicketAction.WAIT, actor, note, null, null, null, null, null, what, until, false);
     }
@@ -76,18 +76,18 @@ public record TicketCommand(
                 action, actor, note, cause, assignee, level, assignment, end, waitingFor, until, isPrivate);
     }
 
-    /** For the staff alone. */
+    /** Returns a copy whose note only staff may read. */
     public TicketCommand inPrivate() {
         return new TicketCommand(
                 action, actor, note, cause, assignee, level, assignment, outcome, waitingFor, until, true);
     }
 
-    /** Whether residents would read that somebody of the staff calls a colleague. */
+    /** Returns whether a staff note mentions a colleague and would be visible to residents. */
     boolean mentionsToResidents() {
         return actor.staff() != null && action.isReadByResidents() && !isPrivate && Mentions.isIn(note);
     }
 
-    /** The next level is to have it instead. */
+    /** Returns a copy with the action changed to escalation. */
     TicketCommand climbing() {
         return new TicketCommand(
                 TicketAction.ESCALATE,

@@ -10,7 +10,7 @@ import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Takes the person out of tickets. What, at which stairwell, when and how it went stays. */
+/** Erases personal data from tickets. Keeps the category, stairwell, times and outcome. */
 @Repository
 public class TicketDataStore implements PersonalDataStore {
 
@@ -22,7 +22,7 @@ public class TicketDataStore implements PersonalDataStore {
         this.places = places;
     }
 
-    /** A ticket of an erased resident that nobody works on any more. */
+    /** An erased resident's ticket that is no longer open. */
     public record Ended(
             long id,
             long number,
@@ -38,7 +38,10 @@ public class TicketDataStore implements PersonalDataStore {
                 "update survey set comment = null where resident_id = $1");
     }
 
-    /** Returns up to 100 that still have their resident's words. An open ticket keeps them, because somebody must still go there. */
+    /**
+     * Returns up to 100 tickets that still contain an erased resident's text. Open tickets keep it, because the assignee still
+     * needs it.
+     */
     public Flux<Ended> withWordsToErase() {
         return sql.query(Ended.class, """
                 select t.id, t.number, t.resident_id, t.place_id from ticket t join resident r on r.id = t.resident_id

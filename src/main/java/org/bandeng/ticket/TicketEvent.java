@@ -4,13 +4,13 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One line of a ticket's history. With it is kept where the ticket stood after it, so that a ticket is what its last event says.
+ * An entry in a ticket's history, with a snapshot of the resulting state. The last event always matches the current ticket.
  *
- * @param id 0: not written down yet
- * @param ticket as it was after it
- * @param cause why; null: it needs no reason
- * @param note words that belong to it: the result, the office, the mark
- * @param isPrivate whether it is for the staff alone
+ * @param id 0 if not stored yet
+ * @param ticket the ticket after the event
+ * @param cause null if no reason is needed
+ * @param note accompanying text, such as the result, the office or the rating
+ * @param isPrivate whether only staff may read it
  */
 public record TicketEvent(
         long id,
@@ -21,7 +21,7 @@ public record TicketEvent(
         String note,
         boolean isPrivate) {
 
-    /** The ticket's version that it led to. */
+    /** Returns the ticket's version after this event. */
     public int version() {
         return ticket.version();
     }

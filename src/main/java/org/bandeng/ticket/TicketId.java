@@ -1,4 +1,4 @@
 package org.bandeng.ticket;
 
-/** Our own id of a ticket; residents know its {@link TicketNumber}. */
+/** The internal id of a ticket. Residents see its {@link TicketNumber}. */
 public record TicketId(long value) {}

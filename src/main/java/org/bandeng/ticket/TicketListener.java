@@ -2,13 +2,14 @@ package org.bandeng.ticket;
 
 import reactor.core.publisher.Mono;
 
-/** Somebody who must know of each change of a ticket. */
+/** Receives every ticket change. */
 public interface TicketListener {
 
     /**
-     * Called once for each event, in the transaction that writes it: what the listener writes stands or falls with it.
+     * Handles an event. Called once, in the transaction that stores the event, so the listener's writes commit or roll back
+     * with it.
      *
-     * @param ticket as it is after the event
+     * @param ticket the ticket after the event
      */
     Mono<Void> onEvent(Ticket ticket, TicketEvent event);
 }

@@ -3,11 +3,10 @@ package org.bandeng.ticket;
 import java.util.Optional;
 
 /**
- * What residents know their ticket by: a running number and a check digit, so that one digit misread or two swapped on
- * the phone lead to no other ticket. The check digit is Damm's (H. Michael Damm, "Total anti-symmetrische
- * Quasigruppen", 2004).
+ * The ticket number that residents see: a serial number plus a check digit. One wrong digit or two swapped adjacent digits
+ * never give another valid number. Uses the Damm algorithm (H. Michael Damm, "Total anti-symmetrische Quasigruppen", 2004).
  *
- * @param value with the check digit as its last digit
+ * @param value includes the check digit as its last digit
  */
 public record TicketNumber(long value) {
 
@@ -30,12 +29,12 @@ public record TicketNumber(long value) {
         }
     }
 
-    /** The number for the {@code serial}th ticket. */
+    /** Appends the check digit to a serial number. */
     static TicketNumber ofSerial(long serial) {
         return new TicketNumber(serial * 10 + check(serial));
     }
 
-    /** The number written in {@code digits}; empty if its check digit is wrong or it is none at all. */
+    /** Parses a ticket number. Returns empty if the text is not a number or the check digit is wrong. */
     public static Optional<TicketNumber> parse(String digits) {
         if (!digits.matches("[0-9]{2,15}")) {
             return Optional.empty();

@@ -6,7 +6,7 @@ import org.springframework.stereotype.Service;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Mono;
 
-/** What belongs together and what does not: merges, splits and links tickets, and labels them. */
+/** Merges, splits, links, tags and prioritizes tickets. */
 @Service
 public class TicketRelations {
 
@@ -27,11 +27,11 @@ public class TicketRelations {
     }
 
     /**
-     * Ends a ticket in favour of another about the same thing: who reported it follows that one from now on.
+     * Merges a duplicate into another ticket. The duplicate's reporters become followers of the target.
      *
-     * @param version the version of it that was seen
-     * @return the ticket that goes on; fails as {@link TicketService#change(TicketNumber, int, Command)}, also if the other is not open
-     *     or is the same; empty if either is not known
+     * @param version the version of the duplicate that the caller saw
+     * @return the target, or empty if either ticket is unknown; fails like {@link TicketService#change(TicketNumber, int,
+     *     TicketCommand)}, and also if the target is not open or is the same ticket
      */
     public Mono<Ticket> merge(TicketNumber number, int version, TicketNumber into, StaffId staff) {
         Actor who = Actor.staff(staff);
@@ -48,9 +48,9 @@ public class TicketRelations {
     }
 
     /**
-     * Makes a second ticket of what one speaks of, too; both are linked.
+     * Opens a second ticket for another problem mentioned in the first, and links both.
      *
-     * @param matter what the second is opened with
+     * @param matter the data of the second ticket
      * @return the second ticket
      */
     public Mono<Ticket> split(TicketNumber number, NewTicket matter, StaffId staff) {
@@ -60,9 +60,9 @@ public class TicketRelations {
     }
 
     /**
-     * Notes that two tickets belong together.
+     * Links two tickets.
      *
-     * @return the first; empty if either is not known, or they are the same
+     * @return the first ticket; empty if either is unknown or both are the same
      */
     public Mono<Ticket> link(TicketNumber one, TicketNumber other, StaffId staff) {
         return one.equals(other) ? Mono.empty() : transaction.transactional(tie(one, other, staff));
@@ -77,10 +77,10 @@ public class TicketRelations {
     }
 
     /**
-     * Sticks other tags on a ticket, as it was seen.
+     * Replaces a ticket's tags if its version is unchanged.
      *
-     * @param tags at most {@link Labels#MOST_TAGS}, each at most {@link Labels#LONGEST_TAG} characters; longer ones are cut
-     * @return as {@link TicketService#change(TicketNumber, int, Command)}
+     * @param tags cut to {@link Labels#MOST_TAGS} tags of {@link Labels#LONGEST_TAG} characters each
+     * @return see {@link TicketService#change(TicketNumber, int, TicketCommand)}
      */
     public Mono<Ticket> tag(TicketNumber number, int version, List<String> tags, StaffId staff) {
         List<String> clean = tags.stream()
@@ -99,7 +99,7 @@ public class TicketRelations {
                                 .inPrivate()));
     }
 
-    /** Says how early a ticket comes among others, as {@link #tag}. */
+    /** Sets a ticket's priority. Checks the version like {@link #tag}. */
     public Mono<Ticket> prioritize(TicketNumber number, int version, Labels.Priority priority, StaffId staff) {
         return ticketService.changed(
                 number,

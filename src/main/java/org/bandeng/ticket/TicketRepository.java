@@ -11,7 +11,7 @@ import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** All tickets and their histories, for reading; {@link TicketService} changes them. */
+/** Reads tickets and their histories. Changes go through {@link TicketService}. */
 @Repository
 public class TicketRepository {
 
@@ -21,7 +21,7 @@ public class TicketRepository {
             office, assignee_id, remind_at, due_at, resolve_by, outcome, waiting_for as waiting_what, waiting_since, priority, tags, merged_into
             """;
 
-    /** What was reported longer before is no recurrence. */
+    /** Older reports do not count towards a recurrence. */
     private static final Duration RECURS = Duration.ofDays(92);
 
     private final Sql sql;
@@ -55,7 +55,7 @@ public class TicketRepository {
                         order by id desc limit $2""", resident, limit);
     }
 
-    /** The open tickets that somebody has or is asked to take, what is due first first. */
+    /** Returns the open tickets assigned to a staff member, earliest deadline first. */
     public Flux<Ticket> heldBy(StaffId staff) {
         return sql.query(
                 Ticket.class,
@@ -63,7 +63,7 @@ public class TicketRepository {
                 staff);
     }
 
-    /** What somebody has and did something to since then, the latest first. */
+    /** Returns up to nine of a staff member's own tickets that they acted on since the given time, latest first. */
     public Flux<Ticket> workedOn(StaffId staff, Instant since) {
         return sql.query(Ticket.class, "select" + COLUMNS + """
                         from ticket where assignee_id = $1 and status in ('accepted', 'in_progress', 'waiting', 'resolved')
@@ -71,7 +71,7 @@ public class TicketRepository {
                         order by updated_at desc, id desc limit 9""", staff, since);
     }
 
-    /** What was said when something was done to it last; empty: it was not. */
+    /** Returns the note of the latest event with this action, or empty if there is none. */
     Mono<String> lastNote(Ticket ticket, TicketAction action) {
         return sql.queryFirst(
                 String.class,
@@ -80,7 +80,7 @@ public class TicketRepository {
                 action.code());
     }
 
-    /** Whether somebody has it, or ever had or was asked to take it. */
+    /** Returns whether the ticket was ever assigned to the staff member. */
     public Mono<Boolean> wasGivenTo(Ticket ticket, StaffId staff) {
         return sql.queryFirst(
                 Boolean.class,
@@ -89,7 +89,7 @@ public class TicketRepository {
                 staff);
     }
 
-    /** Everybody to whom a ticket was given at some time. */
+    /** Returns all current and former assignees. */
     public Mono<Set<StaffId>> givenTo(Ticket ticket) {
         return sql.query(
                         StaffId.class,
@@ -98,13 +98,16 @@ public class TicketRepository {
                 .collect(Collectors.toSet());
     }
 
-    /** Who had it, or was asked to take it, before its last event; empty: nobody. */
+    /** Returns the assignee before the last event, or empty if there was none. */
     public Mono<StaffId> assigneeBefore(Ticket ticket) {
         return sql.queryFirst(StaffId.class, """
                         select assignee_id from ticket_event where ticket_id = $1 and version = $2 and assignee_id is not null""", ticket.id(), ticket.version() - 1);
     }
 
-    /** The tickets about one problem that were opened since then and not withdrawn, oldest first; if there are more, the latest. */
+    /**
+     * Returns an issue's tickets opened after {@code since}, oldest first, without withdrawn ones. Keeps the latest if there
+     * are more than {@code limit}.
+     */
     public Flux<Ticket> ofIssue(long issue, Instant since, int limit) {
         return sql.query(Ticket.class, "select * from (select" + COLUMNS + """
                         from ticket where issue_id = $1 and opened_at > $2 and status <> 'withdrawn' order by id desc limit $3) latest
@@ -134,7 +137,7 @@ public class TicketRepository {
                 from ticket_event e join ticket t on t.id = e.ticket_id where e.ticket_id = $1 order by e.version""", ticket.id());
     }
 
-    /** Tickets for which something has to happen by itself now, the longest overdue first. */
+    /** Returns the tickets whose reminder or deadline is due, longest overdue first. */
     Flux<TicketNumber> withTimeUp(Instant now, Set<TicketNumber> except, int limit) {
         return sql.query(
                 TicketNumber.class,
@@ -147,7 +150,7 @@ public class TicketRepository {
                 limit);
     }
 
-    /** The tickets that belong together with one, oldest first: those linked, merged into it, and what it was merged into. */
+    /** Returns linked tickets, merged duplicates and the merge target, oldest first. */
     public Flux<Ticket> relatedTo(Ticket ticket) {
         return sql.query(Ticket.class, "select" + COLUMNS + """
                         from ticket where id in (
@@ -158,7 +161,10 @@ public class TicketRepository {
                         order by id limit 20""", ticket.id());
     }
 
-    /** The how-manieth of its kind it was at its very place within three months; 1: the first, or its place is not known. */
+    /**
+     * Counts the tickets of the same category and exact place in the three months up to and including this one. Returns 1 if
+     * the place is unknown.
+     */
     public Mono<Long> recurrence(Ticket ticket) {
         return ticket.place() == null
                 ? Mono.just(1L)

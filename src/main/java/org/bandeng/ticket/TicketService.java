@@ -28,8 +28,8 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * The only place where tickets change: checks the move, finds who answers from then on, writes row and event in one transaction
- * and tells the {@link TicketListener}s in it.
+ * Performs all ticket changes. Validates the action and determines the new assignment. Then stores the ticket and its event and
+ * calls the {@link TicketListener}s, all in one transaction.
  */
 @Service
 public class TicketService {
@@ -71,7 +71,7 @@ public class TicketService {
         this.clock = clock;
     }
 
-    /** Opens a ticket and dispatches it by the rules; if none fits, the dispatchers of the community have it. */
+    /** Opens a ticket and dispatches it by the routing rules. If no rule matches, it goes to the community's dispatchers. */
     public Mono<Ticket> open(NewTicket ticket, Actor actor) {
         Matter matter = new Matter(ticket.category(), ticket.place(), ticket.urgent());
         return dispatching().flatMap(assignmentPolicy -> {
@@ -97,29 +97,28 @@ public class TicketService {
     }
 
     /**
-     * Does something to a ticket as somebody saw it.
+     * Applies a command if the ticket's version is unchanged.
      *
-     * @param version the version they saw
-     * @return the ticket after it; {@link TicketChangedException} if it has changed since,
-     *     {@link IllegalTicketActionException} if it cannot be done, {@link MentionException} if residents would read a mention,
-     *     empty if there is no such ticket
+     * @param version the version that the caller saw
+     * @return the updated ticket, or empty if it does not exist; fails with {@link TicketChangedException} if the version
+     *     differs, {@link IllegalTicketActionException} if the action is not allowed, or {@link MentionException} if residents
+     *     would read a mention
      */
     public Mono<Ticket> change(TicketNumber number, int version, TicketCommand ticketCommand) {
         return changed(number, version, ticket -> carryOut(ticket, ticketCommand));
     }
 
-    /** Does something to a ticket as it is now. */
+    /** Applies a command to the current version of a ticket. */
     public Mono<Ticket> change(TicketNumber number, TicketCommand ticketCommand) {
         return transaction.transactional(locked(number).flatMap(ticket -> carryOut(ticket, ticketCommand)));
     }
 
     /**
-     * Puts a ticket, as somebody of the staff saw it, under another category. Whoever the rules
-     * name for that category is asked.
+     * Changes a ticket's category and, if necessary, reassigns it by the routing rules.
      *
-     * @param version the version they saw
-     * @param title the category for people
-     * @return as {@link #change(TicketNumber, int, Command)}
+     * @param version the version that the caller saw
+     * @param title the category's display name
+     * @return see {@link #change(TicketNumber, int, TicketCommand)}
      */
     public Mono<Ticket> recategorize(TicketNumber number, int version, String category, String title, StaffId staff) {
         return changed(
@@ -133,10 +132,10 @@ public class TicketService {
     }
 
     /**
-     * Puts a ticket, as somebody of the staff saw it, at another place; if somebody else answers for that, they have it then.
+     * Changes a ticket's place and reassigns it if somebody else is responsible there.
      *
-     * @param version the version they saw
-     * @return as {@link #change(TicketNumber, int, Command)}
+     * @param version the version that the caller saw
+     * @return see {@link #change(TicketNumber, int, TicketCommand)}
      */
     public Mono<Ticket> relocate(
             TicketNumber number, int version, @Nullable PlaceId place, String text, StaffId staff) {
@@ -152,10 +151,10 @@ public class TicketService {
     }
 
     /**
-     * Notes where a ticket is, of which its resident had not said so before.
+     * Sets the place that the resident supplied or corrected after reporting.
      *
-     * @param place null when the directory does not know it
-     * @return the ticket; empty if there is none, or nobody works on it any more
+     * @param place null if the place is not in the directory
+     * @return the ticket; empty if it does not exist or is no longer open
      */
     public Mono<Ticket> locate(TicketNumber number, @Nullable PlaceId place, String placeText) {
         return transaction.transactional(locked(number)
@@ -177,7 +176,7 @@ public class TicketService {
                                 : Mono.just(ticket))));
     }
 
-    /** Asks the next in line to take what somebody had who works here no longer; what cannot be passed on climbs when it is due. */
+    /** Reassigns the tickets of a staff member who has left. Tickets that cannot be reassigned are escalated at their deadline. */
     public Flux<Ticket> passOn(StaffId left) {
         return tickets.heldBy(left)
                 .collectList()
@@ -194,7 +193,7 @@ public class TicketService {
                                         .because(ChangeReason.LEFT)))));
     }
 
-    /** What the rules say of a ticket now: who is next, and what it promises. */
+    /** Returns the next higher office and the possible assignees under the current rules. */
     public Mono<Outlook> outlook(Ticket ticket) {
         return dispatching()
                 .map(assignmentPolicy -> new Outlook(
@@ -205,10 +204,10 @@ public class TicketService {
     }
 
     /**
-     * What is ahead of a ticket.
+     * The options for escalating or reassigning a ticket.
      *
-     * @param officeAbove who has it next if it stalls; empty: nobody is above
-     * @param people who look after its place and could be asked, the nearest first
+     * @param officeAbove the office that gets the ticket if it stalls; empty at the highest level
+     * @param people the possible assignees for its place, nearest first
      */
     public record Outlook(Ticket ticket, String officeAbove, List<StaffMember> people, Instant now) {
         public Outlook {
@@ -223,14 +222,14 @@ public class TicketService {
                         : Mono.error(new TicketChangedException(number))));
     }
 
-    /** The ticket as it is once nobody else changes anything of its resident's. */
+    /** Locks the ticket's resident and reloads the ticket. */
     Mono<Ticket> locked(TicketNumber number) {
         return tickets.byNumber(number)
                 .flatMap(ticket -> residents.lock(ticket.resident()))
                 .then(Mono.defer(() -> tickets.byNumber(number)));
     }
 
-    /** Checks first, so that what is not possible is refused whoever could have it then. */
+    /** Validates and executes a command. Illegal actions are refused before any assignee is looked up. */
     Mono<Ticket> carryOut(Ticket ticket, TicketCommand ticketCommand) {
         if (!ticket.allows(ticketCommand.action(), ticketCommand.actor())) {
             return Mono.error(new IllegalTicketActionException(ticket, ticketCommand.action(), ticketCommand.actor()));
@@ -249,7 +248,10 @@ public class TicketService {
         };
     }
 
-    /** Whoever accepts a ticket reads in one place all that its resident has said until then: 不对 是4楼, 钥匙在门卫. */
+    /**
+     * Appends the reporter's additions (不对 是4楼, 钥匙在门卫) to the summary until the ticket is accepted, so the assignee sees them
+     * together.
+     */
     private static Ticket added(Ticket ticket, TicketCommand ticketCommand) {
         boolean accepted = ticket.status() != TicketStatus.OPENED && ticket.status() != TicketStatus.DISPATCHED;
         return accepted || ticketCommand.actor().kind() != Actor.Kind.RESIDENT
@@ -257,7 +259,7 @@ public class TicketService {
                 : ticket.saying(ticketCommand.note());
     }
 
-    /** Fails if something is still missing. */
+    /** Fails if a subtask is open or a required photo is missing. */
     private Mono<Void> mayBeResolved(Ticket ticket, TicketCommand ticketCommand) {
         boolean needsPhoto = ticketCommand.outcome() != Resolution.EXPLAINED
                 && rules.routing().photo().contains(ticket.category());
@@ -267,7 +269,7 @@ public class TicketService {
                 .flatMap(shown -> shown ? Mono.empty() : Mono.error(new PhotoMissingException(ticket.number())));
     }
 
-    /** Whoever it waited for has answered. */
+    /** Resumes the ticket if it was on hold for the resident. */
     private Mono<Ticket> answered(Ticket ticket) {
         OnHold onHold = ticket.waiting();
         return onHold != null && onHold.what() == OnHold.For.RESIDENT
@@ -292,7 +294,10 @@ public class TicketService {
         };
     }
 
-    /** Residents are heard one level up; who reopens what they had has it again; else whoever is there is asked. */
+    /**
+     * Assigns a reopened ticket. An assignee who reopens it gets it back. Reopening by residents or the system escalates it if
+     * possible. Otherwise it is dispatched again at its level.
+     */
     private Mono<Assignment> reopened(Ticket ticket, TicketCommand ticketCommand, AssignmentPolicy assignmentPolicy) {
         StaffId staff = ticketCommand.actor().staff();
         if (staff != null && staff.equals(ticket.assignee())) {
@@ -305,11 +310,11 @@ public class TicketService {
                 .orElseGet(() -> assignmentPolicy.hereAgain(ticket, declined)));
     }
 
-    /** What becomes of a ticket that stalled: the next in line, else the next level, else they are told that it is overdue. */
+    /** Returns the command for a stalled ticket: ask the next candidate, else escalate, else report it as overdue. */
     Mono<TicketCommand> escalateOrReassign(Ticket ticket, ChangeReason changeReason) {
         return Mono.zip(dispatching(), store.askedAt(ticket)).map(both -> {
             AssignmentPolicy assignmentPolicy = both.getT1();
-            // Nobody is asked in the place of one who has accepted: then it climbs.
+            // An accepted ticket is escalated, not offered to the next candidate.
             Optional<Assignment> next = ticket.status() == TicketStatus.DISPATCHED
                     ? assignmentPolicy.next(ticket, both.getT2())
                     : Optional.empty();
@@ -327,9 +332,9 @@ public class TicketService {
     }
 
     /**
-     * Does what an answer of those who reported a ticket leads to: enough of them confirm it, or enough say that it is not so.
+     * Closes the ticket if enough reporters confirm the fix, or reopens it if enough deny it.
      *
-     * @return the ticket after it; empty if it leads to nothing yet
+     * @return the updated ticket; empty if nothing changes yet
      */
     public Mono<Ticket> applyFeedback(TicketNumber number, ResolutionFeedback.Tally tally) {
         int share = rules.routing().after().share();
@@ -348,12 +353,12 @@ public class TicketService {
         }));
     }
 
-    /** Carries out what is decided already, in the transaction of who decided it. */
+    /** Executes a command in the caller's transaction, using the command's assignment if it has one. */
     Mono<Ticket> applyDecided(Ticket ticket, TicketCommand ticketCommand) {
         return ticketCommand.assignment() == null ? carryOut(ticket, ticketCommand) : apply(ticket, ticketCommand);
     }
 
-    /** Whoever was asked does not take it: the next of the same level is asked, else the next level, else its dispatchers. */
+    /** Passes a declined ticket to the next candidate at its level, else to the next level, else to its dispatchers. */
     private Mono<TicketCommand> nextInLine(Ticket ticket, TicketCommand declined, AssignmentPolicy assignmentPolicy) {
         TicketCommand because = declined.because(declined.cause() == null ? ChangeReason.DECLINED : declined.cause());
         return store.askedAt(ticket).map(asked -> assignmentPolicy
@@ -371,7 +376,7 @@ public class TicketService {
                 .flatMap(complete -> apply(corrected, complete));
     }
 
-    /** Returns who would have a ticket after a correction, and until when; empty if that stays as it is. */
+    /** Returns the assignment that a correction would lead to, or empty if it would not change. */
     public Mono<Assignment> preview(Ticket ticket, String category, @Nullable PlaceId place) {
         return reassignment(
                 ticket,
@@ -379,7 +384,10 @@ public class TicketService {
                 category.equals(ticket.category()) ? TicketAction.RELOCATE : TicketAction.RECATEGORIZE);
     }
 
-    /** A corrected ticket is dispatched anew. Whoever has accepted it keeps it if their office stays, or if it has climbed to them. */
+    /**
+     * Returns the new assignment of a corrected ticket, if any. An assignee who has accepted keeps the ticket if the office is
+     * unchanged or the ticket was escalated to them.
+     */
     private Mono<Assignment> reassignment(Ticket before, Ticket corrected, TicketAction action) {
         return dispatching().filter(policy -> before.status().isOpen()).mapNotNull(policy -> {
             Function<Ticket, Assignment> rule = ticket -> policy.byRule(Matter.of(ticket))
@@ -397,7 +405,7 @@ public class TicketService {
         });
     }
 
-    /** Changes the summary. The history keeps the first one. Fails like {@link #change(TicketNumber, int, TicketCommand)}. */
+    /** Changes the summary. The history keeps the original. Fails like {@link #change(TicketNumber, int, TicketCommand)}. */
     public Mono<Ticket> edit(TicketNumber number, int version, String summary, StaffId staff) {
         return Mentions.isIn(summary)
                 ? Mono.error(new MentionException())
@@ -432,7 +440,7 @@ public class TicketService {
                                 .promising(planned))));
     }
 
-    /** A planned ticket keeps its day when somebody else gets it. */
+    /** Applies and stores a command. A planned ticket keeps its due date when it is reassigned. */
     Mono<Ticket> apply(Ticket ticket, TicketCommand ticketCommand) {
         Assignment assignment = ticketCommand.assignment();
         return assignment == null || ticket.version() == 1
@@ -469,7 +477,7 @@ public class TicketService {
                         .then());
     }
 
-    /** As fine as PostgreSQL keeps it, so that what is returned equals what is read later. */
+    /** Returns the time at PostgreSQL's precision, so returned values equal those read back later. */
     Instant now() {
         return Instant.now(clock).truncatedTo(ChronoUnit.MICROS);
     }

@@ -2,28 +2,28 @@ package org.bandeng.ticket;
 
 import java.util.Locale;
 
-/** Where a ticket stands. */
+/** The status of a ticket. */
 public enum TicketStatus {
-    /** Registered; nobody answers for it yet. */
+    /** Registered but not dispatched yet. */
     OPENED,
-    /** 已派单: an office or a person answers for it. */
+    /** 已派单: assigned to an office or a person. */
     DISPATCHED,
-    /** 已接单: somebody has taken it. */
+    /** 已接单: accepted by the assignee. */
     ACCEPTED,
     /** 处理中. */
     IN_PROGRESS,
-    /** 等待中: for the resident, for parts, for another office. */
+    /** 等待中: on hold for the resident, parts or another office. */
     WAITING,
-    /** 已办结, not yet confirmed by who reported it. */
+    /** 已办结: resolved, but not yet confirmed by the reporters. */
     RESOLVED,
-    /** The end of a ticket that was dealt with; {@link Resolution} says how. */
+    /** Closed with a {@link Resolution}. */
     CLOSED,
-    /** The end of a ticket that was taken back. */
+    /** Cancelled by the resident or staff. */
     WITHDRAWN,
-    /** 已合并: another ticket goes on for both. */
+    /** 已合并: replaced by another ticket. */
     MERGED;
 
-    /** Whether somebody still has to do something. */
+    /** Returns whether the ticket still needs work. */
     public boolean isOpen() {
         return TicketAction.WITHDRAW.isPossibleFrom(this);
     }

@@ -26,7 +26,7 @@ class TicketStore {
         this.sql = sql;
     }
 
-    /** Everybody who has been asked to take it since it came to its present level. */
+    /** Returns everybody assigned to the ticket since it reached its current level or was reopened. */
     Mono<Set<StaffId>> askedAt(Ticket ticket) {
         return sql.query(StaffId.class, """
                         select distinct assignee_id from ticket_event e
@@ -35,7 +35,7 @@ class TicketStore {
                             where before.ticket_id = $1 and (before.level <> $2 or before.status in ('resolved', 'closed'))), 0)""", ticket.id(), ticket.level().code()).collect(Collectors.toSet());
     }
 
-    /** Who would not or could not do it, whoever wrote that down. */
+    /** Returns the assignees who declined the ticket, including refusals recorded by somebody else. */
     Mono<Set<StaffId>> declinedBy(Ticket ticket) {
         return sql.query(StaffId.class, """
                         select distinct had.assignee_id from ticket_event e
@@ -71,14 +71,14 @@ class TicketStore {
                                 .with("now", now)));
     }
 
-    /** Lets a resident follow a ticket; true if they did not before. */
+    /** Adds a follower. Returns false if the resident already follows the ticket. */
     Mono<Boolean> follow(TicketId ticket, ResidentId resident, Instant now) {
         return sql.update("""
                         insert into ticket_follower (ticket_id, resident_id, joined_at) values ($1, $2, $3)
                         on conflict do nothing""", ticket, resident, now).map(rows -> rows == 1);
     }
 
-    /** Writes the next version; empty if the one before it is no longer the latest. */
+    /** Stores the next version. Returns empty if the ticket was changed concurrently. */
     Mono<Ticket> update(Ticket next) {
         return sql.update(
                         """
@@ -125,7 +125,7 @@ class TicketStore {
                         id, event.action(), actor, event.ticket(), event.cause(), event.note(), event.isPrivate()));
     }
 
-    /** Lets everybody who reported or follows one ticket follow another. */
+    /** Adds the merged ticket's reporter and followers as followers of the target. */
     Mono<Void> followToo(Ticket merged, Ticket into, Instant now) {
         return sql.execute("""
                         insert into ticket_follower (ticket_id, resident_id, joined_at)
@@ -141,7 +141,7 @@ class TicketStore {
                         values (least($1::bigint, $2::bigint), greatest($1::bigint, $2::bigint), $3) on conflict do nothing""", one, other, now);
     }
 
-    /** How many parts of a ticket are not done. */
+    /** Counts the ticket's open subtasks. */
     Mono<Long> openParts(TicketId ticket) {
         return sql.queryFirst(
                 Long.class,

@@ -6,12 +6,12 @@ import org.bandeng.community.StaffId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What somebody does for a ticket beside its assignee.
+ * A subtask or follow-up call that belongs to a ticket.
  *
- * @param office who answers for it
- * @param assignee who has it in person; null: nobody yet
- * @param notBy who must not do it; null: anybody may
- * @param doneAt null: it is still to be done
+ * @param office the responsible office
+ * @param assignee null if unassigned
+ * @param notBy the person who must not do it; null if anybody may
+ * @param doneAt null while the task is open
  */
 public record TicketTask(
         long id,
@@ -26,16 +26,16 @@ public record TicketTask(
         @Nullable StaffId doneBy,
         String result) {
 
-    /** Whether somebody still has to do it. */
+    /** Returns whether the task is unfinished. */
     public boolean isOpen() {
         return doneAt == null;
     }
 
     /** The kinds of task. */
     public enum Kind {
-        /** 分办: what one of several parties does; the ticket cannot be resolved before. */
+        /** 分办: a subtask for another party. It must be done before the ticket can be resolved. */
         PART,
-        /** 回访: another than the handler asks the resident how it was. */
+        /** 回访: a follow-up call to the resident by somebody other than the resolver. */
         CALL_BACK;
 
         /** The name in the database and in message keys. */

@@ -12,7 +12,7 @@ import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** What several parties do for one ticket, and who rings the resident up when it went wrong. */
+/** Manages subtasks and follow-up calls to dissatisfied residents. */
 @Service
 public class TicketTasks implements TicketListener {
 
@@ -23,7 +23,7 @@ public class TicketTasks implements TicketListener {
     private final ObjectProvider<TicketService> ticketService;
     private final TransactionalOperator transaction;
 
-    /** @param ticketService looked up late, because the desk in turn tells this listener */
+    /** @param ticketService resolved lazily, because that service depends on this listener */
     TicketTasks(Sql sql, ObjectProvider<TicketService> ticketService, TransactionalOperator transaction) {
         this.sql = sql;
         this.ticketService = ticketService;
@@ -36,10 +36,10 @@ public class TicketTasks implements TicketListener {
     }
 
     /**
-     * Lets another party do something for a ticket, until the ticket itself must be resolved.
+     * Adds a subtask that is due at the ticket's resolution deadline.
      *
-     * @param office who answers for it
-     * @return the ticket; {@link IllegalTicketActionException} if it is not open
+     * @param office the responsible office
+     * @return the ticket; fails with {@link IllegalTicketActionException} if it is not open
      */
     public Mono<Ticket> add(
             TicketNumber number, String title, String office, @Nullable StaffId assignee, StaffId staff) {
@@ -60,9 +60,9 @@ public class TicketTasks implements TicketListener {
     }
 
     /**
-     * Notes that a task is done.
+     * Marks a task as done.
      *
-     * @return the ticket; empty if there is no such open task of it, or the person must not be the one who does it
+     * @return the ticket; empty if it has no such open task or the staff member is excluded from it
      */
     public Mono<Ticket> finish(TicketNumber number, long task, String result, StaffId staff) {
         return transaction.transactional(sql.queryFirst(
@@ -78,7 +78,10 @@ public class TicketTasks implements TicketListener {
                 .flatMap(command -> ticketService.getObject().change(number, command)));
     }
 
-    /** Whoever was not content is rung up, by another than the one who had it. */
+    /**
+     * Moves open tasks on a merge and deletes them on a withdrawal. When negative feedback reopens a ticket, adds a follow-up
+     * call that the resolver must not make.
+     */
     @Override
     public Mono<Void> onEvent(Ticket ticket, TicketEvent event) {
         if (event.action() == TicketAction.MERGE && ticket.mergedInto() != null) {
@@ -107,7 +110,7 @@ public class TicketTasks implements TicketListener {
                 : Mono.empty();
     }
 
-    /** Who resolved it last. */
+    /** Returns the staff member who last resolved the ticket. */
     private Mono<StaffId> handler(Ticket ticket) {
         return sql.queryFirst(StaffId.class, """
                         select staff_id from ticket_event where ticket_id = $1 and type = 'resolve' and staff_id is not null

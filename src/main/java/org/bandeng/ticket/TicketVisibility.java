@@ -5,16 +5,16 @@ import org.bandeng.community.StaffId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What somebody of the staff sees of all tickets: those of their part of the community, and those that they have themselves.
+ * The tickets a staff member may see: those in their scope and those assigned to them.
  *
- * @param staff null: nobody in particular
+ * @param staff null if only the scope counts
  */
 public record TicketVisibility(@Nullable StaffId staff, Scope scope) {
 
     /** Every ticket. */
     public static final TicketVisibility ALL = new TicketVisibility(null, Scope.EVERYWHERE);
 
-    /** Whether they see it. */
+    /** Returns whether the ticket is visible. */
     public boolean covers(Ticket ticket) {
         return scope.contains(ticket.place()) || staff != null && staff.equals(ticket.assignee());
     }

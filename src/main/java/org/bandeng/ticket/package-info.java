@@ -1,4 +1,4 @@
-/** Residents' requests: their life from opened to closed, and the history that is its own proof. */
+/** Residents' tickets: their life cycle from opened to closed, and their audit history. */
 @ApplicationModule(
         allowedDependencies = {
             "chinese",

@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.MultiValueMap;
 
 /**
- * A form that a member of the staff has sent. A controller method gets it as a parameter. Each getter throws a
- * {@link ValidationException} that names the field if its value cannot be used.
+ * A form submitted by staff, passed to controller methods as a parameter. If a value is invalid, its getter throws a {@link
+ * ValidationException} that names the field.
  *
  * @param scope the places that the user is responsible for
- * @param placeReader finds the places that words may name
+ * @param placeReader finds the places that a text may name
  */
 public record Form(
         MultiValueMap<String, String> fields, StaffUser user, Scope scope, Function<String, List<Place>> placeReader) {
@@ -38,7 +38,7 @@ public record Form(
         ValidationException.require(has(name), "required", name);
         return optional(name, longest);
     }
-    /** Returns the different lines of a text area that are not blank. */
+    /** Returns the distinct non-blank lines of a text area. */
     public List<String> lines(String name, int longest) {
         return optional(name, longest)
                 .lines()

@@ -26,7 +26,7 @@ import reactor.core.publisher.Mono;
 @ControllerAdvice
 class FormAdvice implements WebFluxConfigurer, HandlerMethodArgumentResolver {
 
-    /** A form is sent to its page, or to a path below it. */
+    /** Extracts a form's page from the request path. A form posts to its page or to a path below it. */
     private static final Pattern PAGE = Pattern.compile("/inbox/[a-z]+(?:/[0-9]+)?");
 
     private final Scopes scopes;
@@ -63,7 +63,7 @@ class FormAdvice implements WebFluxConfigurer, HandlerMethodArgumentResolver {
                 .toList();
         return exact.isEmpty() ? dialogs.release().placeIn(words, directory).places() : exact;
     }
-    /** These are loaded by the id in the URL. Nothing of a request is bound to them. */
+    /** Prevents binding request data to these attributes, which are loaded by the id in the URL. */
     @InitBinder({"topic", "activity"})
     void readOnly(WebDataBinder binder) {
         binder.setDeclarativeBinding(true);

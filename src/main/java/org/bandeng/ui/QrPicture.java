@@ -9,17 +9,17 @@ import com.google.zxing.qrcode.decoder.ErrorCorrectionLevel;
 import java.util.Map;
 
 /**
- * A QR code as a drawing, sharp at any size.
+ * A QR code as a vector image.
  *
- * @param size of a side, in modules
- * @param path of the dark modules, for an SVG path
+ * @param size the side length, in modules
+ * @param path the SVG path data of the dark modules
  */
 public record QrPicture(int size, String path) {
 
-    /** Modules of white around it ("ISO/IEC 18004": four). */
+    /** The white margin in modules; ISO/IEC 18004 requires four. */
     private static final int QUIET_ZONE = 4;
 
-    /** With enough redundancy to be read when a corner is torn off or dirty. */
+    /** Encodes the text with enough error correction to survive a torn or dirty corner. */
     public static QrPicture of(String text) {
         try {
             BitMatrix modules = new QRCodeWriter()

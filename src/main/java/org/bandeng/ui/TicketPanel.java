@@ -6,8 +6,12 @@ import reactor.core.publisher.Mono;
 /** Adds a feature's section to the page of a ticket. */
 public interface TicketPanel {
 
-    /** @param template has the fragment {@code ticket-panel(data)} */
+    /**
+     * A section's template and data.
+     *
+     * @param template the template that defines the fragment {@code ticket-panel(data)}
+     */
     record Section(String template, Object data) {}
-    /** Empty if the feature has nothing to show. */
+    /** Returns the section for a ticket, or empty if the feature has nothing to show. */
     Mono<Section> of(Ticket ticket);
 }

@@ -10,7 +10,7 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import org.springframework.stereotype.Component;
 
-/** Points in time as a person at a desk reads them: no date for today, no year for this year. */
+/** Formats times for staff. The short form omits the date for today and the year for the current year. */
 @Component
 public class Times {
 
@@ -29,12 +29,12 @@ public class Times {
         return Instant.now(clock);
     }
 
-    /** Where the office is. */
+    /** Returns the office's time zone. */
     public ZoneId zone() {
         return clock.getZone();
     }
 
-    /** With its date, for what is printed. */
+    /** Formats a time with its full date, for printouts. */
     public String full(Instant instant) {
         return instant.atZone(clock.getZone()).format(FULL);
     }
@@ -52,7 +52,7 @@ public class Times {
         return LocalDate.now(clock);
     }
 
-    /** The time on the office's clock. */
+    /** Returns the office's local time, truncated to minutes. */
     public LocalDateTime local(Instant instant) {
         return LocalDateTime.ofInstant(instant, clock.getZone()).withSecond(0).withNano(0);
     }

@@ -4,17 +4,18 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The accounts of administrators.
+ * Settings for administrator accounts.
  *
- * @param initialPassword of {@code admin}, when the account is made; empty: a random one, shown at start
- * @param requireSecondFactor whether administrators must have a second factor; in the sandbox they never must
+ * @param initialPassword the first password of {@code admin}; if empty, a random one is generated and the startup banner shows
+ *     it or its file
+ * @param requireSecondFactor whether administrators need a second factor; ignored in the sandbox
  */
 @ConfigurationProperties("bandeng.admin")
 public record AdminProperties(
         @DefaultValue("") String initialPassword,
         @DefaultValue("false") boolean requireSecondFactor) {
 
-    /** Without the password. */
+    /** Omits the password. */
     @Override
     public String toString() {
         return "AdminProperties";

@@ -19,8 +19,8 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Who came in, who read or took out personal data, and who changed how the program is set up. What happens to tickets stands in
- * their own history.
+ * Records logins, reads and exports of personal data, and configuration changes. Ticket changes are in the ticket's own
+ * history.
  */
 @Repository
 public class AuditLog {
@@ -29,7 +29,7 @@ public class AuditLog {
 
     private static final int LONGEST = 300;
 
-    /** A page that is opened again, or loads itself again, within that time is the same reading. */
+    /** Repeated views of a page within this time, including automatic reloads, count as one. */
     private static final Duration ONE_READING = Duration.ofMinutes(10);
 
     private final Sql sql;
@@ -42,31 +42,31 @@ public class AuditLog {
         this.kept = kept;
     }
 
-    /** What is written down. */
+    /** The audited actions. */
     public enum Action {
         LOGIN,
         LOGIN_FAILED,
         /** The page of a ticket was opened; the subject is its number. */
         READ_TICKET,
-        /** The conversation of a resident was opened; the subject is our id of them. */
+        /** A resident's conversation was opened; the subject is the resident id. */
         READ_RESIDENT,
-        /** A picture, voice or video was opened; the subject is our id of it. */
+        /** A picture, voice message or video was opened; the subject is the media id. */
         READ_MEDIUM,
-        /** A file was taken out; the subject is its name, the detail what was asked for. */
+        /** A file was exported; the subject is its name and the detail is the query. */
         EXPORT,
-        /** The list of those who are looked after was opened. */
+        /** The list of care recipients was opened. */
         READ_CARE,
-        /** Somebody was entered there, changed or deleted; who is not said. */
+        /** A care recipient was added, changed or deleted. The entry does not name the person. */
         CARE,
-        /** Accounts and what they may do. */
+        /** Accounts or permissions were changed. */
         STAFF,
-        /** Places, people and posts. */
+        /** Places, people or area roles were changed. */
         DIRECTORY,
-        /** Dialog scripts and other files of the folder. */
+        /** Dialog scripts or other files in their folder were changed. */
         DIALOGS,
-        /** The official account: menu, templates, codes. */
+        /** The official account's menu, templates or QR codes were changed. */
         WECHAT,
-        /** Somebody asked for a page, or sent a form, that is not for them; the subject is its address. */
+        /** Access to a page or form was denied; the subject is its path. */
         REFUSED,
         /** Somebody changed their own password or second factor. */
         ACCOUNT;
@@ -76,7 +76,7 @@ public class AuditLog {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
 
-        /** Whether nothing is changed by it. */
+        /** Returns whether the action is read-only. */
         public boolean isReading() {
             return this == READ_TICKET
                     || this == READ_RESIDENT
@@ -87,11 +87,11 @@ public class AuditLog {
     }
 
     /**
-     * One line.
+     * An audit log entry.
      *
-     * @param staff null: nobody who is known
-     * @param subject what it is about
-     * @param address from where
+     * @param staff who acted; null if unknown
+     * @param subject the target of the action
+     * @param address the client's IP address
      */
     public record Entry(
             long id,
@@ -104,7 +104,7 @@ public class AuditLog {
 
     private static final String TOLD = AuditLog.class.getName() + ".told";
 
-    /** Says what a form was about, and what was before it, for the line that is written when it is done. */
+    /** Sets the detail, such as a form's target and previous values, of the entry that is written when the request completes. */
     public static void tell(ServerWebExchange exchange, String detail) {
         exchange.getAttributes().put(TOLD, detail);
     }
@@ -113,7 +113,7 @@ public class AuditLog {
         return exchange.getAttributeOrDefault(TOLD, "");
     }
 
-    /** Writes down that somebody was refused something. */
+    /** Records that the current user was denied access. */
     public Mono<Void> refused(ServerWebExchange exchange) {
         return StaffUser.current()
                 .flatMap(user -> record(
@@ -129,8 +129,8 @@ public class AuditLog {
     }
 
     /**
-     * Writes it down. What cannot be written down is told in the program's log, and does not keep anybody from their work; but no
-     * file is taken out without a line.
+     * Writes an entry. A failure goes to the application log and does not block the user. Only an export fails if its entry
+     * cannot be written.
      */
     Mono<Void> record(Action action, @Nullable StaffUser user, String subject, String detail, String address) {
         return sql.execute(
@@ -153,18 +153,18 @@ public class AuditLog {
                 });
     }
 
-    /** PostgreSQL keeps no NUL. */
+    /** Truncates the text and replaces NUL, which PostgreSQL cannot store. */
     private static String cut(String text) {
         String kept = text.replace('\0', '\uFFFD');
         return kept.length() > LONGEST ? kept.substring(0, LONGEST) : kept;
     }
 
     /**
-     * The latest entries.
+     * Returns the latest entries.
      *
-     * @param staff whose; 0: anybody's
-     * @param action null: any
-     * @param before only those older than that entry; 0: from the latest on
+     * @param staff a staff id; 0 for any
+     * @param action null for any
+     * @param before returns only entries older than this id; 0 starts at the newest
      */
     public Flux<Entry> latest(long staff, @Nullable Action action, long before, int limit) {
         return sql.query(Entry.class, """
@@ -174,7 +174,7 @@ public class AuditLog {
                         order by id desc limit $4""", staff, action == null ? "" : action.code(), before, limit);
     }
 
-    /** Changes of somebody's password, and ends of their second factor, whoever did it; the latest first. */
+    /** Returns an account's password changes and second-factor removals, made by anyone, newest first. */
     public Flux<Entry> credentialChanges(StaffId staff, Instant since) {
         return sql.query(
                 Entry.class, """
@@ -185,12 +185,12 @@ public class AuditLog {
                         order by id desc""", since, staff.value() + "/password", staff.value() + "/second-factor/end", staff);
     }
 
-    /** For how long entries are kept. */
+    /** Returns the retention period of entries. */
     public Duration kept() {
         return kept;
     }
 
-    /** The action of that code; null: there is none. */
+    /** Returns the action with this code; null if there is none. */
     public static @Nullable Action action(String code) {
         return Stream.of(Action.values())
                 .filter(action -> action.code().equals(code))
@@ -198,7 +198,7 @@ public class AuditLog {
                 .orElse(null);
     }
 
-    /** Deletes what is older than it has to be kept. */
+    /** Deletes entries older than the retention period. */
     @Scheduled(fixedDelay = 6, initialDelay = 1, timeUnit = java.util.concurrent.TimeUnit.HOURS)
     Mono<Void> forget() {
         return Mono.defer(() -> sql.execute(

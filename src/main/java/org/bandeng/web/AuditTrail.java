@@ -19,7 +19,7 @@ import org.springframework.web.util.pattern.PathPattern;
 import org.springframework.web.util.pattern.PathPatternParser;
 import reactor.core.publisher.Mono;
 
-/** Writes into the audit log what pages were opened and what forms were sent, by their addresses. */
+/** Records page views and form submissions in the audit log, based on the request path. */
 @Component
 @Order(Ordered.LOWEST_PRECEDENCE)
 class AuditTrail implements WebFilter {
@@ -62,7 +62,7 @@ class AuditTrail implements WebFilter {
         if (noted == null) {
             return chain.filter(exchange);
         }
-        // Before anything is shown: who hangs up in the middle of a file has most of it.
+        // Record reads before responding: a client that aborts a download may already have most of the file.
         return noted.action.isReading()
                 ? write(noted, exchange).then(chain.filter(exchange))
                 : chain.filter(exchange).then(Mono.defer(() -> write(noted, exchange)));

@@ -5,15 +5,15 @@ import org.springframework.http.codec.ServerSentEvent;
 import reactor.core.Exceptions;
 import reactor.core.publisher.Flux;
 
-/** The stream that {@code live.js} listens to: an event {@code changed} at each change. */
+/** Builds the event stream for {@code live.js}, with one {@code changed} event per change. */
 public final class ChangedEvents {
 
-    /** Keeps proxies from hanging up; the first one opens the stream at once. */
+    /** Heartbeats stop proxies from closing the connection. The first one opens the stream immediately. */
     private static final Duration HEARTBEAT = Duration.ofSeconds(15);
 
     private ChangedEvents() {}
 
-    /** One event a change, until the changes end. A change that is an id becomes the data of its event. */
+    /** Emits one event per change until the source completes. If the change is an id, it becomes the event's data. */
     public static Flux<ServerSentEvent<String>> of(Flux<?> changes) {
         Flux<ServerSentEvent<String>> heartbeat = Flux.interval(Duration.ZERO, HEARTBEAT)
                 .map(tick -> ServerSentEvent.<String>builder().comment("").build())

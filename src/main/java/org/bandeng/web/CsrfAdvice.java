@@ -7,14 +7,14 @@ import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
-/** Hands the CSRF token to every page: Thymeleaf writes it into each form that posts. */
+/** Provides the CSRF token to pages. Thymeleaf adds it to each POST form. */
 @ControllerAdvice
 class CsrfAdvice {
 
     @ModelAttribute("csrf")
     Mono<CsrfToken> csrf(ServerWebExchange exchange) {
         if (exchange.getRequest().getPath().value().startsWith("/r/")) {
-            // A token would need a session, and nothing there is done in anybody's session.
+            // A token would need a session, and resident pages use none.
             return Mono.empty();
         }
         Mono<CsrfToken> token = exchange.getAttributeOrDefault(CsrfToken.class.getName(), Mono.empty());

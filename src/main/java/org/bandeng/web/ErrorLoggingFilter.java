@@ -13,7 +13,10 @@ import org.springframework.web.server.WebFilterChain;
 import org.springframework.web.util.DisconnectedClientHelper;
 import reactor.core.publisher.Mono;
 
-/** Logs a failed page by its route. Spring Boot would log the address, with a resident's secret link or a searched name in it. */
+/**
+ * Logs a failed request by its route pattern. Spring Boot would log the URL, which may contain a resident's secret link or a
+ * searched name.
+ */
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE)
 class ErrorLoggingFilter implements WebFilter {

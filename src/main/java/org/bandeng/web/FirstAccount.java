@@ -18,8 +18,8 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 /**
- * The account {@code admin}, made at the first start. A random or a weak password is kept in a file that only the program's user can
- * read, so that the start and the setup page ask for another one until it is changed.
+ * Creates the {@code admin} account at the first start. A random or weak password is stored in an owner-only file. The startup
+ * banner and the setup page use that file to prompt for a new password.
  */
 @Component
 public class FirstAccount {
@@ -27,7 +27,7 @@ public class FirstAccount {
     /** The name to log in with. */
     public static final String USERNAME = "admin";
 
-    /** Without letters and digits that look alike. */
+    /** Omits letters and digits that look alike. */
     private static final String LETTERS = "abcdefghjkmnpqrstuvwxyz23456789";
 
     private static final int LENGTH = 12;
@@ -48,7 +48,7 @@ public class FirstAccount {
         this.file = dataDir.toAbsolutePath().normalize().resolve("first-password");
     }
 
-    /** Makes the account unless there is one. */
+    /** Creates the account if it does not exist. */
     public Mono<Void> ensure() {
         return accounts.named(USERNAME)
                 .map(account -> true)
@@ -73,11 +73,11 @@ public class FirstAccount {
                     }
                 })
                 .map(account -> true)
-                // Another instance was quicker; its password counts.
+                // Another instance created the account first, so its password applies.
                 .onErrorReturn(DuplicateKeyException.class, false);
     }
 
-    /** The random or weak password, as long as nobody has changed it. */
+    /** Returns the random or weak initial password; empty once it has been changed. */
     public Optional<String> password() {
         try {
             return Files.exists(file) ? Optional.of(Files.readString(file).strip()) : Optional.empty();
@@ -86,7 +86,7 @@ public class FirstAccount {
         }
     }
 
-    /** The password was changed, so the first one is good for nothing any more. */
+    /** Deletes the initial password's file after a password change. */
     public void forget() {
         try {
             Files.deleteIfExists(file);

@@ -10,7 +10,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
-/** Remembers from which browsers somebody has logged in. A cookie names the browser; it gives no right but to try a password. */
+/**
+ * Remembers the browsers from which an account has logged in. A cookie identifies the browser and grants nothing except login
+ * attempts.
+ */
 @Component
 class KnownBrowsers {
 
@@ -25,7 +28,7 @@ class KnownBrowsers {
         this.redis = redis;
     }
 
-    /** The id of the browser if the account has logged in from it; else an empty text. */
+    /** Returns the browser's id if the account has logged in from it; otherwise an empty string. */
     Mono<String> find(ServerWebExchange exchange, String account) {
         String id = id(exchange);
         return id.isEmpty()

@@ -16,7 +16,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.i18n.LocaleContextResolver;
 
-/** Chinese unless a person has chosen English; whatever language their browser was installed in. */
+/** Stores the user's language choice. Pages are Chinese unless the user chooses English, regardless of the browser's language. */
 @Controller
 class Language {
 
@@ -38,7 +38,7 @@ class Language {
                 .build();
     }
 
-    /** Reads the choice. */
+    /** Resolves the locale from the language cookie. */
     @Configuration(proxyBeanMethods = false)
     static class ChosenLanguage {
         @Bean

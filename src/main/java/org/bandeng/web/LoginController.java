@@ -13,11 +13,11 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebSession;
 
-/** The way in. */
+/** Serves the login page. */
 @Controller
 class LoginController {
 
-    /** How long a session lasts that nobody uses before the login. Anybody can begin as many as they like. */
+    /** The idle timeout of anonymous sessions. It is short because anyone can create any number of them. */
     private static final Duration BEFORE_LOGIN = Duration.ofMinutes(10);
 
     private final CommunityProperties community;
@@ -46,30 +46,28 @@ class LoginController {
         return "login";
     }
 
-    /** Lets a session end soon unless somebody logs in. */
+    /** Shortens the idle timeout of an anonymous session. */
     static void endSoon(WebSession session) {
         if (!isLoggedIn(session)) {
             session.setMaxIdleTime(BEFORE_LOGIN);
         }
     }
 
-    /** Whether the session is that of somebody who has logged in. */
     static boolean isLoggedIn(WebSession session) {
         return session.getAttributes()
                 .containsKey(WebSessionServerSecurityContextRepository.DEFAULT_SPRING_SECURITY_CONTEXT_ATTR_NAME);
     }
 
-    /** Whether it is a part of a page that is asked for, by the page's own script. */
+    /** Returns whether htmx is requesting a page fragment. */
     static boolean isPart(ServerWebExchange exchange) {
         return exchange.getRequest().getHeaders().containsHeader("HX-Request");
     }
 
-    /** Sends somebody to the login. */
     static void sendThere(ServerWebExchange exchange) {
         send(exchange, "/login");
     }
 
-    /** Sends somebody to a page; a part of a page that loads itself again takes the whole page there, and not the new one into it. */
+    /** Redirects to a page. For an htmx request the whole window navigates, so that the page is not inserted as a fragment. */
     static void send(ServerWebExchange exchange, String page) {
         boolean part = isPart(exchange);
         exchange.getResponse().setStatusCode(part ? HttpStatus.NO_CONTENT : HttpStatus.FOUND);

@@ -21,7 +21,7 @@ import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-/** Lets in who knows the password and, where somebody wanted that, the code of their phone; who guesses is slowed down. */
+/** Authenticates staff by password and, if enabled, TOTP code. Throttles password guessing. */
 @Component
 class LoginManager implements ReactiveAuthenticationManager {
 
@@ -91,7 +91,7 @@ class LoginManager implements ReactiveAuthenticationManager {
                         .then(Mono.<Authentication>error(wrong)));
     }
 
-    /** Somebody who is not there takes as long as somebody who is: nobody learns by the time who has an account. */
+    /** Checks the password. An unknown username takes as long as a known one, so timing does not reveal which accounts exist. */
     private Mono<Authentication> password(Authentication wanted) {
         return accounts.named(wanted.getName())
                 .hasElement()
@@ -102,14 +102,14 @@ class LoginManager implements ReactiveAuthenticationManager {
                                 .then(Mono.error(new BadCredentialsException("There is nobody of that name"))));
     }
 
-    /** The session keeps who logged in, but not the hash of their password. */
+    /** Keeps the password hash out of the session. */
     private static void eraseHash(Authentication known) {
         if (known instanceof CredentialsContainer container) {
             container.eraseCredentials();
         }
     }
 
-    /** What was typed as a name and is none may be a password: it is not written down. */
+    /** Audits a failed login. An unknown username is omitted, because it may be a password. */
     private Mono<Void> failed(String name, String address) {
         return accounts.named(name)
                 .map(account -> name)
@@ -127,10 +127,10 @@ class LoginManager implements ReactiveAuthenticationManager {
         return (StaffUser) Objects.requireNonNull(known.getPrincipal());
     }
 
-    /** The caller's; behind a proxy that is what {@link ProxyHeaders} took from it, which has no name or address to look up. */
+    /** Returns the client's IP address. Behind a proxy, this is the unresolved address that {@link ProxyHeaders} extracted. */
     static String addressOf(ServerWebExchange exchange) {
         InetSocketAddress address = exchange.getRequest().getRemoteAddress();
-        // An IPv6 address comes from a proxy in brackets.
+        // A forwarded IPv6 address has brackets.
         return address == null ? "" : address.getHostString().replaceAll("[\\[\\]]", "");
     }
 }

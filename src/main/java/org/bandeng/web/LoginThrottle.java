@@ -16,26 +16,27 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 /**
- * Slows down who guesses passwords, without letting strangers shut anybody out.
+ * Throttles password guessing without letting attackers lock users out.
  *
- * <p>A browser from which somebody has logged in before has tries of its own ("device cookies", OWASP). Other tries are counted by account
- * and address together, by account, and by address: neither one who tries many accounts nor many who try one get far. A try counts from its
- * beginning on, so that many at once do not slip through together, and is taken back when it was right.
+ * <p>A browser from which the account has logged in before has its own limit ("device cookies", OWASP). Other attempts are
+ * counted per account and address pair, per account, and per address. This limits both one client attacking many accounts and
+ * many clients attacking one. An attempt counts when it starts, so concurrent attempts cannot exceed the limit. A successful
+ * attempt is subtracted again.
  */
 @Component
 public class LoginThrottle {
 
-    /** How long after the first try tries count. */
+    /** The counting window, which starts at the first attempt. */
     static final Duration REMEMBERED = Duration.ofMinutes(15);
 
     private static final long MOST_TOGETHER = 8;
 
-    /** After so many, each address has only two tries for the account; see {@code begin-try.lua}. */
+    /** Above this count, each address gets only two attempts for the account; see {@code begin-try.lua}. */
     private static final long MOST_FOR_ACCOUNT = 24;
 
     private static final long MOST_FROM_ADDRESS = 60;
 
-    /** All counters of a try are on one node of a cluster. */
+    /** The hash tag puts all counters on one Redis Cluster node. */
     private static final String PREFIX = "bandeng:{login}:";
 
     private static final int LONGEST_NAME = 40;
@@ -51,9 +52,9 @@ public class LoginThrottle {
     }
 
     /**
-     * Where somebody tries to log in.
+     * A login attempt.
      *
-     * @param browser the id of a browser from which this account has logged in before; empty: it has not
+     * @param browser the browser's id if this account has logged in from it before; otherwise empty
      */
     record Try(String account, String address, String browser) {
         Try {
@@ -61,7 +62,7 @@ public class LoginThrottle {
             address = network(address);
         }
 
-        /** Addresses and browsers stand before the name and have no blank in them, so that no name is taken for another counter. */
+        /** The address or browser id precedes the username and has no spaces, so a crafted name cannot match another counter. */
         private List<Counter> counters() {
             return browser.isEmpty()
                     ? List.of(
@@ -74,19 +75,19 @@ public class LoginThrottle {
 
     private record Counter(String key, long most) {}
 
-    /** What somebody types as a name may be as long as they like; what is kept of it may not. */
+    /** Converts a username to lower case and truncates it, because the input can be arbitrarily long. */
     private static String name(String typed) {
         String name = typed.toLowerCase(Locale.ROOT);
         return name.substring(0, Math.min(LONGEST_NAME, name.length()));
     }
 
-    /** Whoever has one IPv6 address has the other 2^64 of its network, too. */
+    /** Reduces an IPv6 address to its /64 network, because one client controls all addresses in it. */
     private static String network(String address) {
         byte[] bytes = NetUtil.createByteArrayFromIpAddressString(address);
         return bytes != null && bytes.length == 16 ? HexFormat.of().formatHex(bytes, 0, 8) : address;
     }
 
-    /** Begins a try; false: there were too many, and this one must not go on. */
+    /** Counts an attempt. Returns false if the limit is reached and the attempt must be rejected. */
     Mono<Boolean> begin(Try wanted) {
         List<Counter> counters = wanted.counters();
         List<String> arguments = Stream.concat(
@@ -97,7 +98,7 @@ public class LoginThrottle {
                 .publishOn(Schedulers.boundedElastic());
     }
 
-    /** A try was right: whoever mistyped before begins anew, and it counts for nobody else. */
+    /** Resets the client's own counter after a success and subtracts the attempt from the shared counters. */
     Mono<Void> succeeded(Try right) {
         List<Counter> counters = right.counters();
         return redis.delete(counters.get(0).key)
@@ -106,7 +107,7 @@ public class LoginThrottle {
                 .then();
     }
 
-    /** An administrator knows who it was: whoever mistyped too often need not wait. */
+    /** Clears an account's counters, so that a user whom an administrator has identified need not wait. */
     public Mono<Void> forgive(String account) {
         String name = name(account);
         return redis.scan(ScanOptions.scanOptions()

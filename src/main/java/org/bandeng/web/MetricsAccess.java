@@ -8,7 +8,10 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.stereotype.Component;
 
-/** Who may read the metrics: whoever is on this machine, and whoever has the token. They say how busy an office is, and when nobody looks. */
+/**
+ * Restricts the metrics to clients on this machine and clients with the token. The metrics reveal how busy an office is and
+ * when it is unattended.
+ */
 @Component
 class MetricsAccess {
 
@@ -25,7 +28,7 @@ class MetricsAccess {
         if (given != null && given.startsWith(BEARER) && token.length > 0) {
             return MessageDigest.isEqual(given.substring(BEARER.length()).getBytes(StandardCharsets.UTF_8), token);
         }
-        // Behind a proxy the address is that of its caller, which was never looked up.
+        // Behind a proxy, this is the forwarded client address, which is unresolved.
         InetSocketAddress caller = request.getRemoteAddress();
         return caller != null
                 && caller.getAddress() != null

@@ -10,22 +10,22 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What is asked of a password. */
+/** The requirements for passwords. */
 public final class PasswordPolicy {
 
     private static final int SHORTEST = 12;
 
-    /** What bcrypt takes into account, in bytes. */
+    /** The input limit of bcrypt, in bytes. */
     private static final int MOST_BYTES = 72;
 
     private static final int LEAST_DIFFERENT = 5;
 
-    /** Below this, whoever tries the most used ones gets in before the tries are slowed down. */
+    /** A shorter password could be guessed from the most common ones before throttling starts. */
     private static final int SHORTEST_TO_BEGIN_WITH = 8;
 
     /**
-     * Those of 8 to 11 characters among the 10,000 most used ones and the longer ones among 30,000 (zxcvbn), and what Chinese offices are fond
-     * of.
+     * Common passwords from zxcvbn (8 to 11 characters from the top 10,000, longer ones from the top 30,000), plus those
+     * popular in Chinese offices.
      */
     private static final Set<String> COMMON = common();
 
@@ -41,12 +41,12 @@ public final class PasswordPolicy {
         }
     }
 
-    /** Whether it is long enough, not so long that its end would not count, and not what others choose, too. */
+    /** Returns whether a password is long and varied enough, within bcrypt's limit, and not common. */
     public static boolean isGood(@Nullable String password) {
         return password != null && password.length() >= SHORTEST && isEnoughToBeginWith(password);
     }
 
-    /** Whether an operator may set it for the first login. It is to be replaced by a good one. */
+    /** Returns whether an operator may set this password for the first login. A strong one should replace it. */
     static boolean isEnoughToBeginWith(String password) {
         return password.length() >= SHORTEST_TO_BEGIN_WITH
                 && password.getBytes(StandardCharsets.UTF_8).length <= MOST_BYTES

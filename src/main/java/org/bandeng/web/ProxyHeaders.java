@@ -13,15 +13,15 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.server.adapter.ForwardedHeaderTransformer;
 
 /**
- * Takes from a reverse proxy who calls and by which address. Believes only proxies in the local network: whoever calls from outside could
- * write anything there, and seem to be somebody else each time.
+ * Applies a reverse proxy's forwarded headers: the client address and the requested URL. Trusts only proxies in the local
+ * network, because an outside client could forge a new address for each request.
  */
 @Component("forwardedHeaderTransformer")
 class ProxyHeaders extends ForwardedHeaderTransformer {
 
     private static final String CALLERS = "X-Forwarded-For";
 
-    /** An address as digits; nothing else is looked up. */
+    /** Matches numeric IP addresses. Other text is not resolved. */
     private static final Pattern ADDRESS = Pattern.compile("[0-9a-fA-F:.]{2,45}");
 
     @Override
@@ -50,7 +50,7 @@ class ProxyHeaders extends ForwardedHeaderTransformer {
                 .build();
     }
 
-    /** The last one that no proxy of ours is: each proxy adds behind what the caller may have written. */
+    /** Returns the last address that is not a local proxy. Proxies append to the list, so earlier entries may be forged. */
     private static String caller(String callers) {
         Deque<String> all = new ArrayDeque<>(
                 Arrays.stream(callers.split(",")).map(String::strip).toList());

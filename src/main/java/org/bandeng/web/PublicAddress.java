@@ -5,8 +5,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 
 /**
- * The address under which phones reach this program: {@code bandeng.public-url}, such as https://bench.example.org, which must
- * be a web domain of the official account (网页授权域名). In a sandbox it is this machine's own.
+ * The application's public base URL: {@code bandeng.public-url}, such as https://bench.example.org. It must be a web domain of
+ * the official account (网页授权域名). In the sandbox it defaults to localhost.
  */
 @Component
 public class PublicAddress {
@@ -17,7 +17,7 @@ public class PublicAddress {
         this.environment = environment;
     }
 
-    /** Without a slash at its end; empty if it is not known, so that nothing can link to our pages. */
+    /** Returns the URL without a trailing slash. It is empty if unknown; links to pages cannot be built then. */
     public Optional<String> get() {
         String configured = environment.getProperty("bandeng.public-url", "");
         if (!configured.isBlank()) {

@@ -9,8 +9,8 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 /**
- * Asks somebody who is logged in to prove once more who they are, before they change their password or second factor. Each try counts as
- * one to log in: a page that was left open is no place to guess at.
+ * Verifies a logged-in user again before they change their password or second factor. Each check counts as a login attempt, so
+ * an unattended page cannot be used to guess passwords.
  */
 @Component
 public class Reauthentication {
@@ -28,25 +28,25 @@ public class Reauthentication {
         this.throttle = throttle;
     }
 
-    /** How it ended. */
+    /** The result of a check. */
     public enum Result {
         RIGHT,
         WRONG,
-        /** There were too many wrong tries; this one was not looked at. */
+        /** The attempt was not checked, because too many have failed. */
         TOO_MANY;
 
-        /** The name in addresses and message keys. */
+        /** Returns the name used in URLs and message keys. */
         public String code() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
     }
 
-    /** Checks the present password. */
+    /** Checks the current password. */
     public Mono<Result> check(StaffUser user, String password, ServerWebExchange exchange) {
         return counted(user, exchange, isPassword(user, password));
     }
 
-    /** Checks the present password and, if they have a second factor, its current code, which is good for nothing else then. */
+    /** Checks the current password and, if the user has a second factor, the TOTP code. The code cannot be reused. */
     public Mono<Result> check(StaffUser user, String password, String code, ServerWebExchange exchange) {
         return counted(
                 user,

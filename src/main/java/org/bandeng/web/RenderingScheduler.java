@@ -10,9 +10,8 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 /**
- * Whatever makes a page runs on threads that may be kept busy. Who is logged in was read from Redis, and without this the page would be
- * made by the thread that hands on what Redis answers: the first page after a start takes seconds on a small machine, and other
- * commands would time out meanwhile.
+ * Moves page rendering to worker threads. Otherwise it would run on the Redis response thread that delivered the session. The
+ * first page after startup takes seconds on a small machine, and other Redis commands would time out meanwhile.
  */
 @Component
 @Order(Ordered.LOWEST_PRECEDENCE)

@@ -15,8 +15,8 @@ import org.springframework.web.util.pattern.PathPatternParser;
 import reactor.core.publisher.Mono;
 
 /**
- * Sends administrators without a second factor to the page where they begin it, and lets them do nothing else. They can read what every
- * resident writes, so a password alone is not enough. In the sandbox there are no residents, and nobody must have one.
+ * Redirects administrators without a second factor to its setup page, if the settings require one. They can read all residents'
+ * messages, so a password alone is not enough. The sandbox has no real residents and never requires one.
  */
 @Component
 @Order(Ordered.LOWEST_PRECEDENCE - 3)
@@ -24,7 +24,7 @@ public class RequiredSecondFactor implements WebFilter {
 
     private static final String PAGE = "/inbox/account/second-factor";
 
-    /** What is still open to them: that page, and what is open to everybody. */
+    /** The paths that stay accessible: the setup page and the public paths. */
     private static final List<PathPattern> OPEN = Stream.of(
                     PAGE, "/login", "/language", "/assets/**", "/webjars/**", "/favicon.ico", "/r/**")
             .map(PathPatternParser.defaultInstance::parse)
@@ -36,7 +36,7 @@ public class RequiredSecondFactor implements WebFilter {
         this.required = properties.requireSecondFactor() && !appId.isBlank();
     }
 
-    /** Whether somebody has to begin a second factor before they may do anything else. */
+    /** Returns whether the user must set up a second factor before doing anything else. */
     public boolean isMissing(StaffUser user) {
         return required && user.isAdmin() && !user.hasSecondFactor();
     }

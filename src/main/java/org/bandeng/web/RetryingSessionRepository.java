@@ -12,8 +12,8 @@ import reactor.core.publisher.Mono;
 import reactor.util.retry.Retry;
 
 /**
- * Who is logged in is asked for once more if Redis does not answer in time: on a small machine that has just begun to work
- * everything is slow for a moment, and nobody should meet an error page for that.
+ * Retries a session lookup once after a Redis timeout. A small machine is briefly slow after startup, which should not cause an
+ * error page.
  */
 @Configuration(proxyBeanMethods = false)
 class RetryingSessionRepository {
@@ -44,7 +44,7 @@ class RetryingSessionRepository {
         public Mono<S> findById(String id) {
             return Mono.defer(() -> sessions.findById(id))
                     .retryWhen(Retry.max(1).filter(Twice::isSlow))
-                    // Written by a program before an update: whoever it was logs in again.
+                    // An earlier release wrote this session. The user must log in again.
                     .onErrorResume(SerializationException.class, old -> sessions.deleteById(id)
                             .then(Mono.empty()));
         }

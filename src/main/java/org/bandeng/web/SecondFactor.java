@@ -16,16 +16,16 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
 /**
- * The code that a phone shows beside the password (TOTP, RFC 6238: six digits, new every 30 seconds). Who must have it, says
- * {@link RequiredSecondFactor}.
+ * Generates TOTP keys and verifies codes (RFC 6238: six digits, new every 30 seconds). {@link RequiredSecondFactor} decides who
+ * needs a second factor.
  */
 @Component
 public class SecondFactor {
 
-    /** Bytes of a key, as RFC 4226 recommends. */
+    /** The key length in bytes that RFC 4226 recommends. */
     private static final int KEY_LENGTH = 20;
 
-    /** Codes before and after the present one that are good, too: clocks of phones go wrong, and people type slowly. */
+    /** The number of time steps accepted before and after the current one, to allow for clock drift and slow typing. */
     private static final int TOLERATED = 1;
 
     private static final String BASE32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
@@ -40,19 +40,19 @@ public class SecondFactor {
         this.clock = clock;
     }
 
-    /** A new key. */
+    /** Generates a random key. */
     public byte[] key() {
         return RandomCodes.bytes(KEY_LENGTH);
     }
 
-    /** Whether a code is right now. */
+    /** Returns whether a code is currently valid. */
     public boolean isRight(byte[] key, String code) {
         return step(key, code).isPresent();
     }
 
     /**
-     * Whether a code is enough from somebody; without a second factor any is. A code is good once: whoever looked over a shoulder
-     * cannot use it again.
+     * Verifies a code and marks it as used, so that an observer cannot replay it. Accepts any code if the user has no second
+     * factor.
      */
     Mono<Boolean> accepts(StaffId id, String code) {
         return accounts.totpKey(id)
@@ -62,7 +62,7 @@ public class SecondFactor {
                 .defaultIfEmpty(true);
     }
 
-    /** Which of all codes ever it is, counted in steps of time, if it is right now. */
+    /** Returns the time step of a code; empty if the code is not currently valid. */
     Optional<Long> step(byte[] key, String code) {
         String typed = code.replaceAll("\\s", "");
         Instant now = Instant.now(clock);
@@ -85,13 +85,13 @@ public class SecondFactor {
         }
     }
 
-    /** The address that authenticator apps read from a QR code. */
+    /** Returns the URI that authenticator apps read from a QR code. */
     public static String address(byte[] key, String account) {
         String name = URLEncoder.encode(account, StandardCharsets.UTF_8).replace("+", "%20");
         return "otpauth://totp/Bandeng:%s?secret=%s&issuer=Bandeng".formatted(name, base32(key));
     }
 
-    /** A key as people type it. */
+    /** Encodes a key in Base32 for manual entry. */
     public static String base32(byte[] key) {
         StringBuilder text = new StringBuilder();
         int buffer = 0;

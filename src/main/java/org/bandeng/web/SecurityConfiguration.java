@@ -47,18 +47,18 @@ import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebSession;
 import reactor.core.publisher.Mono;
 
-/** Who may see what. */
+/** Configures authentication, authorization and security headers. */
 @Configuration(proxyBeanMethods = false)
 class SecurityConfiguration {
 
-    /** No script, style or frame but our own; the data: images are those inside Tabler's stylesheet. */
+    /** Forbids frames and third-party scripts and styles. Tabler's stylesheet needs the data: images. */
     private static final String CONTENT_SECURITY_POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; "
             + "img-src 'self' data:; media-src 'self' blob:; font-src 'self'; connect-src 'self'; form-action 'self'; base-uri 'none'; "
             + "frame-ancestors 'none'";
 
     /**
-     * Where no cookie alone gives any right to change something: the sandbox's platform proves itself by token, and
-     * residents' pages by what nobody else knows, the address that the form posts to or a sealed token in it.
+     * Paths exempt from CSRF protection, because a cookie alone authorizes no change there. The sandbox's platform
+     * authenticates by token. Resident pages use a secret form URL or a signed token in the form.
      */
     private static final String[] MACHINES = {"/sandbox/**", "/r/**", "/open311/**"};
 
@@ -74,7 +74,7 @@ class SecurityConfiguration {
         "/actuator/health/**"
     };
 
-    /** Who hands tickets out: for who rings up, and for what the bot learns. */
+    /** Pages that need the dispatcher role, such as phone reports and bot training. */
     private static final String[] DISPATCHERS = {
         "/inbox/report", "/inbox/lessons/**", "/inbox/answers/**", "/inbox/faq", "/inbox/bulk/**", "/inbox/visits/**"
     };
@@ -92,17 +92,15 @@ class SecurityConfiguration {
         "/inbox/volunteers/**"
     };
 
-    /** What everybody changes for themselves. */
+    /** Personal settings, which every logged-in user may change. */
     private static final String[] OWN = {"/inbox/account/**", "/inbox/views/**"};
 
-    /** What residents say and show, whoever they are, and what they do together: names stand everywhere in it. */
+    /** Pages with any resident's messages, media and group activities. They contain names throughout. */
     private static final String[] CONVERSATIONS = {
         "/inbox/residents/**", "/inbox/media/**", "/inbox/topics/**", "/inbox/activities/**", "/inbox/volunteers/**"
     };
 
-    /**
-     * Where it does not matter who is logged in: no page is without its style because it takes long to find out who asks.
-     */
+    /** Serves static assets without a session lookup, so that a slow lookup cannot leave a page unstyled. */
     @Bean
     @Order(Ordered.HIGHEST_PRECEDENCE)
     SecurityWebFilterChain withoutLogin(ServerHttpSecurity http) {
@@ -182,7 +180,7 @@ class SecurityConfiguration {
                 .build();
     }
 
-    /** To the login, and from there to the page that was wanted; not so from a part of one that loads itself again. */
+    /** Redirects to the login and saves the requested page for afterwards. Fragment requests are not saved. */
     private static ServerAuthenticationEntryPoint toLogin(WantedPage wanted) {
         RedirectServerAuthenticationEntryPoint login = new RedirectServerAuthenticationEntryPoint("/login");
         login.setRequestCache(wanted);
@@ -191,7 +189,7 @@ class SecurityConfiguration {
                 : login.commence(exchange, nobody);
     }
 
-    /** Remembers which page of the inbox somebody wanted before they logged in; whatever else is asked for needs no session. */
+    /** Remembers the inbox page requested before login. Other paths skip the lookup, so they need no session. */
     private static final class WantedPage extends WebSessionServerRequestCache {
         @Override
         public Mono<Void> saveRequest(ServerWebExchange exchange) {
@@ -208,14 +206,14 @@ class SecurityConfiguration {
         }
     }
 
-    /** Reads the token from forms with files, too. */
+    /** Also reads the CSRF token from multipart forms. */
     private static ServerCsrfTokenRequestHandler alsoInForms() {
         XorServerCsrfTokenRequestAttributeHandler handler = new XorServerCsrfTokenRequestAttributeHandler();
         handler.setTokenFromMultipartDataEnabled(true);
         return handler;
     }
 
-    /** Back to the form, with why. */
+    /** Redirects to the login form with the reason for the failure. */
     private static ServerAuthenticationFailureHandler backToLogin() {
         ServerAuthenticationFailureHandler wrong = new RedirectServerAuthenticationFailureHandler("/login?error");
         ServerAuthenticationFailureHandler wait = new RedirectServerAuthenticationFailureHandler("/login?wait");
@@ -223,20 +221,23 @@ class SecurityConfiguration {
                 (problem instanceof LockedException ? wait : wrong).onAuthenticationFailure(exchange, problem);
     }
 
-    /** Who logs in is looked up with the request at hand. */
+    /** Makes the current request available during authentication. */
     @Bean
     @Order(Ordered.HIGHEST_PRECEDENCE)
     ServerWebExchangeContextFilter serverWebExchangeContextFilter() {
         return new ServerWebExchangeContextFilter();
     }
 
-    /** Whoever uses the browser next finds no pictures or pages of residents in it. Browsers do it for https alone. */
+    /**
+     * Clears residents' pictures and pages from the browser, so that its next user cannot see them. Browsers do this only over
+     * HTTPS.
+     */
     private static ServerLogoutHandler forgetPages() {
         return new HeaderWriterServerLogoutHandler(
                 new ClearSiteDataServerHttpHeadersWriter(Directive.CACHE, Directive.STORAGE));
     }
 
-    /** Ends the session last: a handler of Spring Security's own saves it once more, which fails when it has ended. */
+    /** Invalidates the session last. A Spring Security handler saves it again, which would fail after invalidation. */
     private static ServerLogoutSuccessHandler withoutSession() {
         ServerLogoutSuccessHandler login = new RedirectServerLogoutSuccessHandler();
         return (logout, who) -> logout.getExchange()
@@ -245,7 +246,7 @@ class SecurityConfiguration {
                 .then(login.onLogoutSuccess(logout, who));
     }
 
-    /** To the page that was asked for, or else to the inbox. From now on the session lasts as long as one of the staff may. */
+    /** Sets the idle timeout for staff and redirects to the requested page, or to the inbox by default. */
     private static ServerAuthenticationSuccessHandler toTheInbox(Duration idle) {
         ServerAuthenticationSuccessHandler inbox = new RedirectServerAuthenticationSuccessHandler("/inbox");
         return (login, who) -> login.getExchange()
@@ -254,7 +255,7 @@ class SecurityConfiguration {
                 .then(inbox.onAuthenticationSuccess(login, who));
     }
 
-    /** A login page that was open for too long has no session any more: it is shown once more. Other forms are refused. */
+    /** Handles an invalid CSRF token. Shows the login page again, because its session has expired; rejects other forms. */
     private static ServerAccessDeniedHandler withoutToken() {
         ServerAccessDeniedHandler refused = new HttpStatusServerAccessDeniedHandler(HttpStatus.FORBIDDEN);
         return (exchange, denied) -> exchange.getRequest().getPath().value().equals("/login")

@@ -7,8 +7,8 @@ import org.springframework.web.server.session.CookieWebSessionIdResolver;
 import org.springframework.web.server.session.WebSessionIdResolver;
 
 /**
- * The cookie of a session. By https its name begins with {@code __Host-}, so that browsers take it from this host alone. By http they
- * would refuse such a name.
+ * Resolves the session cookie. Over HTTPS its name starts with {@code __Host-}, so browsers accept it only from this host. Over
+ * HTTP they would reject that name.
  */
 @Component
 class SessionCookie implements WebSessionIdResolver {

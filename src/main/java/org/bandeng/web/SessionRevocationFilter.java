@@ -23,8 +23,8 @@ import org.springframework.web.util.pattern.PathPatternParser;
 import reactor.core.publisher.Mono;
 
 /**
- * Ends the sessions of those who work here no longer, may do something else now or have another password or second factor, some
- * seconds after that was changed, and those that have lasted too long.
+ * Ends a user's sessions within seconds after they are deactivated or their role, password or second factor changes. Also ends
+ * sessions that exceed the maximum lifetime.
  */
 @Component
 @Order(Ordered.LOWEST_PRECEDENCE - 2)
@@ -61,7 +61,10 @@ class SessionRevocationFilter implements WebFilter {
                 .flatMap(stands -> stands ? chain.filter(exchange) : toLogin(exchange));
     }
 
-    /** What was looked up before is only good for yes: whoever has just logged in with another password is not sent away. */
+    /**
+     * Trusts the cached state only if it matches. A mismatch is reloaded, so a user who has just logged in with a new password
+     * is not logged out.
+     */
     private Mono<Boolean> stands(StaffUser user) {
         Optional<StaffRepository.Standing> wanted = Optional.of(user.standing());
         return standings.get(user.id()).flatMap(known -> {
@@ -73,7 +76,7 @@ class SessionRevocationFilter implements WebFilter {
         });
     }
 
-    /** Whether the session has not lasted too long, however busy it was. */
+    /** Returns whether the session is within its maximum lifetime, regardless of activity. */
     private Mono<Boolean> isFresh(ServerWebExchange exchange) {
         return exchange.getSession()
                 .map(session -> session.getCreationTime().plus(longest).isAfter(Instant.now(clock)));

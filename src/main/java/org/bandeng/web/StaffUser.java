@@ -13,7 +13,7 @@ import org.springframework.security.core.context.SecurityContext;
 import org.springframework.security.core.userdetails.User;
 import reactor.core.publisher.Mono;
 
-/** A member of the staff who is logged in; kept in the web session. */
+/** A logged-in staff member, stored in the web session. */
 public final class StaffUser extends User {
 
     private static final long serialVersionUID = 4;
@@ -43,7 +43,7 @@ public final class StaffUser extends User {
         return new StaffUser(account, AuthorityUtils.createAuthorityList(roles.toArray(String[]::new)));
     }
 
-    /** Who is logged in where this is asked; empty: nobody of the staff. */
+    /** Returns the staff user from the security context; empty if there is none. */
     public static Mono<StaffUser> current() {
         return ReactiveSecurityContextHolder.getContext()
                 .mapNotNull(SecurityContext::getAuthentication)
@@ -55,22 +55,22 @@ public final class StaffUser extends User {
         return new StaffId(id);
     }
 
-    /** As colleagues and residents see it. */
+    /** Returns the name that colleagues and residents see. */
     public String displayName() {
         return displayName;
     }
 
-    /** What the session rests on. */
+    /** Returns the authentication state at login. */
     StaffRepository.Standing standing() {
         return new StaffRepository.Standing(role, credentials, secondFactor);
     }
 
-    /** Whether they logged in with a second factor. Whoever begins or ends one has to log in again. */
+    /** Returns whether the user logged in with a second factor. Enabling or disabling it requires a new login. */
     public boolean hasSecondFactor() {
         return secondFactor;
     }
 
-    /** What they might do when they logged in. */
+    /** Returns the user's role at login. */
     public StaffMember.Role role() {
         return role;
     }
@@ -79,12 +79,12 @@ public final class StaffUser extends User {
         return is(StaffMember.Role.ADMIN);
     }
 
-    /** Whether they may say who works on what. */
+    /** Returns whether the user may assign tickets. */
     public boolean isDispatcher() {
         return is(StaffMember.Role.DISPATCHER);
     }
 
-    /** Whether they may work on tickets. */
+    /** Returns whether the user may work on tickets. */
     public boolean isHandler() {
         return is(StaffMember.Role.HANDLER);
     }

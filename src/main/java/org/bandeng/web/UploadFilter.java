@@ -16,14 +16,14 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Turns files away before they are written to the disk: those of whoever may not send any, and those that are too large. It stands before
- * Spring Security, which reads a form with files to find the token in it.
+ * Rejects unauthorized and oversized uploads before they are written to disk. It runs before Spring Security, which reads
+ * multipart forms to find the CSRF token.
  */
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE)
 class UploadFilter implements WebFilter {
 
-    /** Two pictures of WeChat's largest size with the form around them. */
+    /** Enough for two pictures of WeChat's maximum size plus the form. */
     private static final long MOST_BYTES = 21L * 1024 * 1024;
 
     private final List<UploadPermission> permissions;
@@ -61,7 +61,7 @@ class UploadFilter implements WebFilter {
                         : Mono.fromRunnable(() -> LoginController.sendThere(exchange)));
     }
 
-    /** Somebody may not say how much is to come, or say less. */
+    /** Enforces the limit while reading, because Content-Length may be missing or too low. */
     private static ServerWebExchange limited(ServerWebExchange exchange) {
         return exchange.mutate()
                 .request(new ServerHttpRequestDecorator(exchange.getRequest()) {

@@ -3,12 +3,12 @@ package org.bandeng.web;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
-/** Who may send files to some of the addresses. Asked before anything of a request's body is read. */
+/** Authorizes uploads to a path prefix. It is checked before the request body is read. */
 public interface UploadPermission {
 
-    /** How the paths begin that it is asked about. */
+    /** Returns the path prefix that this permission covers. */
     String path();
 
-    /** Whether whoever calls may send files there. */
+    /** Returns whether the client may upload files. */
     Mono<Boolean> isGiven(ServerWebExchange exchange);
 }

@@ -6,12 +6,15 @@ import org.springframework.core.io.buffer.DataBufferUtils;
 import org.springframework.http.codec.multipart.FilePart;
 import reactor.core.publisher.Mono;
 
-/** Files that come with a form. */
+/** Reads files uploaded with a form. */
 public final class Uploads {
 
     private Uploads() {}
 
-    /** The bytes of a file, empty if it has none; {@link DataBufferLimitException} if there are more than {@code maxBytes}. */
+    /**
+     * Reads a file into an array, which is empty for an empty file. Fails with {@link DataBufferLimitException} above {@code
+     * maxBytes}.
+     */
     public static Mono<byte[]> read(FilePart file, int maxBytes) {
         return DataBufferUtils.join(file.content(), maxBytes)
                 .map(Uploads::bytes)

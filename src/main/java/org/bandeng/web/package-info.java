@@ -1,4 +1,4 @@
-/** What all pages share: who may come in, in which language, and what is shown when something goes wrong. */
+/** Infrastructure shared by all pages: access control, language and error handling. */
 @ApplicationModule(allowedDependencies = {"community", "data", "embedded"})
 @NullMarked
 package org.bandeng.web;

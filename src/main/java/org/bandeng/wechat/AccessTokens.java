@@ -20,10 +20,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The access token, fetched once and shared by all instances through Redis, renewed ahead of its end.
+ * Fetches the access token, shares it between instances through Redis and renews it before it expires.
  *
- * <p>One caller at a time asks the platform: callers within a program share one request, programs take a short lock and
- * look again after they have it. A token that the platform refused is dropped only if it is still the shared one.
+ * <p>Only one caller at a time asks WeChat. Callers within an instance share one request. Instances take a short lock and then
+ * check the cache again. A rejected token is removed only if it is still the cached one.
  */
 @Component
 class AccessTokens {
@@ -60,22 +60,22 @@ class AccessTokens {
         this.clock = clock;
     }
 
-    /** A token, and until when it is good. */
+    /** A token and its expiry time. */
     record Shared(String token, Instant until) {}
 
-    /** A token that is good now. */
+    /** Returns a valid token. */
     Mono<String> token() {
         return shared().filter(this::isGood).map(Shared::token).switchIfEmpty(Mono.defer(() -> fetchOnce("")));
     }
 
-    /** Another token than this one, which the platform has refused. */
+    /** Returns a replacement for a token that WeChat has rejected. */
     Mono<String> instead(String refused) {
         return redis.execute(DROP, List.of(key()), List.of(refused)).then(Mono.defer(() -> shared().filter(this::isGood)
                 .map(Shared::token)
                 .switchIfEmpty(Mono.defer(() -> fetchOnce(refused)))));
     }
 
-    /** Renews a token that is about to end, before anybody has to wait for it. */
+    /** Renews a token that is about to expire, so that no caller has to wait. */
     @Scheduled(fixedDelay = 60_000, initialDelay = 60_000)
     Mono<Void> renewAhead() {
         return shared().filter(token -> token.until.isBefore(Instant.now(clock).plus(RENEW_BEFORE_END)))
@@ -95,7 +95,7 @@ class AccessTokens {
         return redis.opsForValue().get(key()).map(stored -> json.readValue(stored, Shared.class));
     }
 
-    /** Callers of this program share one request. */
+    /** Shares one request among the callers in this instance. */
     private Mono<String> fetchOnce(String other) {
         Mono<String> mine = Mono.defer(() -> fetchLocked(other))
                 .doFinally(end -> underWay.set(null))
@@ -104,7 +104,7 @@ class AccessTokens {
         return first == null ? mine : first;
     }
 
-    /** Programs take turns, and look again when it is theirs. */
+    /** Takes the lock shared by all instances, then checks the cache again before fetching. */
     private Mono<String> fetchLocked(String other) {
         String owner = UUID.randomUUID().toString();
         return redis.opsForValue()
@@ -123,7 +123,7 @@ class AccessTokens {
         return shared().filter(this::isGood).map(Shared::token).filter(token -> !token.equals(other));
     }
 
-    /** The platform gives the same token while it thinks it good; if just that was refused, it must be forced. */
+    /** WeChat returns the same token while it considers it valid. Forces a refresh if that token was just rejected. */
     private Mono<String> fetch(String refused) {
         return request(false)
                 .flatMap(

@@ -6,7 +6,7 @@ import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** What WeChat told about the account itself: its verification, its mass messages. */
+/** Stores WeChat's events about the account itself, such as its verification and mass messages. */
 @Repository
 public class AccountEvents {
 
@@ -16,10 +16,14 @@ public class AccountEvents {
         this.sql = sql;
     }
 
-    /** @param kind WeChat's name of the event */
+    /**
+     * An event about the account.
+     *
+     * @param kind WeChat's name for the event
+     */
     public record AccountEvent(String kind, String detail, Instant at) {}
 
-    /** Latest first. */
+    /** Returns the most recent events, latest first. */
     public Flux<AccountEvent> latest(int limit) {
         return sql.query(
                 AccountEvent.class, "select kind, detail, at from account_event order by id desc limit $1", limit);

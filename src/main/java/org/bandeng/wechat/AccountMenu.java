@@ -41,7 +41,7 @@ public class AccountMenu implements SmartInitializingSingleton {
     private static final int MAX_KEY_BYTES = 128;
     private static final int MAX_URL_BYTES = 1024;
 
-    /** What sends us a key; the words that start a script. */
+    /** The entry types that send us a key. The key is the text that starts a script. */
     private static final List<String> KEYED = List.of(
             "click",
             "scancode_waitmsg",
@@ -63,7 +63,7 @@ public class AccountMenu implements SmartInitializingSingleton {
             "pic_weixin",
             "location_select");
 
-    /** Read when it is needed: the scripts are read beside the start of everything else. */
+    /** Loaded lazily, because the scripts are read in parallel with the startup. */
     private final Supplier<List<Entry>> entries;
 
     private final WeChatApi api;
@@ -81,17 +81,17 @@ public class AccountMenu implements SmartInitializingSingleton {
         this.address = address;
     }
 
-    /** A mistake in the menu ends the start. */
+    /** Aborts startup if the menu has an error. */
     @Override
     public void afterSingletonsInstantiated() {
         LOG.debug("The menu has {} entries", entries().size());
     }
 
     /**
-     * One entry.
+     * A menu entry.
      *
-     * @param type WeChat's name of the kind; empty: it has entries of its own
-     * @param target the key, or the address of the page
+     * @param type WeChat's type name; empty for a submenu
+     * @param target the key or the page URL
      */
     public record Entry(String name, String type, String target, List<Entry> entries) {
         public Entry {
@@ -99,12 +99,12 @@ public class AccountMenu implements SmartInitializingSingleton {
         }
     }
 
-    /** As the file has it; none: there is no file, and the menu is left alone. */
+    /** Returns the entries in the file. Empty if there is no file; the account's menu is then not changed. */
     public List<Entry> entries() {
         return entries.get();
     }
 
-    /** Makes it the account's menu; phones show it within five minutes. */
+    /** Publishes the menu to WeChat. Phones show it within five minutes. */
     public Mono<Void> publish() {
         if (entries.get().isEmpty()) {
             return Mono.error(new IllegalStateException("There is no " + FILE + " in the folder of the dialogs"));
@@ -112,7 +112,7 @@ public class AccountMenu implements SmartInitializingSingleton {
         return Mono.defer(() -> api.createMenu(Map.of("button", buttons(entries()))));
     }
 
-    /** Whether the account's menu is the one of the file. */
+    /** Returns whether the account's menu matches the file. */
     public Mono<Boolean> isPublished() {
         return api.menu()
                 .map(menu -> read(menu.path("button")).equals(resolved(entries())))

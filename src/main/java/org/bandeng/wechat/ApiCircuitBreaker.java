@@ -18,15 +18,15 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
 /**
- * Counts the calls of all instances and keeps them from an API that will not answer: one whose day's calls are used up, or that
- * somebody must put right at the console first. While Redis is away every call passes, uncounted.
+ * Counts API calls across instances. Blocks an API whose daily quota is used up or that needs a fix in the WeChat console.
+ * While Redis is down, all calls pass uncounted.
  */
 @Component
 public class ApiCircuitBreaker {
 
     private static final Logger LOG = LoggerFactory.getLogger(ApiCircuitBreaker.class);
 
-    /** Quotas begin anew at midnight there. */
+    /** Daily quotas reset at midnight in Beijing. */
     private static final ZoneId BEIJING = ZoneId.of("Asia/Shanghai");
 
     private static final Duration COUNTS_KEPT = Duration.ofDays(3);
@@ -34,7 +34,7 @@ public class ApiCircuitBreaker {
     private static final Duration A_MINUTE = Duration.ofMinutes(1);
     private static final Duration PROBLEMS_KEPT = Duration.ofDays(1);
 
-    /** Counts the call and says why it must not be made; KEYS counts, closed for this, closed for all. */
+    /** Returns the reason if the call is blocked, or else counts it. KEYS: the counters, this API's block, the global block. */
     private static final RedisScript<String> PASS = new DefaultRedisScript<>("""
             local closed = redis.call('GET', KEYS[3]) or redis.call('GET', KEYS[2])
             if closed then return closed end
@@ -53,10 +53,10 @@ public class ApiCircuitBreaker {
     }
 
     /**
-     * Makes a call, if the API is open.
+     * Makes a call unless the API is blocked.
      *
-     * @param path of the API, such as {@code /cgi-bin/message/custom/send}
-     * @param part what may be closed by itself, such as a template; empty: the API as a whole
+     * @param path the API path, such as {@code /cgi-bin/message/custom/send}
+     * @param part a part that can be blocked separately, such as a template; empty for the whole API
      */
     <T> Mono<T> through(String path, String part, Mono<T> call) {
         return pass(path, part)
@@ -66,7 +66,7 @@ public class ApiCircuitBreaker {
                         .then(Mono.error(problem)));
     }
 
-    /** What the platform answered, to this call or to the one for its token. */
+    /** Extracts WeChat's error response to the call or to its token request. */
     private static Optional<WeChatException> answerIn(Throwable problem) {
         Throwable answer = problem instanceof WeChatApi.NoTokenException ? problem.getCause() : problem;
         return answer instanceof WeChatException known && known.errcode() != WeChatException.NO_ERRCODE
@@ -84,9 +84,9 @@ public class ApiCircuitBreaker {
                 .onErrorResume(away -> Mono.just(""));
     }
 
-    /** Notes the problem for the staff, and closes what it says is closed. */
+    /** Records the error for staff and blocks the affected API, depending on the error category. */
     private Mono<Void> close(String path, String part, WeChatException problem) {
-        // Asked for a token, "invalid credential" means that the secret is wrong.
+        // For a token request, "invalid credential" means that the secret is wrong.
         boolean ofToken = problem.path().equals(AccessTokens.PATH);
         boolean wrongSecret = problem.path().equals(AccessTokens.PATH)
                 && ErrorCategory.of(problem.errcode()) == ErrorCategory.REFRESH_TOKEN;
@@ -107,7 +107,7 @@ public class ApiCircuitBreaker {
         return close.onErrorResume(away -> Mono.empty());
     }
 
-    /** Whether it is about the account, the secret or our address, and not about one API. */
+    /** Returns whether an error concerns the account, the secret or our IP address rather than one API. */
     private static boolean ofTheWholeAccount(int errcode) {
         return switch (errcode) {
             case 40013, 40125, 40164, 40243, 48004, 50004, 50007, 61004 -> true;
@@ -146,14 +146,14 @@ public class ApiCircuitBreaker {
                 .collectMap(Map.Entry::getKey, entry -> Long.valueOf(entry.getValue()), TreeMap::new);
     }
 
-    /** What went wrong within a day that somebody should look at, with when, by what it concerns. */
+    /** Returns the last day's errors that need attention, with their times, keyed by the affected API. */
     public Mono<Map<String, String>> problems() {
         return redis.<String, String>opsForHash()
                 .entries(name("problems"))
                 .collectMap(Map.Entry::getKey, Map.Entry::getValue, TreeMap::new);
     }
 
-    /** Somebody has put things right: everything is tried again at once. */
+    /** Removes all blocks and recorded errors after the cause has been fixed. */
     public Mono<Void> reopen() {
         return redis.keys(closed("*"))
                 .concatWith(Mono.just(name("problems")))
@@ -173,7 +173,7 @@ public class ApiCircuitBreaker {
         return "bandeng:{wechat:" + account.appId() + "}:" + what;
     }
 
-    /** The call was not made. */
+    /** Signals that a call was not made because the API is blocked. */
     static final class ClosedException extends RuntimeException {
         ClosedException(String path, String reason) {
             super("%s is closed for now, because %s".formatted(path, reason));

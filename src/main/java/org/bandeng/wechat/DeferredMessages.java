@@ -12,13 +12,13 @@ import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** The calls that were answered before their work was done, kept until it is. */
+/** Stores webhook calls that were acknowledged early, until they have been processed. */
 @Repository
 class DeferredMessages implements PersonalDataStore {
 
     private static final Logger LOG = LoggerFactory.getLogger(DeferredMessages.class);
 
-    /** No work takes so long; who is still here then was left by a program that died. */
+    /** Processing never takes this long, so an older call was left by a crashed instance. */
     private static final Duration LEFT_BEHIND = Duration.ofSeconds(90);
 
     private static final int MAX_ATTEMPTS = 20;
@@ -31,10 +31,14 @@ class DeferredMessages implements PersonalDataStore {
         this.clock = clock;
     }
 
-    /** @param call what tells apart two calls whose bodies do not say when they were sent */
+    /**
+     * A deferred call.
+     *
+     * @param call distinguishes calls whose bodies have no timestamp
+     */
     record Late(String key, String body, String call) {}
 
-    /** Where a call is kept when its time is over. */
+    /** Returns the callbacks that store a call when it times out and delete it after processing. */
     DeferredProcessing mailFor(Late late) {
         return new DeferredProcessing() {
             @Override
@@ -55,7 +59,7 @@ class DeferredMessages implements PersonalDataStore {
         };
     }
 
-    /** Those that a program left behind, each for one instance alone. */
+    /** Claims the calls that a crashed instance left unprocessed. */
     Flux<Late> leftBehind() {
         Instant now = Instant.now(clock);
         return sql.query(Late.class, """

@@ -7,12 +7,12 @@ import org.bandeng.conversation.InboundMessage;
 import org.bandeng.conversation.InboundMessage.Content;
 import org.bandeng.notification.MessagingWindow;
 
-/** Says what WeChat's messages and events mean for the conversation, and which of them open a window to write back. */
+/** Maps WeChat's messages and events to inbound messages and determines which messaging window they open. */
 final class InboundMessageMapper {
 
     private InboundMessageMapper() {}
 
-    /** What the conversation gets of a call; empty if it is none of its business. */
+    /** Maps a call to an inbound message; empty if it does not concern the conversation. */
     static Optional<InboundMessage> incoming(WeChatMessage call) {
         WeChatMessage.Body body = call.body();
         if (body instanceof WeChatMessage.UserAuthorization authorization) {
@@ -123,7 +123,7 @@ final class InboundMessageMapper {
             return Mapped.report(new Content.DeliveryReports(
                     sent.sent().stream().map(InboundMessageMapper::report).toList()));
         }
-        // Everything else either leads to a message of its own, is told to the staff, or says nothing to anybody.
+        // Other known events are followed by a separate message, are shown to staff or are irrelevant.
         return body instanceof WeChatMessage.UnknownEvent unknown
                 ? Mapped.report(new Content.Silent("event " + unknown.event()))
                 : Optional.empty();
@@ -135,7 +135,7 @@ final class InboundMessageMapper {
                 sent.msgId(), problem, ErrorCategory.of(sent.errorCode()) == ErrorCategory.REFUSED);
     }
 
-    /** What the staff should know about the account itself; empty: nothing. */
+    /** Maps a call to an account event for staff; empty if it is not one. */
     static Optional<AccountEvents.AccountEvent> accountEvent(WeChatMessage call) {
         if (call.body() instanceof WeChatMessage.Verification verification) {
             return Optional.of(new AccountEvents.AccountEvent(

@@ -25,8 +25,10 @@ public final class MessageCrypto {
     private final byte[] appId;
 
     /**
-     * @param encodingAesKey the 43 characters of the console
-     * @throws IllegalArgumentException if they are not 43 of base64
+     * Creates the cipher.
+     *
+     * @param encodingAesKey the 43-character key from the WeChat console
+     * @throws IllegalArgumentException if the key is not 43 Base64 characters
      */
     public MessageCrypto(String encodingAesKey, String appId) {
         if (!encodingAesKey.matches("[A-Za-z0-9+/]{43}")) {
@@ -43,7 +45,7 @@ public final class MessageCrypto {
         return Base64.getEncoder().withoutPadding().encodeToString(RandomCodes.bytes(32));
     }
 
-    /** The message in base64, different each time. */
+    /** Encrypts a message to Base64. The result differs on every call. */
     public String encrypt(String message) {
         return encrypt(message, RandomCodes.bytes(RANDOM));
     }
@@ -64,7 +66,7 @@ public final class MessageCrypto {
     }
 
     /**
-     * The clear message.
+     * Decrypts a message.
      *
      * @throws RefusedException if it was not encrypted with our key for our app id
      */
@@ -117,7 +119,7 @@ public final class MessageCrypto {
         }
     }
 
-    /** The message cannot be ours. */
+    /** Signals that a message was not encrypted for this account. */
     public static final class RefusedException extends RuntimeException {
         RefusedException(String message, @org.jspecify.annotations.Nullable Throwable cause) {
             super(message, cause);

@@ -6,7 +6,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/** The proof that a call comes from somebody who knows the token ("接入指南", WeChat docs). */
+/** Computes and verifies the signature which proves that a caller knows the token ("接入指南", WeChat docs). */
 public final class MessageSignature {
 
     private MessageSignature() {}
@@ -24,7 +24,7 @@ public final class MessageSignature {
         }
     }
 
-    /** Whether {@code signature} is that of the parts; takes the same time wherever they differ. */
+    /** Checks {@code signature} against the parts in constant time. */
     public static boolean matches(String signature, String... parts) {
         return MessageDigest.isEqual(
                 signature.getBytes(StandardCharsets.UTF_8), of(parts).getBytes(StandardCharsets.UTF_8));

@@ -29,13 +29,13 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.stereotype.Component;
 
 /**
- * The templates of {@code templates.yaml} in the folder of the dialogs: what they can tell when no customer-service message may
- * be sent. Without the file there are none.
+ * The templates in {@code templates.yaml} in the dialog folder. They deliver notifications when no customer-service message is
+ * allowed. Without the file there are none.
  */
 @Component
 public class MessageTemplates implements NoticeTemplates {
 
-    /** Ids that stand for templates which only the sandbox has. */
+    /** The id prefix of templates that exist only in the sandbox. */
     private static final String SANDBOX_ID = "sandbox-";
 
     private static final Logger LOG = LoggerFactory.getLogger(MessageTemplates.class);
@@ -59,11 +59,11 @@ public class MessageTemplates implements NoticeTemplates {
     }
 
     /**
-     * A template as it is declared.
+     * A template definition.
      *
-     * @param name for the staff
-     * @param id the platform's
-     * @param notices what it can tell
+     * @param name the name shown to staff
+     * @param id WeChat's template id
+     * @param notices the notices that it can deliver
      */
     public record Declared(String name, String id, Channel channel, List<String> notices, List<TemplateField> fields) {
         public Declared {
@@ -76,14 +76,14 @@ public class MessageTemplates implements NoticeTemplates {
         }
     }
 
-    /** All that can be used; with a real account that leaves out those of the sandbox. */
+    /** Returns the usable templates. A real account cannot use sandbox templates. */
     public List<Declared> usable() {
         return all.stream()
                 .filter(each -> sandbox || !each.id.startsWith(SANDBOX_ID))
                 .toList();
     }
 
-    /** Subscriptions first: they are used up anyway. */
+    /** Returns subscription routes first, because subscriptions are used up anyway. */
     @Override
     public List<DeliveryRoute> waysFor(String notice) {
         return Stream.of(Channel.SUBSCRIBE, Channel.TEMPLATE)
@@ -94,9 +94,9 @@ public class MessageTemplates implements NoticeTemplates {
     }
 
     /**
-     * What a template says of a message.
+     * Fills the route's template with a message's values.
      *
-     * @throws TemplateField.UnfitException if it cannot
+     * @throws TemplateField.UnfitException if the template is missing or a value does not fit
      */
     TemplateMessage fill(PendingMessage message, DeliveryRoute route) {
         Declared declared = usable().stream()
@@ -139,7 +139,7 @@ public class MessageTemplates implements NoticeTemplates {
             each.problemAt("channel", "\"channel\" is template or subscribe, not \"%s\"".formatted(channel));
         }
         List<String> notices = each.texts("for").stream()
-                // Visits were called care. Their alarms must go on arriving after an update.
+                // Visit notices used to be named care. Their alarms must still arrive after an upgrade.
                 .map(notice -> notice.replace("care-visit", "care-asked")
                         .replace("care-silent", "care-call")
                         .replaceFirst("^care-", "visit-"))

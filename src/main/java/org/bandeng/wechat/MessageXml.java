@@ -14,14 +14,14 @@ import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
-/** WeChat's flat XML, read without document types or entities of its own, and written so that no text can break out. */
+/** Reads and writes WeChat's flat XML. Rejects document types and custom entities, and escapes all written text. */
 public final class MessageXml {
 
-    /** Elements that say who, what and when: twice means that somebody smuggled one in. */
+    /** Elements that may occur only once. A duplicate indicates an injection. */
     private static final Set<String> ONCE = Set.of(
             "ToUserName", "FromUserName", "CreateTime", "MsgType", "MsgId", "Event", "EventKey", "Content", "Encrypt");
 
-    /** What XML 1.0 does not allow; iOS keyboards send U+0002, for one (reported for several SDKs). */
+    /** Characters that XML 1.0 forbids. For example, iOS keyboards send U+0002 (reported for several SDKs). */
     private static final Pattern FORBIDDEN =
             Pattern.compile("[\\x00-\\x08\\x0B\\x0C\\x0E-\\x1F\\uFFFE\\uFFFF]|\\p{Cs}");
 
@@ -98,7 +98,7 @@ public final class MessageXml {
                 case XMLStreamConstants.DTD -> throw new UnreadableException("has a document type");
                 case XMLStreamConstants.ENTITY_REFERENCE -> throw new UnreadableException("has an entity of its own");
                 default -> {
-                    // Comments and processing instructions say nothing to us.
+                    // Ignore comments and processing instructions.
                 }
             }
         }
@@ -109,12 +109,12 @@ public final class MessageXml {
         return all(name).isEmpty() ? "" : all(name).get(0).strip();
     }
 
-    /** Every value of an element, as it stands. */
+    /** Returns all values of an element, untrimmed. */
     public List<String> all(String name) {
         return values.getOrDefault(name, List.of());
     }
 
-    /** An element with a text; what XML forbids is left out. */
+    /** Writes a text element, omitting characters that XML forbids. */
     public static String element(String name, String text) {
         String clean = FORBIDDEN.matcher(text).replaceAll("");
         return "<" + name + "><![CDATA[" + clean.replace("]]>", "]]]]><![CDATA[>") + "]]></" + name + ">";

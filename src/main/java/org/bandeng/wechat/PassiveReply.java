@@ -7,25 +7,25 @@ import java.util.stream.Collectors;
 import org.bandeng.conversation.InboundMessage;
 
 /**
- * The answer to a call ("被动回复用户消息", WeChat docs).
+ * The response to a webhook call ("被动回复用户消息", WeChat docs).
  *
- * @param toUserName the openid of who wrote
- * @param fromUserName the {@code gh_} id of the account
+ * @param toUserName the resident's openid
+ * @param fromUserName the account's {@code gh_} id
  */
 record PassiveReply(String toUserName, String fromUserName, Instant createTime) {
 
-    /** What says that there is nothing to say; never encrypted. */
+    /** The response body when there is no reply. It is never encrypted. */
     static final String NOTHING = "success";
 
-    /** Practice; the documents give no limit. */
+    /** Known from practice; WeChat's docs give no limit. */
     static final int MAX_BYTES = 2048;
 
-    /** What answers text, pictures, voice, video and places takes one article, whatever else up to eight. */
+    /** A reply to text, a picture, voice, video or a location may have one article. Other replies may have eight. */
     private static final int MAX_ARTICLES = 8;
 
     private static final String ELLIPSIS = "…";
 
-    /** What can be answered. */
+    /** The content of a reply. */
     sealed interface Content {}
 
     record Text(String content) implements Content {}
@@ -50,7 +50,7 @@ record PassiveReply(String toUserName, String fromUserName, Instant createTime) 
 
     record Article(String title, String description, String picUrl, String url) {}
 
-    /** Hands the chat to WeChat's own human desk; empty: to anybody there. */
+    /** Transfers the chat to WeChat's customer service desk. An empty account means any agent. */
     record TransferCustomerService(String kfAccount) implements Content {}
 
     static PassiveReply to(InboundMessage message, Instant now) {
@@ -138,7 +138,7 @@ record PassiveReply(String toUserName, String fromUserName, Instant createTime) 
                 + "</xml>";
     }
 
-    /** The text within WeChat's limit, cut between characters if need be. */
+    /** Truncates a text to WeChat's byte limit without splitting a character. */
     static String cut(String text) {
         if (text.getBytes(StandardCharsets.UTF_8).length <= MAX_BYTES) {
             return text;

@@ -12,7 +12,7 @@ import org.springframework.stereotype.Service;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** The QR codes at the doors: one for each building and unit, good for ever ("生成带参数的二维码", WeChat docs). */
+/** Manages the permanent QR code of each building and unit ("生成带参数的二维码", WeChat docs). */
 @Service
 public class PlaceQrCodes {
 
@@ -35,7 +35,7 @@ public class PlaceQrCodes {
                 .toList();
     }
 
-    /** What the picture of each code must contain, by place. */
+    /** Returns the URL to encode in each QR code, by place. */
     public Mono<Map<PlaceId, String>> all() {
         return sql.query(Code.class, "select place_id, url from place_qr").collectMap(Code::place, Code::url);
     }
@@ -43,9 +43,9 @@ public class PlaceQrCodes {
     private record Code(PlaceId place, String url) {}
 
     /**
-     * Makes the codes that are still missing, one after the other. What was made before a problem is kept.
+     * Creates the missing codes one by one. Codes created before an error are kept.
      *
-     * @return how many were made
+     * @return the number of created codes
      */
     public Mono<Long> makeMissing() {
         return Mono.zip(places.directory(), all()).flatMap(both -> Flux.fromIterable(placesIn(both.getT1()))

@@ -15,8 +15,8 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 /**
- * Remembers the unencrypted calls. Their signature does not cover the body: whoever has seen one could send words of somebody else under it.
- * WeChat itself repeats a call with the same body.
+ * Prevents the reuse of signatures from unencrypted calls. The signature does not cover the body, so an eavesdropper could use
+ * it to forge a message. WeChat's own retries have the same body.
  */
 @Component
 class SeenCalls {
@@ -46,7 +46,7 @@ class SeenCalls {
         }
     }
 
-    /** Whether no other body came under this signature. While Redis is away, every call is taken. */
+    /** Returns whether the signature has not been used with another body. Accepts every call while Redis is down. */
     Mono<Boolean> isOwnBody(String signature, String body) {
         return scripts.succeeds(
                         REMEMBER,

@@ -38,7 +38,7 @@ sealed interface ServiceMessage {
         }
     }
 
-    /** One article; the platform takes no more since 2018. */
+    /** A single article. WeChat has allowed only one since 2018. */
     record News(String title, String description, String url, String picUrl) implements ServiceMessage {
         @Override
         public String msgtype() {
@@ -68,7 +68,11 @@ sealed interface ServiceMessage {
         }
     }
 
-    /** @param aiMade WeChat then writes 内容由第三方AI生成 under it */
+    /**
+     * Builds the request body.
+     *
+     * @param aiMade whether WeChat should show 内容由第三方AI生成 below the message
+     */
     default Map<String, Object> bodyFor(OpenId to, boolean aiMade) {
         Map<String, Object> body = new LinkedHashMap<>();
         body.put("touser", to.value());

@@ -6,10 +6,10 @@ import java.util.regex.Pattern;
 import org.bandeng.dialog.Template;
 
 /**
- * One field of a message template, with what WeChat lets stand in it.
+ * A field of a message template, with WeChat's rules for its value.
  *
- * @param key as the template has it, such as {@code thing2}
- * @param allowed for {@code const} and {@code enum}: the values that the template lists
+ * @param key the key in the template, such as {@code thing2}
+ * @param allowed the values that the template lists for a {@code const} or {@code enum} field
  */
 record TemplateField(String key, Kind kind, Template value, List<String> allowed) {
 
@@ -17,7 +17,7 @@ record TemplateField(String key, Kind kind, Template value, List<String> allowed
         allowed = List.copyOf(allowed);
     }
 
-    /** The kinds of field, by the beginning of their key ("模板消息参数值内容限制", WeChat docs). */
+    /** The field types, identified by key prefix ("模板消息参数值内容限制", WeChat docs). */
     enum Kind {
         THING(20, true, "[^\\r\\n]*"),
         CHARACTER_STRING(32, false, "[\\x21-\\x7E]*"),
@@ -44,16 +44,16 @@ record TemplateField(String key, Kind kind, Template value, List<String> allowed
             this.form = Pattern.compile(form);
         }
 
-        /** The beginning of a key, such as {@code character_string}. */
+        /** Returns the key prefix, such as {@code character_string}. */
         String prefix() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
 
     /**
-     * A value as the field takes it: words are shortened, but never a number or an id.
+     * Fits a value to the field. Text may be truncated, but numbers and ids never are.
      *
-     * @throws UnfitException if it cannot be sent like this
+     * @throws UnfitException if the value is not valid for the field
      */
     String fit(String filled) {
         String clean = filled.replaceAll("\\s*[\\r\\n]+\\s*", " ").strip();
@@ -72,7 +72,7 @@ record TemplateField(String key, Kind kind, Template value, List<String> allowed
         return clean;
     }
 
-    /** A template cannot carry what is to be said. */
+    /** Signals that a message does not fit a template. */
     static final class UnfitException extends RuntimeException {
         UnfitException(String message) {
             super("The template's field " + message);

@@ -7,12 +7,16 @@ import org.bandeng.community.OpenId;
 /**
  * A template or subscription message ("发送模板消息", "发送订阅通知", WeChat docs).
  *
- * @param url where a tap leads; empty: nowhere
- * @param data values by key, in the order of the template
+ * @param url the page that a tap opens; empty if there is none
+ * @param data the values by key, in template order
  */
 record TemplateMessage(OpenId to, String templateId, String url, Map<String, String> data) {
 
-    /** @param clientMsgId the platform sends the same one to the same receiver once in 10 minutes */
+    /**
+     * Builds the request body of a template message.
+     *
+     * @param clientMsgId the idempotency key; WeChat drops duplicates to the same recipient for 10 minutes
+     */
     Map<String, Object> templateBody(String clientMsgId) {
         Map<String, Object> body = body("url");
         body.put("client_msg_id", clientMsgId);

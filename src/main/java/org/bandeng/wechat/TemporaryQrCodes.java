@@ -4,11 +4,11 @@ import java.time.Duration;
 import org.springframework.stereotype.Service;
 import reactor.core.publisher.Mono;
 
-/** QR codes that are good for a while, such as to sign in at a meeting. */
+/** Creates QR codes that expire, for example for signing in at a meeting. */
 @Service
 public class TemporaryQrCodes {
 
-    /** The longest life of such a code ("生成带参数的二维码", WeChat docs). */
+    /** The maximum lifetime of a code ("生成带参数的二维码", WeChat docs). */
     private static final Duration LONGEST = Duration.ofDays(30);
 
     private final WeChatApi api;
@@ -18,10 +18,10 @@ public class TemporaryQrCodes {
     }
 
     /**
-     * What the picture must contain.
+     * Creates a QR code and returns the URL to encode.
      *
-     * @param scene what the account is told when somebody scans it; 1 to 64 characters
-     * @param life how long it is good; at most 30 days, whatever is asked for
+     * @param scene the value that WeChat sends us on a scan; 1 to 64 characters
+     * @param life the lifetime, capped at 30 days
      */
     public Mono<String> code(String scene, Duration life) {
         return api.createQrCode(scene, life.compareTo(LONGEST) > 0 ? LONGEST : life)

@@ -9,13 +9,13 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/** Has voices listened to, if there is anything that can listen. */
+/** Transcribes voice messages if speech recognition is configured. */
 @Component
 class VoiceTranscriber implements SpeechToText {
 
     private static final Logger LOG = LoggerFactory.getLogger(VoiceTranscriber.class);
 
-    /** The resident's call waits meanwhile. */
+    /** Short, because the webhook call is waiting. */
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
     private final WeChatApi api;

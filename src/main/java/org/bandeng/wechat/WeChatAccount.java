@@ -7,13 +7,12 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The account that the program serves.
+ * The official account that the application serves.
  *
- * @param tokens those that calls may be signed with, the current one first; the previous one stays good while the console
- *     is being changed
- * @param cryptos those that calls may be encrypted with, the current one first; none: plain mode
- * @param apiBaseUrl where the API is; asked at each call, because a sandbox knows its port late
- * @param pageBaseUrl where phones are sent to say who they are; asked at each call, too
+ * @param tokens the accepted signing tokens, current one first; the previous one stays valid during rotation
+ * @param cryptos the accepted ciphers, current one first; empty in plain mode
+ * @param apiBaseUrl the API's base URL; resolved per call, because the sandbox's port is known late
+ * @param pageBaseUrl the base URL for web sign-in; also resolved per call
  */
 public record WeChatAccount(
         String appId,
@@ -33,12 +32,12 @@ public record WeChatAccount(
         return tokens.get(0);
     }
 
-    /** The current key; empty: plain mode. */
+    /** Returns the current cipher; empty in plain mode. */
     public Optional<MessageCrypto> crypto() {
         return cryptos.stream().findFirst();
     }
 
-    /** The token that a call is signed with; empty: none of ours. */
+    /** Finds the token that a call is signed with; empty if none matches. */
     Optional<String> tokenOf(String signature, String... parts) {
         return tokens.stream()
                 .filter(token -> MessageSignature.matches(
@@ -47,7 +46,7 @@ public record WeChatAccount(
                 .findFirst();
     }
 
-    /** Without the secrets. */
+    /** Omits the secrets. */
     @Override
     public String toString() {
         return "WeChatAccount[" + appId + "]";

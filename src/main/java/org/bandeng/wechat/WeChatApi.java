@@ -10,7 +10,7 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
 
-/** The calls that we make; each with the shared token, and once more with a fresh one if that was refused. */
+/** Calls the WeChat API with the shared access token. Retries once with a new token if it is rejected. */
 @Component
 class WeChatApi {
 
@@ -18,7 +18,7 @@ class WeChatApi {
     private static final String TEMPLATE_SEND = "/cgi-bin/message/template/send";
     private static final String SUBSCRIBE_SEND = "/cgi-bin/message/subscribe/bizsend";
 
-    /** What /cgi-bin/menu/get answers when there is none. */
+    /** The errcode of /cgi-bin/menu/get when there is no menu. */
     private static final int NO_MENU = 46003;
 
     private final AccessTokens tokens;
@@ -43,24 +43,24 @@ class WeChatApi {
                 .then();
     }
 
-    /** Answers with the platform's id of the message. */
+    /** Sends a template message and returns WeChat's message id. */
     Mono<String> sendTemplate(TemplateMessage message, String clientMsgId) {
         return post(TEMPLATE_SEND, message.templateId(), message.templateBody(clientMsgId))
                 .map(WeChatApi::msgId);
     }
 
-    /** Answers with the platform's id of the message; empty if it gives none. */
+    /** Sends a subscription message and returns WeChat's message id, or an empty string if there is none. */
     Mono<String> sendSubscribe(TemplateMessage message) {
         return post(SUBSCRIBE_SEND, message.templateId(), message.subscribeBody())
                 .map(WeChatApi::msgId);
     }
 
-    /** Ids are larger than a double can tell apart. */
+    /** Reads the id as a string, because it exceeds the precision of a double. */
     private static String msgId(JsonNode answer) {
         return answer.path("msgid").asString("");
     }
 
-    /** The bytes of a resident's media ("获取临时素材", WeChat docs). */
+    /** Downloads a resident's media ("获取临时素材", WeChat docs). */
     Mono<byte[]> media(String mediaId) {
         return call(
                 "/cgi-bin/media/get",
@@ -68,7 +68,7 @@ class WeChatApi {
                 token -> http.download("/cgi-bin/media/get", token, Map.of("media_id", mediaId)));
     }
 
-    /** Uploads a picture for three days, and answers with its media id ("新增临时素材", WeChat docs). */
+    /** Uploads a picture and returns its media id, valid for three days ("新增临时素材", WeChat docs). */
     Mono<String> uploadImage(String fileName, byte[] bytes) {
         String path = "/cgi-bin/media/upload";
         return call(path, "", token -> http.upload(path, token, "image", fileName, bytes))
@@ -76,7 +76,7 @@ class WeChatApi {
     }
 
     /**
-     * A QR code that is good for ever.
+     * Creates a permanent QR code.
      *
      * @param scene 1 to 64 characters
      */
@@ -90,7 +90,7 @@ class WeChatApi {
     }
 
     /**
-     * A QR code that is good for a while.
+     * Creates a temporary QR code.
      *
      * @param scene 1 to 64 characters
      * @param life at most 30 days
@@ -108,8 +108,8 @@ class WeChatApi {
     /**
      * A QR code of the account.
      *
-     * @param ticket for the platform's own picture of it
-     * @param url what the picture must contain
+     * @param ticket the key for fetching WeChat's image of the code
+     * @param url the URL to encode
      */
     record PlaceCode(String ticket, String url) {}
 

@@ -7,7 +7,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 
-/** The account of the configuration; without one the sandbox brings its own. */
+/** Provides the configured account. If there is none, the sandbox provides its own. */
 @Configuration(proxyBeanMethods = false)
 @Conditional(WeChatConfiguration.NoSandbox.class)
 class WeChatConfiguration {
@@ -17,7 +17,7 @@ class WeChatConfiguration {
         List<String> tokens = Stream.of(properties.token(), properties.previousToken())
                 .filter(token -> !token.isBlank())
                 .toList();
-        // A previous key alone does not make the safe mode: plain messages would be refused by surprise.
+        // A previous key alone does not enable safe mode, which would unexpectedly reject plain messages.
         List<MessageCrypto> cryptos = properties.encodingAesKey().isBlank()
                 ? List.of()
                 : Stream.of(properties.encodingAesKey(), properties.previousEncodingAesKey())
@@ -33,7 +33,7 @@ class WeChatConfiguration {
                 properties::pageBaseUrl);
     }
 
-    /** Holds when an official account is configured. */
+    /** Matches when an official account is configured. */
     static final class NoSandbox extends NoneNestedConditions {
         NoSandbox() {
             super(ConfigurationPhase.REGISTER_BEAN);

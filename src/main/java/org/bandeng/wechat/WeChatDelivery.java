@@ -15,11 +15,10 @@ import org.springframework.web.reactive.function.client.WebClientRequestExceptio
 import reactor.core.publisher.Mono;
 
 /**
- * Delivers by customer-service, subscription or template message.
+ * Sends customer-service, subscription and template messages.
  *
- * <p>Only template messages have a key that makes a repeat harmless. So any other try is repeated only when it is certain that
- * the one before was not taken: WeChat said so, or the connection was never made. When a call breaks off after it was sent,
- * the message is {@link Resolution.Unconfirmed}.
+ * <p>Only template messages have an idempotency key. Others are retried only if the previous attempt definitely failed: WeChat
+ * rejected it, or no connection was made. If a call breaks off after sending, the result is {@link Outcome.Unconfirmed}.
  */
 @Component
 class WeChatDelivery implements Delivery {
@@ -46,7 +45,7 @@ class WeChatDelivery implements Delivery {
                 .onErrorResume(problem -> Mono.just(outcome(problem, route)));
     }
 
-    /** The platform's id of the message; empty text if it gives none. */
+    /** Sends a message and returns WeChat's message id, or an empty string if there is none. */
     private Mono<String> sent(PendingMessage pendingMessage, DeliveryRoute route) {
         return switch (route.channel()) {
             case TEMPLATE -> api.sendTemplate(templates.fill(pendingMessage, route), "m" + pendingMessage.messageId());
@@ -74,7 +73,7 @@ class WeChatDelivery implements Delivery {
                         : new ServiceMessage.Menu(pendingMessage.text(), pendingMessage.choices(), ""));
     }
 
-    /** Whether the picture could not be brought there, for a reason that may pass. */
+    /** Returns whether a picture upload failed because of a possibly temporary transport error. */
     private static boolean isOnTheWay(Throwable problem) {
         boolean answered = problem instanceof WeChatException answer && answer.errcode() != WeChatException.NO_ERRCODE;
         return !answered
@@ -129,7 +128,7 @@ class WeChatDelivery implements Delivery {
         };
     }
 
-    /** 503 is a refusal; behind any other status, or a body that is no JSON, the message may have been taken. */
+    /** 503 means rejected. With any other status or a non-JSON body, the message may have been accepted. */
     private static Outcome strange(WeChatException answer, boolean repeatable) {
         String words = String.valueOf(answer.getMessage());
         return answer.httpStatus() == SERVICE_UNAVAILABLE
@@ -144,14 +143,14 @@ class WeChatDelivery implements Delivery {
                 || cause instanceof io.netty.channel.ConnectTimeoutException;
     }
 
-    /** There is nothing that could be sent. */
+    /** Signals that the content to send is missing. */
     private static final class UnsendableException extends RuntimeException {
         UnsendableException(String message) {
             super(message);
         }
     }
 
-    /** Something went wrong before the message itself was on its way. */
+    /** Signals a failure before the message itself was sent. */
     private static final class BeforeSendingException extends RuntimeException {
         BeforeSendingException(Throwable cause) {
             super("its picture could not be brought to the platform: " + cause.getMessage(), cause);

@@ -1,9 +1,9 @@
 package org.bandeng.wechat;
 
-/** The platform answered, but not with what was asked for. */
+/** Signals an error or an unexpected response from WeChat. */
 final class WeChatException extends RuntimeException {
 
-    /** An HTTP status or a body that is no answer of WeChat's API. */
+    /** The errcode for an HTTP error or a body that is not a WeChat API response. */
     static final int NO_ERRCODE = Integer.MIN_VALUE;
 
     private final String path;
@@ -20,7 +20,7 @@ final class WeChatException extends RuntimeException {
         this.httpStatus = httpStatus;
     }
 
-    /** Of the API that answered. */
+    /** Returns the path of the API that responded. */
     String path() {
         return path;
     }

@@ -20,7 +20,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Plain calls to the platform: no token of its own, every answer judged, no secret in any message. */
+/** The low-level HTTP client for WeChat. It manages no token, checks every response and keeps secrets out of error messages. */
 @Component
 class WeChatHttp {
 
@@ -43,7 +43,8 @@ class WeChatHttp {
         ReactorClientHttpConnector connector = new ReactorClientHttpConnector(netty, http -> http.option(
                         ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
                 .responseTimeout(timeout)
-                // Reactor Netty otherwise repeats a call whose connection broke, and the resident is told twice.
+                // Reactor Netty would otherwise retry after a broken connection, and the resident would get the message
+                // twice.
                 .disableRetry(true));
         this.client = builder.clone()
                 .clientConnector(connector)
@@ -51,7 +52,7 @@ class WeChatHttp {
                 .build();
     }
 
-    /** Posts JSON; answers with JSON whose errcode is 0, or {@link WeChatException}. */
+    /** Posts JSON and returns the response. Fails with {@link WeChatException} unless the errcode is 0. */
     Mono<JsonNode> post(String path, String token, Object body) {
         return client.post()
                 .uri(uri(path, token, Map.of()))
@@ -63,7 +64,7 @@ class WeChatHttp {
                 .map(answer -> judge(path, answer));
     }
 
-    /** Gets JSON, judged likewise. */
+    /** Gets JSON and checks the response as {@link #post} does. */
     Mono<JsonNode> get(String path, String token, Map<String, String> query) {
         return client.get()
                 .uri(uri(path, token, query))
@@ -72,7 +73,7 @@ class WeChatHttp {
                 .map(answer -> judge(path, answer));
     }
 
-    /** Posts a file as the part {@code media}, with a name of our own; answers as {@link #post}. */
+    /** Posts a file as the part {@code media}, under our own file name. Checks the response as {@link #post} does. */
     Mono<JsonNode> upload(String path, String token, String type, String fileName, byte[] bytes) {
         MultipartBodyBuilder parts = new MultipartBodyBuilder();
         parts.part("media", bytes).filename(fileName).header("Content-Length", String.valueOf(bytes.length));
@@ -85,8 +86,8 @@ class WeChatHttp {
     }
 
     /**
-     * Gets bytes. WeChat answers errors with JSON and HTTP 200, which is then a {@link WeChatException}; videos it answers with
-     * the address where they are, which is then followed.
+     * Downloads bytes. WeChat reports errors as JSON with HTTP 200, which becomes a {@link WeChatException}. For videos it
+     * returns a URL, which is followed.
      */
     Mono<byte[]> download(String path, String token, Map<String, String> query) {
         return bytes(uri(path, token, query), path).flatMap(body -> {

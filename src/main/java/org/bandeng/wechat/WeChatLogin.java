@@ -11,13 +11,13 @@ import org.springframework.web.util.UriUtils;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
 
-/** Asks WeChat whose phone a page is open on ("网页授权", scope {@code snsapi_base}: it asks the person nothing). */
+/** Identifies a page visitor through WeChat OAuth ("网页授权"). The scope {@code snsapi_base} shows no consent prompt. */
 @Component
 public class WeChatLogin {
 
     private static final String PATH = "/sns/oauth2/access_token";
 
-    /** Browsers ask twice: prefetching, or going back. The second gets the answer of the first. */
+    /** Browsers repeat the request when prefetching or going back. The repeat gets the cached result. */
     private static final Duration SAME_ANSWER = Duration.ofMinutes(1);
 
     private static final Duration LOOK_AGAIN = Duration.ofMillis(300);
@@ -34,10 +34,10 @@ public class WeChatLogin {
     }
 
     /**
-     * Where to send the phone. The order of the parameters and the fragment are as WeChat wants them.
+     * Builds the authorization URL. WeChat requires this parameter order and the fragment.
      *
-     * @param callback where it comes back to, with {@code code} and {@code state}
-     * @param state letters and digits, at most 128
+     * @param callback the redirect URL, which receives {@code code} and {@code state}
+     * @param state at most 128 letters and digits
      */
     public URI authorize(String callback, String state) {
         return URI.create(
@@ -49,23 +49,24 @@ public class WeChatLogin {
                                 state));
     }
 
-    /** Whose phone it is. */
+    /** The result of a sign-in. */
     public sealed interface Who {
 
-        /** Somebody's. */
+        /** The visitor was identified. */
         record Known(OpenId openId) implements Who {}
 
-        /** A preview of the page that WeChat shows without telling whose it is ("快照页"). */
+        /** WeChat shows an anonymous preview of the page ("快照页"). */
         record Preview() implements Who {}
 
-        /** The code is no longer good; the phone may be sent to WeChat once more. */
+        /** The code is invalid or expired. The visitor may be redirected to WeChat again. */
         record Again() implements Who {}
     }
 
     /**
-     * Exchanges a code, good once and for five minutes; any problem of the platform's is an error.
+     * Exchanges a single-use code, valid for five minutes, for the visitor's identity. Fails on WeChat errors other than an
+     * invalid code.
      *
-     * @param state with which this browser was sent; the same code from another browser is refused
+     * @param state the state issued to this browser; the same code from another browser is rejected
      */
     public Mono<Who> who(String code, String state) {
         if (!code.matches("[A-Za-z0-9_-]{1,128}")) {
@@ -105,7 +106,7 @@ public class WeChatLogin {
         return redis.opsForValue().get(key).map(openId -> new Who.Known(new OpenId(openId)));
     }
 
-    /** A code that was used just now: whoever used it may not have written its answer down yet. */
+    /** Handles a rejected code. If it was just used, the other request may not have cached its result yet. */
     private Mono<Who> refused(String key, WeChatException problem) {
         if (ErrorCategory.of(problem.errcode()) != ErrorCategory.LOGIN_AGAIN) {
             return Mono.error(problem);

@@ -9,7 +9,7 @@ import reactor.core.publisher.Mono;
 @Component
 class WeChatMedia implements MediaSource {
 
-    /** 不合法的媒体文件 id: never was one, or its three days are over. */
+    /** 不合法的媒体文件 id: the id never existed or has expired after three days. */
     private static final int INVALID_MEDIA_ID = 40007;
 
     private final WeChatApi api;

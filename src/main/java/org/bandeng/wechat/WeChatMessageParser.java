@@ -22,13 +22,13 @@ import org.jspecify.annotations.Nullable;
 /** Reads WeChat's messages and events ("接收普通消息", "接收事件推送", WeChat docs). */
 final class WeChatMessageParser {
 
-    /** What WeChat puts in place of stickers and other things that it does not pass on. */
+    /** WeChat's placeholder for stickers and other content that it does not forward. */
     private static final String NOT_PASSED_ON = "【收到不支持的消息类型，暂无法显示】";
 
     private static final Pattern SENDER = Pattern.compile(
             "<FromUserName>\\s*+(?:<!\\[CDATA\\[)?+\\s*+([A-Za-z0-9_-]{1,64})\\s*+(?:]]>)?+\\s*+</FromUserName>");
 
-    /** What tells apart two events about subscriptions in one second. */
+    /** The elements that distinguish two subscription events in the same second. */
     private static final List<String> LISTED_IDS = List.of(
             "OpenID",
             "RevokeInfo",
@@ -37,7 +37,7 @@ final class WeChatMessageParser {
             "SubscribeMsgSentEvent/List/TemplateId",
             "SubscribeMsgSentEvent/List/MsgID");
 
-    /** Before the scene in the key of a subscription; other ways to follow have prefixes of their own. */
+    /** The scene prefix in a subscribe event's key. Other ways of subscribing have other prefixes. */
     private static final String SCENE = "qrscene_";
 
     private final Clock clock;
@@ -47,10 +47,10 @@ final class WeChatMessageParser {
     }
 
     /**
-     * Reads a body.
+     * Parses a body.
      *
-     * @param call tells apart two calls whose bodies do not say when they were sent
-     * @throws MessageXml.UnreadableException if it cannot be read or does not say from whom it is
+     * @param call distinguishes calls whose bodies have no timestamp
+     * @throws MessageXml.UnreadableException if the body is malformed or has no sender
      */
     WeChatMessage parse(String body, String call) {
         MessageXml xml = MessageXml.read(body);
@@ -62,15 +62,12 @@ final class WeChatMessageParser {
         }
     }
 
-    /** The key of a body that cannot be read. */
+    /** Returns the deduplication key of an unreadable body. */
     static String keyOfUnreadable(OpenId from, String body) {
         return "raw|" + from.value() + "|" + digest(body);
     }
 
-    /**
-     * From whom an unreadable body probably is. The platform names the sender before anything that the sender wrote, so the
-     * first name counts.
-     */
+    /** Guesses the sender of an unreadable body. Uses the first name, because WeChat puts the sender before any user content. */
     static Optional<OpenId> probableSender(String body) {
         Matcher sender = SENDER.matcher(body);
         return sender.find() ? Optional.of(new OpenId(sender.group(1))) : Optional.empty();
@@ -105,7 +102,7 @@ final class WeChatMessageParser {
                 : new WeChatMessage.Location(x, y, xml.get("Scale"), xml.get("Label"));
     }
 
-    /** Names of events come in either case. */
+    /** Parses an event. Event names may be in upper or lower case. */
     private static Body event(MessageXml xml) {
         String event = xml.get("Event").toLowerCase(Locale.ROOT);
         String key = xml.get("EventKey");
@@ -154,7 +151,7 @@ final class WeChatMessageParser {
         };
     }
 
-    /** The blanks in the status differ: "failed:user block", "failed: system failed". */
+    /** Normalizes the status, whose spacing varies: "failed:user block", "failed: system failed". */
     private static String templateProblem(MessageXml xml) {
         String status = xml.get("Status").toLowerCase(Locale.ROOT).replaceAll("\\s*:\\s*", ": ");
         return status.equals("success") ? "" : status;
@@ -191,7 +188,7 @@ final class WeChatMessageParser {
         return new WeChatMessage.UserAuthorization(new OpenId(openId), !event.equals("user_info_modified"), event);
     }
 
-    /** Empty numbers are none. */
+    /** Parses a number; null if the text is empty or invalid. */
     private static @Nullable Double number(String text) {
         try {
             return text.isEmpty() ? null : Double.valueOf(text);
@@ -210,7 +207,8 @@ final class WeChatMessageParser {
     }
 
     /**
-     * Finer than the documents ask: they tell events apart by sender and second only, and lose one of two taps in it.
+     * Builds the deduplication key. WeChat's docs suggest only sender and second for events, which would lose one of two taps
+     * in the same second.
      */
     private static String key(MessageXml xml, String call) {
         String who = xml.get("ToUserName") + "|" + xml.get("FromUserName") + "|";

@@ -7,18 +7,18 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
 
 /**
- * The official account, as the console at mp.weixin.qq.com shows it.
+ * Settings of the official account, as shown in the console at mp.weixin.qq.com.
  *
- * @param appId empty: no account, the program runs as a sandbox
- * @param encodingAesKey 43 characters; empty: messages come in plain mode
- * @param previousToken taken as well while the token is being changed in the console; empty: none
- * @param previousEncodingAesKey likewise
- * @param pageBaseUrl where phones are sent to say who they are
- * @param compatible whether unencrypted messages are taken although there is an AES key
- * @param maxClockSkew how far the timestamp of a call may be from our own clock
- * @param maxBody no message of WeChat's comes near it
- * @param replyWithin after this the call is answered and the reply pushed; WeChat gives up after 5 s
- * @param callTimeout for one call to the API
+ * @param appId empty to run as a sandbox without an account
+ * @param encodingAesKey 43 characters; empty for plain mode
+ * @param previousToken also accepted during token rotation; may be empty
+ * @param previousEncodingAesKey also accepted during key rotation; may be empty
+ * @param pageBaseUrl the base URL for web sign-in
+ * @param compatible whether to accept unencrypted messages although an AES key is set
+ * @param maxClockSkew the allowed difference between a call's timestamp and our clock
+ * @param maxBody the body size limit, far above any real message
+ * @param replyWithin after this time the call is acknowledged and the reply is pushed; WeChat gives up after 5 s
+ * @param callTimeout the timeout of one API call
  */
 @ConfigurationProperties("bandeng.wechat")
 public record WeChatProperties(
@@ -36,7 +36,7 @@ public record WeChatProperties(
         @DefaultValue("4500ms") Duration replyWithin,
         @DefaultValue("8s") Duration callTimeout) {
 
-    /** Without the secrets, so that they get into no log by mistake. */
+    /** Omits the secrets, so that they are not logged by mistake. */
     @Override
     public String toString() {
         return "WeChatProperties[appId=" + appId + ", apiBaseUrl=" + apiBaseUrl + "]";

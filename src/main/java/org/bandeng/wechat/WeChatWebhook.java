@@ -25,11 +25,11 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
 /**
- * Where WeChat calls. Who does not know the token is refused; who does always gets an answer in time that WeChat
- * understands, because anything else shows residents a line saying that the service is broken.
+ * The webhook endpoint for WeChat. It rejects calls without a valid signature. Signed calls get a timely, valid response,
+ * because WeChat otherwise tells the resident that the service is broken.
  *
- * <p>It stands in front of the filters and controllers for browsers. A signed call needs none of them, and they cost more than
- * understanding the message.
+ * <p>It runs before the filters and controllers for browsers. A signed call needs none of them, and they cost more than
+ * analyzing the message.
  */
 @Component
 class WeChatWebhook implements HttpHandlerDecoratorFactory {
@@ -78,7 +78,7 @@ class WeChatWebhook implements HttpHandlerDecoratorFactory {
         Call call = Call.of(request);
         String token = prove(call);
         if (request.getMethod().equals(HttpMethod.GET)) {
-            // WeChat checks the URL when staff save it in the console. Its signature is used up by that.
+            // WeChat verifies the URL when staff save it in the console. Mark that signature as used.
             return seen.isOwnBody(call.signature, "").thenReturn(call.echostr);
         }
         if (!request.getMethod().equals(HttpMethod.POST)) {
@@ -88,7 +88,7 @@ class WeChatWebhook implements HttpHandlerDecoratorFactory {
     }
 
     private Mono<String> receive(Call call, Clear clear) {
-        // In compatible mode the signature of an encrypted call would be good for a plain one.
+        // In compatible mode, the signature of an encrypted call could be reused for a plain one.
         return clear.key != null && !properties.compatible()
                 ? answer(call, clear)
                 : seen.isOwnBody(call.signature, clear.body)
@@ -98,7 +98,7 @@ class WeChatWebhook implements HttpHandlerDecoratorFactory {
                                         HttpStatus.FORBIDDEN, "another body came under its signature before")));
     }
 
-    /** After a fault of ours WeChat brings the call again. The address has an openid and is not logged. */
+    /** WeChat retries after a server error. The URL contains an openid and is not logged. */
     private static HttpStatus statusFor(Throwable problem) {
         if (problem instanceof Refusal refusal) {
             LOG.warn("A call to /wechat was refused", refusal);
@@ -108,7 +108,7 @@ class WeChatWebhook implements HttpHandlerDecoratorFactory {
         return HttpStatus.INTERNAL_SERVER_ERROR;
     }
 
-    /** Checks the signature, then the clock; the token that the call is signed with. */
+    /** Verifies the signature and then the timestamp. Returns the token that the call is signed with. */
     private String prove(Call call) {
         String token = account.tokenOf(call.signature, call.timestamp, call.nonce)
                 .orElseThrow(() -> new Refusal(
@@ -143,14 +143,14 @@ class WeChatWebhook implements HttpHandlerDecoratorFactory {
     }
 
     /**
-     * A body that can be read, and how to answer it.
+     * A plaintext body with the token and key for its response.
      *
-     * @param key null: in plain
+     * @param key null if the call was not encrypted
      */
     private record Clear(
             String body, String token, @Nullable MessageCrypto key) {}
 
-    /** The body that counts: in safe and in compatible mode the decrypted one, whatever else stands beside it. */
+    /** Returns the plaintext body. For an encrypted call only the decrypted part counts, even in compatible mode. */
     private Clear clear(Call call, String token, String body) {
         if (!call.encrypted) {
             if (account.crypto().isPresent() && !properties.compatible()) {
@@ -168,7 +168,7 @@ class WeChatWebhook implements HttpHandlerDecoratorFactory {
             }
             return decrypted(encrypt, token);
         } catch (MessageXml.UnreadableException e) {
-            // Nobody knows who wrote it; only whoever also takes messages in plain keeps it.
+            // The author is unknown, so keep the body only if plain messages are accepted.
             if (!properties.compatible()) {
                 throw new Refusal(HttpStatus.FORBIDDEN, "it says that it is encrypted, and is not");
             }
@@ -176,7 +176,7 @@ class WeChatWebhook implements HttpHandlerDecoratorFactory {
         }
     }
 
-    /** With the current key, or the previous one. */
+    /** Decrypts with the current key, or else the previous one. */
     private Clear decrypted(String encrypt, String token) {
         MessageCrypto.RefusedException refused = null;
         for (MessageCrypto key : account.cryptos()) {
@@ -209,7 +209,7 @@ class WeChatWebhook implements HttpHandlerDecoratorFactory {
         return PassiveReply.encrypted(encrypt, signature, call.timestamp, call.nonce);
     }
 
-    /** The signature does not cover {@code echostr}, so a browser must run nothing that an answer contains. */
+    /** Writes the response. The signature does not cover {@code echostr}, so browsers must not execute anything in it. */
     private static Mono<Void> write(String body, ServerHttpResponse response) {
         HttpHeaders headers = response.getHeaders();
         headers.set(
@@ -256,7 +256,7 @@ class WeChatWebhook implements HttpHandlerDecoratorFactory {
             }
         }
 
-        /** Long ago, if it is no number. */
+        /** Returns the call's time; the epoch if the timestamp is not a number. */
         Instant time() {
             return SECONDS.matcher(timestamp).matches()
                     ? Instant.ofEpochSecond(Long.parseLong(timestamp))
@@ -264,7 +264,7 @@ class WeChatWebhook implements HttpHandlerDecoratorFactory {
         }
     }
 
-    /** A call that is not let in; who calls learns nothing but the status. */
+    /** Rejects a call. The caller sees only the HTTP status. */
     private static final class Refusal extends RuntimeException {
         private final HttpStatus status;
 

@@ -16,13 +16,13 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/** Takes the bodies that the webhook let in to whoever they are for. */
+/** Parses verified webhook bodies and passes them to the conversation or the account events. */
 @Component
 class WebhookMessageHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(WebhookMessageHandler.class);
 
-    /** Nobody waits for the answer any more, so it is pushed. */
+    /** No call waits for a recovered message, so its reply is pushed. */
     private static final Duration NOBODY_WAITS = Duration.ZERO;
 
     private final ConversationService conversationService;
@@ -46,15 +46,15 @@ class WebhookMessageHandler {
         this.clock = clock;
     }
 
-    /** The reply to a call, and whom it is for. */
+    /** An inbound message and its reply. */
     record Answered(InboundMessage incoming, Reply reply) {}
 
     /**
-     * Takes a body.
+     * Handles a webhook body.
      *
-     * @param call tells apart two calls whose bodies do not say when they were sent
-     * @param openId from whom the platform says the call is
-     * @return empty if there is nothing to say
+     * @param call distinguishes calls whose bodies have no timestamp
+     * @param openId the sender according to the call's URL
+     * @return empty if there is nothing to answer
      */
     Mono<Answered> take(String body, String call, Optional<OpenId> openId) {
         WeChatMessage weChatMessage;
@@ -102,7 +102,7 @@ class WebhookMessageHandler {
                 .map(reply -> new Answered(message, reply));
     }
 
-    /** Takes up what a program that died had answered with "success" but not done; the answers go by push. */
+    /** Processes calls that a crashed instance acknowledged with "success" but did not finish. Their replies are pushed. */
     @Scheduled(fixedDelay = 15_000, initialDelay = 5_000)
     Mono<Void> takeLeftBehind() {
         return Mono.defer(() -> late.leftBehind().concatMap(this::again).then()).onErrorResume(problem -> {

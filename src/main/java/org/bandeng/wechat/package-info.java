@@ -1,4 +1,4 @@
-/** The official account's protocol in both directions; the only place that speaks WeChat. */
+/** Implements the official account's inbound and outbound protocol. No other module communicates with WeChat. */
 @ApplicationModule(
         allowedDependencies = {
             "community",

@@ -3,7 +3,7 @@ package org.bandeng.yaml;
 import java.util.Collection;
 import java.util.Comparator;
 
-/** The name that an author most likely meant. */
+/** Finds the valid name that is closest to a misspelled one. */
 public final class Nearest {
 
     private Nearest() {}

@@ -3,12 +3,12 @@ package org.bandeng.yaml;
 import java.util.Locale;
 
 /**
- * A mistake in a file, told to the author of its content.
+ * An error in a file, reported to its author.
  *
- * @param file the file's name
+ * @param file the file name
  * @param line from 1
  * @param column from 1
- * @param message what is wrong and what to do
+ * @param message what is wrong and how to fix it
  */
 public record Problem(String file, int line, int column, String message) {
     @Override
@@ -16,7 +16,7 @@ public record Problem(String file, int line, int column, String message) {
         return "%s:%d:%d: %s".formatted(file, line, column, message);
     }
 
-    /** A problem in the first line of a text that contains these words; in line 1 if none does. */
+    /** Creates a problem at the first line that contains the words, or at line 1 if none does. */
     public static Problem at(String file, String text, String words, String message) {
         return new Problem(
                 file,
@@ -29,7 +29,7 @@ public record Problem(String file, int line, int column, String message) {
                 message);
     }
 
-    /** The same problem in Chinese, unless the language is English. */
+    /** Translates the problem into Chinese, unless the language is English. */
     public Problem in(Locale language) {
         return new Problem(file, line, column, ProblemTranslator.translate(message, language));
     }

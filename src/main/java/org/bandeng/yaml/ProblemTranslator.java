@@ -21,7 +21,7 @@ public final class ProblemTranslator {
 
     private ProblemTranslator() {}
 
-    /** Returns the message as it is for English, and if the catalog lacks it. Arguments that are messages are translated too. */
+    /** Translates a message and any messages in its arguments. Returns it unchanged for English or if the catalog lacks it. */
     public static String translate(String message, Locale language) {
         if (language.getLanguage().equals("en")) {
             return message;
@@ -37,7 +37,10 @@ public final class ProblemTranslator {
         return message;
     }
 
-    /** A message that wraps another is tried first; then the longer format, because a shorter one may match a part of it. */
+    /**
+     * Loads the catalog. Formats that wrap another message come first. Longer formats come next, because a shorter one may
+     * match part of them.
+     */
     private static List<Translation> catalog() {
         try (InputStream file =
                 Objects.requireNonNull(ProblemTranslator.class.getResourceAsStream("/problems_zh.tsv"))) {

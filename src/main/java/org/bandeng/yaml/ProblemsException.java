@@ -3,7 +3,7 @@ package org.bandeng.yaml;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The files cannot be used; lists every mistake found, one a line. */
+/** Reports invalid files. The message lists one problem per line. */
 public final class ProblemsException extends RuntimeException {
 
     private final transient List<Problem> problems;

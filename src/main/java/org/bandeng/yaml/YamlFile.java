@@ -14,10 +14,10 @@ import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 
-/** One YAML file, read as a tree that still knows its lines; collects the mistakes found in it. */
+/** Parses one YAML file into a tree with source positions and collects its problems. */
 public final class YamlFile {
 
-    /** No script needs an anchor; a few are let through for authors who know them. */
+    /** Scripts do not need YAML anchors, but authors may use a few. */
     private static final int MAX_ALIASES = 10;
 
     private static final int MAX_CHARACTERS = 200_000;
@@ -32,13 +32,17 @@ public final class YamlFile {
         this(name, List.of());
     }
 
-    /** A file in which some keys only ever begin an item of a list, so that a missing dash can be named. */
+    /**
+     * Creates a file that can detect a missing dash.
+     *
+     * @param itemKeys keys that only occur at the start of a list item, used to detect a missing dash
+     */
     public YamlFile(String name, Collection<String> itemKeys) {
         this.itemKeys = itemKeys;
         this.name = name;
     }
 
-    /** The file's top level; empty if it is not even a mapping, which is then among the problems. */
+    /** Parses the top-level mapping. If there is none, records a problem and returns empty. */
     public Optional<YamlMap> read(String text) {
         source = text;
         LoaderOptions options = new LoaderOptions();
@@ -80,7 +84,10 @@ public final class YamlFile {
         return "not readable as YAML: %s; look at the indentation and quotes of this line".formatted(why);
     }
 
-    /** A typing mistake causes problems in other lines, so it is reported in their place. */
+    /**
+     * Returns the problems. If the linter finds typing mistakes, returns those instead, because they cause errors in other
+     * lines.
+     */
     public List<Problem> problems() {
         List<Problem> typos = problems.isEmpty() ? List.of() : YamlLinter.errors(name, source, itemKeys);
         return typos.isEmpty() ? problems : typos;

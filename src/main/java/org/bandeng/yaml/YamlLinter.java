@@ -7,13 +7,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the typing mistakes of people who write YAML with a Chinese keyboard. A parser notices them lines later, or never. Pure. */
+/** Finds typing mistakes in YAML written with a Chinese keyboard. A parser reports them lines later or not at all. */
 public final class YamlLinter {
 
     private static final String KEY = "^ *+(?:- )?+[a-z][a-z0-9 -]{0,30}+";
     private static final String DASH = "this line needs \"- \" before it, in line with the other dashes";
 
-    /** A mistake stands where its pattern ends. */
+    /** A lint rule. The mistake is reported at the end of the match. */
     private record Rule(Pattern pattern, String message) {
         Rule(String regex, String message) {
             this(Pattern.compile(regex), message);
@@ -53,9 +53,10 @@ public final class YamlLinter {
     private YamlLinter() {}
 
     /**
-     * Explains why a file has problems. Some of these patterns are valid in rare places, so a file without problems is not asked.
+     * Finds the typing mistakes behind a file's problems. Call it only for a file with problems, because some of these patterns
+     * are occasionally valid.
      *
-     * @param itemKeys keys that only ever begin an item of a list
+     * @param itemKeys keys that only occur at the start of a list item
      */
     static List<Problem> errors(String name, String text, Collection<String> itemKeys) {
         Stream<Rule> dashes =
@@ -63,7 +64,7 @@ public final class YamlLinter {
         return find(name, text, Stream.concat(SYNTAX.stream(), dashes).toList());
     }
 
-    /** Finds what is valid YAML, but hardly what the author meant. */
+    /** Finds valid YAML that the author probably did not intend. */
     public static List<Problem> warnings(String name, String text) {
         return find(name, text, SILENT);
     }

@@ -11,7 +11,7 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
-/** A mapping of a file: asks for its keys by kind, notes what does not fit. */
+/** A YAML mapping with typed accessors that record a problem for each invalid value. */
 public final class YamlMap {
 
     private final YamlFile file;
@@ -32,12 +32,12 @@ public final class YamlMap {
         });
     }
 
-    /** The line that it begins in, from 1. */
+    /** Returns the start line, counted from 1. */
     public int line() {
         return node.getStartMark().getLine() + 1;
     }
 
-    /** The column that it begins in, from 1. */
+    /** Returns the start column, counted from 1. */
     public int column() {
         return node.getStartMark().getColumn() + 1;
     }
@@ -62,7 +62,7 @@ public final class YamlMap {
         file.problem(values.getOrDefault(key, node), message);
     }
 
-    /** Notes a problem at a place within the text under a key, such as a word of an expression. */
+    /** Records a problem at an offset within a key's value, such as a word of an expression. */
     public void problemWithin(String key, int offset, String message) {
         Node value = values.getOrDefault(key, node);
         boolean quoted = value instanceof ScalarNode scalar
@@ -70,7 +70,7 @@ public final class YamlMap {
         file.problem(value, offset + (quoted ? 1 : 0), message);
     }
 
-    /** Notes every key that is not among those allowed, and names the nearest right one. */
+    /** Records a problem for each unknown key and suggests the closest allowed one. */
     public void allowOnly(List<String> allowed) {
         keys.forEach((key, keyNode) -> {
             if (!allowed.contains(key)) {
@@ -82,7 +82,7 @@ public final class YamlMap {
         });
     }
 
-    /** The text under a key; an empty one, and a problem, if it is missing. */
+    /** Returns a required text. If it is missing, records a problem and returns an empty string. */
     public String text(String key) {
         Optional<String> text = optionalText(key);
         if (text.isEmpty()) {
@@ -91,7 +91,7 @@ public final class YamlMap {
         return text.orElse("");
     }
 
-    /** The text under a key, which may be empty. */
+    /** Returns a text that is allowed to be empty. */
     public String words(String key) {
         Node value = values.get(key);
         if (value instanceof ScalarNode scalar) {
@@ -185,7 +185,10 @@ public final class YamlMap {
         return values.get(key) instanceof MappingNode;
     }
 
-    /** The text under a key if it is one of those possible; otherwise empty, and a problem that names the nearest. */
+    /**
+     * Returns the text if it is an allowed value. Otherwise returns empty and records a problem that suggests the closest
+     * value.
+     */
     public Optional<String> oneOf(String key, Collection<String> possible) {
         String text = text(key);
         if (!text.isEmpty() && !possible.contains(text)) {

@@ -1,4 +1,4 @@
-/** YAML files that people write: read as trees that still know their lines, with every mistake told where it stands. */
+/** Parses hand-written YAML files and reports each problem with its position. */
 @ApplicationModule(allowedDependencies = {})
 @NullMarked
 package org.bandeng.yaml;

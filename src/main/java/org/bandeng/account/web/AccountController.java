@@ -17,7 +17,7 @@ import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebSession;
 import reactor.core.publisher.Mono;
 
-/** One's own password. Whoever changes it logs in again, wherever they were logged in. */
+/** Lets users change their own password. A change ends all their sessions. */
 @Controller
 class AccountController {
 
@@ -31,7 +31,6 @@ class AccountController {
         this.reauthentication = reauthentication;
     }
 
-    /** The form of a new password. */
     record NewPassword(
             @Nullable String current,
             @Nullable String password,

@@ -19,13 +19,13 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-/** Who came in, read personal data, took them out, or changed how the program is set up. */
+/** Shows the audit log: logins, reads and exports of personal data, and configuration changes. */
 @Controller
 class AuditController {
 
     private static final int ROWS = 100;
 
-    /** An address of a form: whose, and what for. */
+    /** Extracts the staff id and the action from a form's path. */
     private static final Pattern FORM = Pattern.compile("(?:people/)?(?:(?<id>[0-9]{1,18})/?)?(?<deed>[a-z][a-z/-]*)?");
 
     private final AuditLog audit;
@@ -40,7 +40,7 @@ class AuditController {
         this.times = times;
     }
 
-    /** One line, for people. */
+    /** An entry formatted for display. */
     record Row(AuditLog.Entry entry, String who, String time, String about) {}
 
     @GetMapping("/inbox/audit")
@@ -79,7 +79,7 @@ class AuditController {
         return new Row(entry, who, times.show(entry.at()), about(entry, names, language));
     }
 
-    /** 给赵师傅发邀请码, for people/6/invitation; what has no words of its own is shown as it was written down. */
+    /** Describes an entry's subject: people/6/invitation becomes 给赵师傅发邀请码. A subject without a message is shown as recorded. */
     private String about(AuditLog.Entry entry, Map<StaffId, String> names, Locale language) {
         Matcher form = FORM.matcher(entry.subject());
         if (entry.action().isReading() || !form.matches()) {

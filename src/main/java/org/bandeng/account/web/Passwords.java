@@ -8,7 +8,7 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-/** Passwords of the staff, and how they are changed. */
+/** Hashes and changes staff passwords. */
 @Component
 class Passwords {
 
@@ -22,13 +22,12 @@ class Passwords {
         this.firstAccount = firstAccount;
     }
 
-    /** What is kept of it. */
     Mono<String> hash(String password) {
         return Mono.fromCallable(() -> String.valueOf(encoder.encode(password)))
                 .subscribeOn(Schedulers.boundedElastic());
     }
 
-    /** Gives somebody another one; that of the first account is shown at the start no more. */
+    /** Changes a password. For the first account, it also deletes the initial password, so that startup no longer shows it. */
     Mono<Void> change(StaffMember member, String password) {
         return hash(password)
                 .flatMap(hash -> accounts.changePassword(member.id(), hash))

@@ -19,13 +19,13 @@ import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebSession;
 import reactor.core.publisher.Mono;
 
-/** 两步验证: an own code of the phone beside the password, begun and ended by each for themselves. */
+/** Lets users enable and disable their own second factor (两步验证), a TOTP code from their phone. */
 @Controller
 class SecondFactorController {
 
     private static final String VIEW = "inbox/second-factor";
 
-    /** The key that is being set up, in the session: it counts only once a code of it was typed. */
+    /** The session attribute for the key being set up. The key takes effect only after the user enters a valid code. */
     private static final String PENDING = "second-factor-key";
 
     private final StaffRepository accounts;
@@ -44,7 +44,7 @@ class SecondFactorController {
         this.reauthentication = reauthentication;
     }
 
-    /** What the forms send. */
+    /** The submitted form fields. */
     record Typed(@Nullable String code, @Nullable String password) {
 
         String typedCode() {
@@ -96,7 +96,7 @@ class SecondFactorController {
         if (key == null || !secondFactor.isRight(key, typed.typedCode())) {
             return refuse("wrong", exchange);
         }
-        // A page left open must not let a stranger put their own phone in the place of another.
+        // An unattended page must not let a stranger replace the user's second factor.
         return accounts.totpKey(user.id())
                 .hasElement()
                 .flatMap(begun -> begun
@@ -106,7 +106,7 @@ class SecondFactorController {
                                 .flatMap(result -> change(user, key, "redirect:/login?factor", result, exchange)));
     }
 
-    /** Ends it for who knows the password and still has the phone; for everybody else an administrator does. */
+    /** Disables the second factor after checking the password and the code. Users who lack either need an administrator. */
     @PostMapping("/inbox/account/second-factor/end")
     Mono<String> end(@AuthenticationPrincipal StaffUser user, @ModelAttribute Typed typed, ServerWebExchange exchange) {
         return reauthentication

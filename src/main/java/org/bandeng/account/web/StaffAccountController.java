@@ -25,8 +25,8 @@ import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
 /**
- * The accounts of the staff: who may do what, for which part of the community. Nobody changes their own rights, so that one
- * administrator is always left.
+ * Manages staff accounts, their roles and their scopes. Users cannot change their own permissions, so one administrator always
+ * remains.
  */
 @Controller
 class StaffAccountController {
@@ -55,7 +55,7 @@ class StaffAccountController {
         this.people = people;
     }
 
-    /** The form of a new account. */
+    /** The form for creating an account. */
     record NewAccount(
             @Nullable String username,
             @Nullable String name,
@@ -73,7 +73,7 @@ class StaffAccountController {
         }
     }
 
-    /** The form of what somebody may do and see. */
+    /** The form for an account's role and scope. */
     record Rights(@Nullable String role, @Nullable String scope) {
 
         StaffMember.Role wanted() {
@@ -84,7 +84,7 @@ class StaffAccountController {
                     .orElse(StaffMember.Role.VIEWER);
         }
 
-        /** The parts of the community that are seen; none: all of it. An administrator sees everything. */
+        /** Returns the names of the visible areas; empty for the whole community. An administrator sees everything. */
         List<String> parts() {
             String typed = scope == null || wanted() == StaffMember.Role.ADMIN ? "" : scope;
             return Stream.of(typed.split("[,，、;；\\n]+"))
@@ -93,7 +93,7 @@ class StaffAccountController {
                     .toList();
         }
 
-        /** For the audit log. */
+        /** Formats the role and scope for the audit log. */
         String inWords() {
             return "%s %s".formatted(wanted().code(), String.join("，", parts())).strip();
         }
@@ -110,7 +110,7 @@ class StaffAccountController {
         if (!form.isComplete()) {
             return refuse("incomplete", user, form, exchange, model);
         }
-        // Without a scope an account sees everything, so that is looked at first, and both are made or neither.
+        // An account without a scope sees everything. So validate the scope first and create both in one transaction.
         return scopes.unknown(rights.parts())
                 .flatMap(unknown -> unknown.isEmpty()
                         ? add(form, rights).thenReturn(said("added"))
@@ -135,7 +135,7 @@ class StaffAccountController {
                         .flatMap(added -> scopes.narrow(added.id(), rights.parts()))));
     }
 
-    /** Changes what somebody may do and see. */
+    /** Changes an account's role and scope. */
     @PostMapping("/inbox/staff/{id}")
     Mono<String> change(
             @AuthenticationPrincipal StaffUser user,
@@ -163,7 +163,7 @@ class StaffAccountController {
                         : refuse("unknown", exchange)));
     }
 
-    /** Somebody with an account. */
+    /** Finds a staff member who has an account, or fails with 404. */
     private Mono<StaffMember> account(long id) {
         return accounts.find(new StaffId(id))
                 .filter(member -> !member.username().isEmpty())
@@ -175,10 +175,10 @@ class StaffAccountController {
         return Mono.just(said(why));
     }
 
-    /** The form of another password for somebody. */
+    /** The password reset form. */
     record NewPassword(@Nullable String password) {}
 
-    /** Somebody forgot their password, or mistyped it too often: they come in at once with another one. */
+    /** Resets another user's password and clears their login throttle, so that they can log in immediately. */
     @PostMapping("/inbox/staff/{id}/password")
     Mono<String> changePassword(
             @AuthenticationPrincipal StaffUser user,
@@ -200,7 +200,7 @@ class StaffAccountController {
                 .thenReturn(said("reset"));
     }
 
-    /** Somebody's phone is lost: an administrator who knows them ends it for them. */
+    /** Lets an administrator disable the second factor of a user who has lost their phone. */
     @PostMapping("/inbox/staff/{id}/second-factor/end")
     Mono<String> endSecondFactor(
             @AuthenticationPrincipal StaffUser user, @PathVariable long id, ServerWebExchange exchange) {

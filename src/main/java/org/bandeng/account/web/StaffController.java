@@ -31,7 +31,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-/** The people who look after the community: what they are where, and how they bind their WeChat. */
+/** Lists staff and manages their area roles and WeChat link codes. */
 @Controller
 class StaffController {
 
@@ -67,7 +67,7 @@ class StaffController {
         this.scopes = scopes;
     }
 
-    /** Somebody with what they are. */
+    /** A staff member with their area roles. */
     record Person(StaffMember member, List<Held> posts) {
         private boolean fits(String text) {
             return member.name().contains(text)
@@ -78,9 +78,9 @@ class StaffController {
     }
 
     /**
-     * A post as the page shows it.
+     * An area role formatted for display.
      *
-     * @param duty when they are on duty; empty: always
+     * @param duty the duty hours; empty means always
      */
     record Held(String role, String scope, int rank, String duty) {}
 
@@ -134,7 +134,7 @@ class StaffController {
                 : directory.grid(areaRole.grid()).map(Grid::fullName).orElse("");
     }
 
-    /** The form of a post for somebody, known or new. */
+    /** The form that gives an area role to an existing or new person. */
     record NewPost(
             @Nullable String name,
             @Nullable String code,
@@ -164,7 +164,7 @@ class StaffController {
         return typed == null ? "" : typed.strip();
     }
 
-    /** A code by which somebody binds their WeChat; shown once. */
+    /** Issues a WeChat link code and shows it once. */
     @PostMapping("/inbox/staff/{id}/invitation")
     Mono<String> invite(@AuthenticationPrincipal StaffUser user, @PathVariable long id, Model model) {
         return Mono.zip(staff.find(new StaffId(id)), linkCodes.invite(new StaffId(id)))
@@ -176,7 +176,7 @@ class StaffController {
                 .thenReturn(VIEW);
     }
 
-    /** Somebody works here no longer; the next in line is asked to take what they had. */
+    /** Deactivates a staff member and passes their tickets to the next assignee in line. */
     @PostMapping("/inbox/staff/{id}/left")
     Mono<String> left(@AuthenticationPrincipal StaffUser user, @PathVariable long id) {
         StaffId who = new StaffId(id);
@@ -188,7 +188,7 @@ class StaffController {
                         .thenReturn("redirect:/inbox/staff");
     }
 
-    /** It was the wrong one, or they have come back. */
+    /** Reactivates a staff member who has returned or was deactivated by mistake. */
     @PostMapping("/inbox/staff/{id}/back")
     Mono<String> back(@PathVariable long id) {
         return staff.returned(new StaffId(id)).then(areaRoles.refresh()).thenReturn("redirect:/inbox/staff");

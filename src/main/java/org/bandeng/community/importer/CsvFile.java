@@ -13,7 +13,7 @@ import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 import org.bandeng.text.Formulas;
 
-/** A file as Excel saves it, read whole; every mistake is kept with file, row and column. */
+/** A CSV file as Excel saves it, read into memory. It collects errors with their file, row and column. */
 final class CsvFile {
 
     private static final CSVFormat FORMAT = CSVFormat.RFC4180
@@ -23,7 +23,7 @@ final class CsvFile {
             .setIgnoreSurroundingSpaces(true)
             .get();
 
-    /** What Chinese offices call the columns. */
+    /** The Chinese column headers. */
     private static final Map<String, String> IN_CHINESE = Map.ofEntries(
             Map.entry("compound", "小区"),
             Map.entry("building", "楼"),
@@ -51,7 +51,6 @@ final class CsvFile {
         this.records = records;
     }
 
-    /** Reads the cells. */
     static CsvFile read(String name, Reader csv) {
         try (CSVParser parser = CSVParser.parse(withoutByteOrderMark(csv), FORMAT)) {
             List<CSVRecord> records = parser.getRecords();
@@ -62,7 +61,7 @@ final class CsvFile {
         }
     }
 
-    /** Excel begins its files of UTF-8 with one. */
+    /** Skips the byte order mark that Excel writes at the start of UTF-8 files. */
     private static Reader withoutByteOrderMark(Reader csv) throws IOException {
         PushbackReader reader = new PushbackReader(csv);
         int first = reader.read();
@@ -76,17 +75,17 @@ final class CsvFile {
         return header.contains(inFile(column));
     }
 
-    /** The name of a column as this file has it. */
+    /** Returns the header, Chinese or English, that this file uses for a column. */
     private String inFile(String column) {
         String chinese = IN_CHINESE.getOrDefault(column, column);
         return header.contains(chinese) ? chinese : column;
     }
 
     /**
-     * The rows that have all their cells.
+     * Returns the rows that have the right number of cells.
      *
-     * @param columns that must be there
-     * @throws DirectoryMistakesException if one of the columns is missing
+     * @param columns the required columns
+     * @throws DirectoryMistakesException if a required column is missing
      */
     List<Row> rows(List<String> columns) {
         List<String> missing = columns.stream().filter(column -> !has(column)).toList();
@@ -115,14 +114,13 @@ final class CsvFile {
         return rows;
     }
 
-    /** All mistakes so far, in the order of the rows. */
+    /** Returns the errors found so far, in row order. */
     List<DirectoryMistake> mistakes() {
         return mistakes.stream()
                 .sorted(Comparator.comparingLong(DirectoryMistake::row))
                 .toList();
     }
 
-    /** One row. */
     final class Row {
 
         private final CSVRecord record;
@@ -133,7 +131,7 @@ final class CsvFile {
             this.number = number;
         }
 
-        /** What stands in a column; empty if there is no such column. */
+        /** Returns a cell's text; empty if the column does not exist. */
         String cell(String column) {
             String written = inFile(column);
             return record.isMapped(written) ? Formulas.unescaped(record.get(written)) : "";

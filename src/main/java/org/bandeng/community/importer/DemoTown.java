@@ -9,18 +9,18 @@ import java.util.Optional;
 import org.bandeng.community.importer.DirectoryImport.NamedFile;
 
 /**
- * A made-up town of a size that there is: 36 compounds, each a branch, 391 micro-grids, 675 units with a steward each, as the
- * founding documents count them. For trying out, and for tests. {@code directory demo FOLDER} writes its files.
+ * A fictional town for demos and tests. Its size comes from the founding documents: 36 compounds (one branch each), 391
+ * micro-grids and 675 units (one steward each). {@code directory demo FOLDER} writes its files.
  */
 public final class DemoTown {
 
-    /** How many compounds there are. */
+    /** The number of compounds. */
     public static final int COMPOUNDS = 36;
 
-    /** How many micro-grids there are. */
+    /** The number of micro-grids. */
     public static final int MICRO_GRIDS = 391;
 
-    /** How many units there are, with a steward each. */
+    /** The number of units. Each has a steward. */
     public static final int UNITS = 675;
 
     private static final int UNITS_OF_A_BUILDING = 3;
@@ -35,7 +35,7 @@ public final class DemoTown {
 
     private DemoTown() {}
 
-    /** The files of places and of people. */
+    /** Generates the places file and the people file. */
     public static List<NamedFile> files() {
         StringBuilder places = new StringBuilder("compound,building,unit,spot,aliases,office,position,grid\n");
         StringBuilder people = new StringBuilder("name,role,scope,rank,duty,code\n");
@@ -69,7 +69,7 @@ public final class DemoTown {
         return text.toString().replace(System.lineSeparator(), "\n");
     }
 
-    /** Nearly the same for each, and all of them together. */
+    /** Returns a compound's share of a total. The shares are nearly equal and add up to the total. */
     private static int share(int all, int compound) {
         return all * (compound + 1) / COMPOUNDS - all * compound / COMPOUNDS;
     }
@@ -81,7 +81,7 @@ public final class DemoTown {
     /**
      * Runs {@code directory demo FOLDER}.
      *
-     * @return the exit code; empty if the arguments are for somebody else
+     * @return the exit code; empty if the arguments belong to another command
      */
     public static Optional<Integer> run(PrintStream out, String... arguments) {
         List<String> words = List.of(arguments);

@@ -13,9 +13,9 @@ import org.bandeng.community.importer.DirectoryMistake.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A directory of places as a CSV file with the columns compound, building, unit, spot, aliases (several with {@code |}) and
- * office, and, if they are known, position (longitude and latitude in degrees, with a blank between) and grid (branch, grid and
- * micro-grid with {@code /} between). Each row is one place; it is checked whole before anything is taken from it.
+ * Parses a CSV file with one place per row. The required columns are compound, building, unit, spot, aliases (separated by
+ * {@code |}) and office. The optional columns are position (longitude and latitude in degrees, separated by a space) and grid
+ * (branch, grid and micro-grid, separated by {@code /}). The whole file is validated before anything is imported.
  */
 public final class DirectoryFile {
 
@@ -29,12 +29,12 @@ public final class DirectoryFile {
     private DirectoryFile() {}
 
     /**
-     * One place of the file.
+     * One place in the file.
      *
      * @param path the names from the compound down
-     * @param kinds of the places in the path
-     * @param position null: not known
-     * @param grid the names from the branch down; empty: as the place around it
+     * @param kinds the kinds of the places in the path
+     * @param position null if unknown
+     * @param grid the names from the branch down; empty to inherit the enclosing place's grid
      */
     public record Row(
             List<String> path,
@@ -50,7 +50,7 @@ public final class DirectoryFile {
             grid = List.copyOf(grid);
         }
 
-        /** The row as the file has it. */
+        /** Returns the row's CSV cells. */
         List<String> cells() {
             List<String> cells = new ArrayList<>();
             for (Place.Kind kind : Place.Kind.values()) {
@@ -65,7 +65,7 @@ public final class DirectoryFile {
         }
     }
 
-    /** Reads the rows; mistakes are noted in the file. */
+    /** Reads the rows and records errors in {@code file}. */
     static List<Row> read(CsvFile file) {
         List<Row> rows = new ArrayList<>();
         Map<List<String>, List<String>> gridOf = new HashMap<>();

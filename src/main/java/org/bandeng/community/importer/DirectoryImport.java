@@ -34,8 +34,8 @@ import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Mono;
 
 /**
- * Takes the directory's files in, of places and of people: all of them or, if one has a mistake, none. What the files do not name
- * stays as it is, so that they can be taken in as often as one likes.
+ * Imports files of places and people. If any file has an error, nothing is imported. Places and people that the files omit
+ * remain unchanged, so an import can be repeated.
  */
 @Component
 public class DirectoryImport {
@@ -59,17 +59,17 @@ public class DirectoryImport {
     }
 
     /**
-     * A file of places or of people; which, its columns say.
+     * A file of places or people; its columns determine which.
      *
-     * @param name for messages
+     * @param name the file name for error messages
      */
     public record NamedFile(String name, String text) {
 
         /**
-         * From the bytes of a file: a workbook of Excel, whose first sheet counts, or CSV.
+         * Decodes a CSV file or the first sheet of an Excel workbook.
          *
-         * @throws DirectoryMistakesException if it is neither a workbook nor UTF-8 nor GBK, as Excel in China saves CSV, or
-         *     if it is too large once it is unpacked
+         * @throws DirectoryMistakesException if the file is not a workbook, UTF-8 or GBK (which Excel in China uses for CSV),
+         *     or is too large when unpacked
          */
         public static NamedFile of(String name, byte[] bytes) {
             if (ReadableWorkbook.isOOXMLZipHeader(bytes)) {
@@ -93,10 +93,10 @@ public class DirectoryImport {
     }
 
     /**
-     * A row that is new or differs.
+     * An added, changed or removed row.
      *
-     * @param before the row as it was; empty: there was none
-     * @param after the row as it is then; empty: it is taken away
+     * @param before the old row; empty if it was added
+     * @param after the new row; empty if it was removed
      */
     public record Change(String before, String after) {}
 
@@ -144,21 +144,21 @@ public class DirectoryImport {
     }
 
     /**
-     * Takes files in.
+     * Imports files in one transaction.
      *
-     * @return what changed; fails with {@link DirectoryMistakesException} and changes nothing if anything is wrong with them
+     * @return the changes; fails with {@link DirectoryMistakesException} and changes nothing if a file has errors
      */
     public Mono<List<Change>> take(List<NamedFile> files) {
         return transaction.transactional(changes(files)).doFinally(end -> forget());
     }
 
-    /** What was read while nobody else could see it yet, or never will, is read again. */
+    /** Invalidates the caches, which may hold data that was uncommitted or rolled back. */
     private void forget() {
         places.changed();
         areaRoles.changed();
     }
 
-    /** What {@link #take} would change, without changing it. */
+    /** Returns the changes that {@link #take} would make, without committing them. */
     public Mono<List<Change>> preview(List<NamedFile> files) {
         return transaction
                 .execute(status -> {
@@ -225,10 +225,10 @@ public class DirectoryImport {
     }
 
     /**
-     * Adds a place, or changes it.
+     * Adds or updates a place.
      *
-     * @param cells by the names of a file's columns
-     * @return fails with {@link DirectoryMistakesException} if anything is wrong with it
+     * @param cells the values by column name
+     * @return fails with {@link DirectoryMistakesException} if a value is invalid
      */
     public Mono<Void> place(Map<String, String> cells) {
         List<String> columns = new ArrayList<>(DirectoryFile.COLUMNS);
@@ -240,11 +240,11 @@ public class DirectoryImport {
     }
 
     /**
-     * Makes somebody something for a part of the community, beside what they are.
+     * Gives a person an area role and keeps their other roles.
      *
-     * @param code tells two of one name apart; empty: the name does
-     * @param scope the full name of a place or grid; empty: the whole community
-     * @return fails with {@link DirectoryMistakesException} if anything is wrong with it
+     * @param code distinguishes people with the same name; if empty, the name is used
+     * @param scope the full name of a place or grid; empty for the whole community
+     * @return fails with {@link DirectoryMistakesException} if a value is invalid
      */
     public Mono<Void> appoint(String name, String code, String role, String scope, int rank, String duty) {
         PeopleFile.Row added = new PeopleFile.Row(code.isEmpty() ? name : code, name, role, scope, rank, duty);
@@ -262,7 +262,7 @@ public class DirectoryImport {
                 .then();
     }
 
-    /** Everything as files, for who wants to work on it in a spreadsheet. */
+    /** Exports all places and people as CSV files for editing in a spreadsheet. */
     public Mono<List<NamedFile>> export() {
         return Mono.zip(places.rows(), areaRoles.rows().collectList()).map(both -> {
             List<String> columns = new ArrayList<>(DirectoryFile.COLUMNS);
@@ -275,7 +275,7 @@ public class DirectoryImport {
         });
     }
 
-    /** What a spreadsheet would take for a formula is only a text; {@link CsvFile} reads it as it was. */
+    /** Escapes cells that a spreadsheet would treat as formulas. {@link CsvFile} unescapes them. */
     private static List<String> harmless(List<String> cells) {
         return cells.stream().map(Formulas::escaped).toList();
     }
@@ -291,7 +291,7 @@ public class DirectoryImport {
         return CSVFormat.RFC4180.format(cells.toArray());
     }
 
-    /** Every row as a file would have it, by what it is about. */
+    /** Returns all rows as CSV lines, keyed by place or area role. */
     private Mono<Map<String, String>> snapshot() {
         return Mono.zip(places.rows(), areaRoles.rows().collectList()).map(both -> {
             Map<String, String> rows = new LinkedHashMap<>();

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What is wrong with a file of the directory, and where.
+ * An error in a directory file, with its location.
  *
- * @param file its name
- * @param row 1 is the row of names; 0: it is about the whole file
- * @param column the column's name; empty: it is about the whole row
- * @param found what the kind speaks of, in its order
+ * @param file the file name
+ * @param row 1 is the header; 0 means the whole file
+ * @param column the column name; empty means the whole row
+ * @param found the arguments of the kind's message, in order
  */
 public record DirectoryMistake(String file, long row, String column, Kind kind, List<String> found) {
 
@@ -17,7 +17,7 @@ public record DirectoryMistake(String file, long row, String column, Kind kind, 
         found = List.copyOf(found);
     }
 
-    /** What can be wrong; each says what to do. */
+    /** The error types, each with a message that helps to fix it. */
     public enum Kind {
         MISSING("there is no such file, or it may not be read"),
         TOO_LARGE("a file has more than 200 kB; part it"),
@@ -52,12 +52,12 @@ public record DirectoryMistake(String file, long row, String column, Kind kind, 
         }
     }
 
-    /** Of a whole file. */
+    /** Creates an error that concerns a whole file. */
     public static DirectoryMistake of(String file, Kind kind, String... found) {
         return new DirectoryMistake(file, 0, "", kind, List.of(found));
     }
 
-    /** As a line for a terminal. */
+    /** Formats the error as one line for the console. */
     @Override
     public String toString() {
         String where = (file.isEmpty() ? "" : file + ": ")

@@ -3,7 +3,7 @@ package org.bandeng.community.importer;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A directory file cannot be taken in; has every mistake found. */
+/** Thrown when a directory file cannot be imported. It holds all errors found. */
 public final class DirectoryMistakesException extends RuntimeException {
 
     private final transient List<DirectoryMistake> mistakes;

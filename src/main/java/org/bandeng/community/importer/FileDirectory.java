@@ -17,12 +17,12 @@ import org.bandeng.community.PlaceId;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.ClassPathResource;
 
-/** Directories straight from their files, without a database: for trying out scripts. */
+/** Builds a place directory from a file, without a database, for trying out dialog scripts. */
 public final class FileDirectory {
 
     private FileDirectory() {}
 
-    /** The made-up community 幸福里 of the sandbox. */
+    /** Loads the sandbox's fictional community 幸福里. */
     public static PlaceDirectory demo() {
         ClassPathResource demo = new ClassPathResource("community/demo.csv");
         try (Reader csv = new InputStreamReader(demo.getInputStream(), StandardCharsets.UTF_8)) {
@@ -33,9 +33,9 @@ public final class FileDirectory {
     }
 
     /**
-     * The directory of a file.
+     * Reads a directory from a CSV file.
      *
-     * @throws DirectoryMistakesException with every mistake in it
+     * @throws DirectoryMistakesException with all errors in the file
      */
     public static PlaceDirectory read(Path file) {
         try (Reader csv = Files.newBufferedReader(file)) {

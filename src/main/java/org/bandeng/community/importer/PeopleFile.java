@@ -10,9 +10,9 @@ import org.bandeng.community.BusinessCalendar;
 import org.bandeng.community.importer.DirectoryMistake.Kind;
 
 /**
- * The people who look after the community as a CSV file with the columns name, role, scope (the full name of a place, or branch,
- * grid and micro-grid with {@code /} between; empty: the whole community), rank (1 is asked first) and duty (hours of the week;
- * empty: always), and, where two have one name, code. Each row is one post; somebody with several has several rows.
+ * Parses a CSV file with one area role per row, so a person may have several rows. The columns are name, role, scope, rank (1
+ * is asked first) and duty (weekly hours; empty means always). The scope is a place's full name, or branch, grid and micro-grid
+ * separated by {@code /}; empty means the whole community. The optional column code distinguishes people with the same name.
  */
 public final class PeopleFile {
 
@@ -24,20 +24,20 @@ public final class PeopleFile {
     private PeopleFile() {}
 
     /**
-     * One post of the file.
+     * One area role in the file.
      *
-     * @param code tells two of one name apart; the name, if the file has none
-     * @param scope the full name of a place or grid; empty: the whole community
+     * @param code distinguishes people with the same name; defaults to the name
+     * @param scope the full name of a place or grid; empty for the whole community
      */
     public record Row(String code, String name, String role, String scope, int rank, String duty) {
 
-        /** The row as the file has it. */
+        /** Returns the row's CSV cells. */
         List<String> cells() {
             return List.of(name, role, scope, String.valueOf(rank), duty, code.equals(name) ? "" : code);
         }
     }
 
-    /** Reads the rows; mistakes are noted in the file. */
+    /** Reads the rows and records errors in {@code file}. */
     static List<Row> read(CsvFile file, Set<String> scopes) {
         List<Row> rows = new ArrayList<>();
         Map<String, String> names = new HashMap<>();

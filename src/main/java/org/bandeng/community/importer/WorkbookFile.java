@@ -15,13 +15,16 @@ import org.dhatim.fastexcel.reader.ExcelReaderException;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.Row;
 
-/** A workbook of Excel, whose first sheet counts. It is packed: a small file can hold more than fits into memory, so its size is limited. */
+/**
+ * Reads the first sheet of an Excel workbook. The unpacked size is limited, because a small compressed file could exhaust the
+ * memory.
+ */
 final class WorkbookFile {
 
-    /** Bytes of all its parts; 50,000 places need less. */
+    /** The limit in bytes for all unpacked entries together; enough for 50,000 places. */
     private static final long MOST_UNPACKED = 10_000_000;
 
-    /** Characters of the sheet. Many cells can share one long text, which is in the file only once. */
+    /** The limit for the sheet's text. Many cells can share one long string that the file stores only once. */
     private static final long MOST_CHARACTERS = 2_000_000;
 
     private static final int BUFFER = 8_192;
@@ -29,10 +32,10 @@ final class WorkbookFile {
     private WorkbookFile() {}
 
     /**
-     * The sheet as CSV. Each row keeps its number, so that a mistake is told where Excel shows it.
+     * Converts the sheet to CSV. Row numbers are preserved, so errors refer to the rows that Excel shows.
      *
-     * @param name for messages
-     * @throws DirectoryMistakesException if it is too large, or no workbook
+     * @param name the file name for error messages
+     * @throws DirectoryMistakesException if the file is too large or not a workbook
      */
     static String asCsv(String name, byte[] bytes) {
         try {
@@ -50,7 +53,7 @@ final class WorkbookFile {
         return new DirectoryMistakesException(List.of(DirectoryMistake.of(name, DirectoryMistake.Kind.WORKBOOK)));
     }
 
-    /** Unpacks all parts without keeping them: what a file says about its own size may be wrong. */
+    /** Measures the size by unpacking and discarding all entries, because the declared sizes may be wrong. */
     private static boolean isSmall(byte[] bytes) throws IOException {
         long left = MOST_UNPACKED;
         byte[] buffer = new byte[BUFFER];

@@ -40,11 +40,11 @@ import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** The directory as a whole: how much there is, what is missing, its files in and out. */
+/** Serves the directory page: counts, units without a steward, import and export. */
 @Controller
 class DirectoryController {
 
-    /** Both files, as browsers send them back, must fit into one form. */
+    /** The limit in bytes. The browser must be able to post both files back in one form. */
     private static final int MAX_FILE = 200_000;
 
     private static final int SHOWN = 200;
@@ -90,12 +90,12 @@ class DirectoryController {
                 .then();
     }
 
-    /** The units that nobody looks after. */
+    /** Returns the units without a steward. */
     private List<Place> orphans(PlaceDirectory directory, RoleAssignments roleAssignments) {
         return stewards().isEmpty() ? List.of() : roleAssignments.without(stewards(), Place.Kind.UNIT, directory);
     }
 
-    /** What those who are asked in a stairwell are called. */
+    /** Returns the name of the role at the building level of the routing; empty if there is none. */
     private String stewards() {
         Routing.Rung rung = dialogs.release().config(Routing.class).rungs().get(Level.BUILDING);
         return rung == null ? "" : rung.role();
@@ -117,7 +117,7 @@ class DirectoryController {
         return counts;
     }
 
-    /** Shows what files would change. */
+    /** Shows what the uploaded files would change. */
     @PostMapping(value = "/inbox/directory/preview", consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
     Mono<String> preview(
             @AuthenticationPrincipal StaffUser user, @RequestPart("files") Flux<FilePart> uploads, Model model) {
@@ -146,7 +146,10 @@ class DirectoryController {
         return fill(user, model);
     }
 
-    /** Takes in what was previewed: names and texts of the files, in order. Not bound to lists: Spring would part texts at commas. */
+    /**
+     * Imports the previewed files, posted as names and texts in matching order. They are not bound to lists, because Spring
+     * would split the texts at commas.
+     */
     @PostMapping("/inbox/directory")
     Mono<String> take(@AuthenticationPrincipal StaffUser user, ServerWebExchange exchange, Model model) {
         return exchange.getFormData()
@@ -165,7 +168,7 @@ class DirectoryController {
                 .thenReturn(VIEW);
     }
 
-    /** Adds a place, or changes it: the form has a file's columns. */
+    /** Adds or updates a place. The form fields match the file's columns. */
     @PostMapping("/inbox/directory/place")
     Mono<String> place(@AuthenticationPrincipal StaffUser user, ServerWebExchange exchange, Model model) {
         return exchange.getFormData()
@@ -176,7 +179,7 @@ class DirectoryController {
                 .thenReturn(VIEW);
     }
 
-    /** A file of what there is. */
+    /** Exports the places or the people as CSV. */
     @GetMapping("/inbox/directory/{file:places|people}.csv")
     Mono<ResponseEntity<byte[]>> export(@PathVariable String file) {
         return files.export()
@@ -186,7 +189,7 @@ class DirectoryController {
                 .map(each -> ResponseEntity.ok()
                         .header("Content-Type", "text/csv; charset=utf-8")
                         .header("Content-Disposition", "attachment; filename=\"" + each.name() + "\"")
-                        // Excel takes a file without this sign for another encoding.
+                        // Excel needs the byte order mark to detect UTF-8.
                         .body(("\uFEFF" + each.text()).getBytes(StandardCharsets.UTF_8)))
                 .switchIfEmpty(Mono.error(() -> new ResponseStatusException(HttpStatus.NOT_FOUND)));
     }

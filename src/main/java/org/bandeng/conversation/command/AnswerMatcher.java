@@ -17,8 +17,8 @@ import org.bandeng.dialog.Rating;
 import org.bandeng.notification.ChatQuestion;
 
 /**
- * Reads typed words as the answer to a question with options: a number, or an option in the resident's own words.
- * Every character must be explained by the option, so 充电桩坏了 is no vote for 改成充电桩. Pure.
+ * Matches typed text to a question's options, by number or in the resident's own words. The option must account for every
+ * character, so 充电桩坏了 is not a vote for 改成充电桩. Has no side effects.
  */
 public record AnswerMatcher(ChatQuestion question, Recency recency) {
 
@@ -32,9 +32,9 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
         EARLIER
     }
     /**
-     * An answer.
+     * A matched answer.
      *
-     * @param value as in {@link ChatCommand.Arguments}; empty: the words are meant as an answer, but it is not clear which
+     * @param value as in {@link ChatCommand.Arguments}; empty if the text is meant as an answer but the option is unclear
      */
     record Match(String value, String comment) {}
 
@@ -60,7 +60,7 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
     private static final Pattern ALL = Pattern.compile("其[他它余]|别的|剩下|[两二三四五六七八九2-9][个项条样件](?=都|全)|全部|所有|全");
     private static final Pattern VERDICT = Pattern.compile("(?:不太?)?(?:同意|赞成|赞同|支持|需?要|可以|行|选)|反对|不用|算了|没必要|免了");
 
-    /** Returns the number of the one option that words name; 0 if they name none. */
+    /** Returns the number of the only option that a text names; 0 if there is none. */
     public static int optionOf(ChatQuestion question, String words) {
         return new AnswerMatcher(question, Recency.ADJACENT)
                 .single(plain(words))
@@ -68,7 +68,7 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
                 .orElse(0);
     }
 
-    /** Whether words share a word of two characters with the options or the subject of a question. */
+    /** Returns whether a text shares a two-character word with a question's options or subject. */
     static boolean mentions(ChatQuestion question, String text) {
         String words = plain(text).replaceAll("小区|社区|是否|什么|怎么|我们|[0-9]+号?楼?", " ");
         String asked = question.context()
@@ -81,7 +81,7 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
                                 .anyMatch(pair -> !pair.contains(" ") && asked.contains(pair));
     }
 
-    /** Whether words sound like a choice that is open or taken back. */
+    /** Returns whether a text sounds like an undecided or withdrawn choice. */
     static boolean hesitates(ChatQuestion question, String text) {
         return !question.options().isEmpty() && has(HESITATES, plain(text));
     }
@@ -95,7 +95,7 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
         return question.options().stream().anyMatch(option -> has(STANCE, option.caption()));
     }
 
-    /** Whether words are the number or a wording of the first option, with nothing but courtesy beside it. */
+    /** Returns whether a text is just the number or a wording of the first option, apart from polite words. */
     static boolean isExactlyFirst(ChatQuestion question, String text) {
         String words = plain(text).replaceAll("^(?:好的?)?(?:我们?)?也?|谢谢$", "");
         return words.equals("1")
@@ -124,7 +124,7 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
                 .or(() -> withComment(text))
                 .or(() -> Optional.of(new Match("", "")).filter(unclear -> isAttempt(plain(text))));
     }
-    /** 不同意，晚上太吵 and 晚上太黑了，同意装. */
+    /** Matches an answer with a comment, such as 不同意，晚上太吵 or 晚上太黑了，同意装. */
     private Optional<Match> withComment(String text) {
         List<MatchResult> pauses = PAUSE.matcher(text).results().limit(8).toList();
         for (int i = pauses.size() - 1; i >= 0; i--) {
@@ -140,7 +140,7 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
     }
 
     private Optional<Match> commented(String answer, String comment) {
-        // 南门 路灯坏了 and 1 号楼漏水 are reports. In 同意，但是反对收费 the comment may turn the answer round.
+        // 南门 路灯坏了 and 1 号楼漏水 are reports. In 同意，但是反对收费 the comment may reverse the answer.
         boolean phrase = only(option ->
                         option.wordings().size() > 1 && option.wordings().contains(answer))
                 .isPresent();
@@ -232,7 +232,7 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
     private boolean names(String words) {
         return question.options().stream().anyMatch(option -> covers(String.join("", option.wordings()), words));
     }
-    /** 1、2、4; 都同意; 除了补绿都赞成; 3反对，其他同意. */
+    /** Matches a multiple-choice answer: 1、2、4; 都同意; 除了补绿都赞成; 3反对，其他同意. */
     private Optional<String> several(String text) {
         String narrow = AGREES.matcher(Normalizer.normalize(text, Normalizer.Form.NFKC))
                 .replaceAll("同意")
@@ -303,7 +303,7 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
         String plain = plain(text);
         return words.chars().allMatch(sign -> plain.indexOf(sign) >= 0);
     }
-    /** What the words are about, without what the resident thinks of it. */
+    /** Returns the subject of a text, without stance, filler and negation words. */
     private static String core(String words) {
         return NEGATION.matcher(
                         FILLER.matcher(STANCE.matcher(words).replaceAll("")).replaceAll(""))

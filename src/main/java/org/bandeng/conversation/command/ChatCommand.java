@@ -11,53 +11,54 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /**
- * Something that a feature does for a message. An answer to a {@code ChatQuestion}, a tap, a QR code or typed words run it.
+ * An action of a feature, triggered by an answer to a {@code ChatQuestion}, a tap, a QR code or typed text.
  *
- * @param name taps and QR codes are called NAME:NUMBER or NAME:NUMBER:WORDS
- * @param line the words that run it without a question; null: there are none
+ * @param name identifies it in taps and QR codes, whose ids are NAME:NUMBER or NAME:NUMBER:WORDS
+ * @param line the text pattern that triggers it without a question; null if there is none
  */
 public record ChatCommand(String name, @Nullable Pattern line, Set<Flag> flags, Action action) {
 
-    /** The blank of a reply whose words are then handled as an ordinary message. */
+    /** The reply placeholder whose value is then handled as an ordinary message. */
     public static final String FORWARD = "forward";
 
     /** How the conversation treats a command. */
     public enum Flag {
         /** The inbox shows neither the message nor the reply. */
         CONFIDENTIAL,
-        /** It comes before every dialog and every other command. */
+        /** The command takes precedence over all dialogs and other commands. */
         URGENT,
-        /** A picture answers its question, too. The words are then empty. */
+        /** A picture also answers the command's question. The text is then empty. */
         PICTURES,
-        /** Its first option has grave consequences. An answer in other words than the option's comes whole as the comment. */
+        /** The first option has serious consequences. An answer that differs from its wording is passed in full as the comment. */
         STRICT,
         /** A QR code may run it. A tap may not. */
         SCANNED
     }
     /**
-     * What somebody said with a command.
+     * The arguments of a command.
      *
-     * @param number the subject of the question; 0: none
-     * @param words the value of the option, or the text. Of a multiple choice the values with commas, rejected ones negative
-     * @param comment what was said besides
+     * @param number the id of the question's subject; 0 if there is none
+     * @param words the option's value or the text; for multiple choice, comma-separated values in which rejected ones are
+     *     negative
+     * @param comment any additional text
      */
     public record Arguments(long number, String words, String comment) {
-        /** The value of the chosen option; 0 if the words are no number. */
+        /** Returns the value of the chosen option; 0 if the text is not a number. */
         public int option() {
             return words.matches("[0-9]{1,9}") ? Integer.parseInt(words) : 0;
         }
     }
-    /** What a command does, in the turn's transaction. It must check who asks: anybody can forge a tap. */
+    /** The action of a command, run in the turn's transaction. It must authorize the sender, because anybody can forge a tap. */
     @FunctionalInterface
     public interface Action {
-        /** Returns the reply; empty: nothing was done, and the message is handled like any other. */
+        /** Runs the command and returns its reply. Returns empty if it did nothing; the message is then handled normally. */
         Mono<Notice> run(Arguments arguments, MessageContext context);
     }
-    /** A command for the answers to a question. */
+    /** Creates a command that handles the answers to a question. */
     public static ChatCommand of(String name, Action action, Flag... flags) {
         return new ChatCommand(name, null, Set.of(flags), action);
     }
-    /** A command for words. The regex must match the whole line; its group {@code words} becomes the argument. */
+    /** Creates a command for typed text. The regex must match the whole line; its group {@code words} becomes the argument. */
     public static ChatCommand typed(String regex, Action action, Flag... flags) {
         return new ChatCommand(
                 "", Pattern.compile("(?:" + regex + ")[。.!！?？~\\s]{0,9}", Pattern.DOTALL), Set.of(flags), action);

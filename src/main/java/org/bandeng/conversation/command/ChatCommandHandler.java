@@ -29,7 +29,7 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Runs the command of a feature that a message answers or names. Each method is empty if the message is for no feature. */
+/** Runs the chat command that a message triggers. Each method returns empty if no feature handles the message. */
 @Component
 public class ChatCommandHandler {
 
@@ -58,12 +58,12 @@ public class ChatCommandHandler {
         this.transcript = transcript;
     }
     /**
-     * What came of a command.
+     * The result of a command.
      *
-     * @param rest words that must still be handled as an ordinary message; empty: none
+     * @param rest the text that must still be handled as an ordinary message; may be empty
      */
     public record Handled(TurnResult result, String rest) {}
-    /** Handles what comes before everything else: a tap, an urgent command, a line of a dictation. */
+    /** Handles the inputs with the highest priority: taps, urgent commands and dictation. */
     public Mono<Handled> first(MessageContext context, String words, String choice) {
         if (choice.contains(":")) {
             return chosen(context, choice, false);
@@ -96,9 +96,9 @@ public class ChatCommandHandler {
                                 true));
     }
     /**
-     * Handles typed words: an answer to a question with options, else a command, else free text that a feature waits for.
+     * Handles typed text. Tries it as a choice of an option, then as a command, then as free text that a feature waits for.
      *
-     * @param otherQuestion when something else than a feature or a dialog last asked the resident
+     * @param otherQuestion when the resident was last asked by anything other than a feature or dialog
      */
     public Mono<Handled> words(MessageContext context, Input.Words input, Instant otherQuestion) {
         boolean danger = !input.reading().alarm().isEmpty();
@@ -132,7 +132,7 @@ public class ChatCommandHandler {
     }
 
     private Mono<Handled> choice(MessageContext context, Input.Words input, List<Asked> open, Instant otherQuestion) {
-        // Words that are about an earlier question do not answer the latest.
+        // A text about an earlier question does not answer the latest one.
         List<Asked> mentioned = open.stream()
                 .filter(asked -> AnswerMatcher.mentions(asked.question(), input.text()))
                 .toList();
@@ -176,7 +176,7 @@ public class ChatCommandHandler {
         return Mono.empty();
     }
 
-    /** Asks again after words that are probably meant for a question. Otherwise an opinion would become a repair ticket. */
+    /** Repeats the question if a text was probably meant to answer it. Otherwise an opinion would become a repair ticket. */
     private Mono<Handled> unclear(MessageContext context, Input.Words input, List<Asked> open, Instant otherQuestion) {
         String words = input.text();
         if (open.isEmpty()
@@ -207,7 +207,7 @@ public class ChatCommandHandler {
                 .next()
                 .flatMap(asked -> askAgain(context, asked.question(), input));
     }
-    /** Whether no dialog, survey or person has asked anything since. */
+    /** Returns whether no dialog, survey or staff member has asked anything since this question. */
     private static boolean isLast(MessageContext context, Asked asked, Instant otherQuestion) {
         Instant dialog = context.before().askedAt();
         boolean afterDialog = dialog == null
@@ -223,7 +223,7 @@ public class ChatCommandHandler {
                 && scripts.startedBy(input.text()).isEmpty()
                 && ReplyIntent.of(input.text()) != ReplyIntent.THANKS;
     }
-    /** A report or a danger beside the answer must not be lost as a comment. */
+    /** Runs the command for an answer. An accompanying report or emergency is passed on, so that it is not lost as a comment. */
     private Mono<Handled> answer(
             MessageContext context, ChatQuestion question, AnswerMatcher.Match match, Input.Words input) {
         if (match.value().equals("1")

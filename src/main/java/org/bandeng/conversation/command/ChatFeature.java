@@ -5,6 +5,6 @@ import java.util.List;
 /** Adds the commands of a feature to the chat. */
 public interface ChatFeature {
 
-    /** If several commands fit a message, the first that replies counts. */
+    /** Returns the feature's commands. If several match a message, the first that replies wins. */
     List<ChatCommand> commands();
 }

@@ -19,13 +19,13 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 import tools.jackson.core.JacksonException;
 
-/** Conversations as they were, turn by turn: for trying out drafts, for stories, and for figures about dialogs. */
+/** The recorded turns of conversations, used for testing drafts, for stories and for dialog statistics. */
 @Repository
 public class DialogHistory {
 
     private static final Logger LOG = LoggerFactory.getLogger(DialogHistory.class);
 
-    /** For how long they are kept: twice what pages look back. */
+    /** The retention period, twice the period that pages show. */
     public static final Duration KEPT = Duration.ofDays(60);
 
     private final Clock clock;
@@ -37,12 +37,12 @@ public class DialogHistory {
     }
 
     /**
-     * A turn as it was.
+     * A recorded turn.
      *
-     * @param first whether nothing was under way before it
-     * @param played what the engine was given
-     * @param deeds what was done outside, by the names of the effects; the outcomes are among the inputs, in the same order
-     * @param dialog the dialog that it was about
+     * @param first whether no dialog was open before it
+     * @param played the engine's input
+     * @param deeds the names of the executed actions; their outcomes are among the inputs, in the same order
+     * @param dialog the dialog's name
      * @param trace what was understood and why, as JSON
      */
     public record Turn(
@@ -54,7 +54,7 @@ public class DialogHistory {
             String trace,
             ConversationState state) {}
 
-    /** What is older tells nobody anything any more, and is forgotten. */
+    /** Deletes turns that are older than the retention period. */
     @Scheduled(fixedDelay = 6 * 60 * 60 * 1_000L, initialDelay = 60_000)
     Mono<Void> forgetOld() {
         return sql.execute(
@@ -65,7 +65,10 @@ public class DialogHistory {
                 });
     }
 
-    /** The turns since some moment, each resident's together and in order; the latest residents first, {@code limit} of them. */
+    /**
+     * Returns the turns since a time for up to {@code limit} residents, most recently active first. Each resident's turns are
+     * together and in order.
+     */
     public Flux<Turn> since(Instant since, int limit) {
         return sql.query(Row.class, """
                         select t.* from dialog_turn t join (
@@ -95,7 +98,7 @@ public class DialogHistory {
             String trace,
             String state) {}
 
-    /** Empty for a turn that was written in a form that is no longer read. */
+    /** Returns empty if the turn was stored in an outdated format. */
     private static Optional<Turn> turn(Row row) {
         try {
             return Optional.of(new Turn(
@@ -112,14 +115,15 @@ public class DialogHistory {
     }
 
     /**
-     * To how many residents something happened at a question.
+     * The number of residents with a given event at a question.
      *
-     * @param step the slot that is asked for
-     * @param what {@code asked}, {@code answered}, {@code corrected}, {@code waiting} (now), or how it ended there: {@code person}, {@code cancelled}, {@code put-by}
+     * @param step the requested slot
+     * @param what {@code asked}, {@code answered}, {@code corrected}, {@code waiting} (now), or how the dialog ended there:
+     *     {@code person}, {@code cancelled}, {@code put-by}
      */
     public record Count(String dialog, String step, String what, long times) {}
 
-    /** What happened at the questions of all dialogs since some moment. */
+    /** Counts the events at the questions of all dialogs since a time. */
     public Flux<Count> counts(Instant since) {
         return sql.query(Count.class, """
                 select dialog, step, what, count(distinct resident_id) as times from (
@@ -133,10 +137,10 @@ public class DialogHistory {
                 where step <> '' group by dialog, step, what""", since, Result.Note.CORRECTED, Result.Note.MISSED);
     }
 
-    /** Words that were not understood; {@code dialog} and {@code step} are empty if they began a conversation. */
+    /** A text that was not understood. {@code dialog} and {@code step} are empty if it began a conversation. */
     public record Miss(String dialog, String step, String words, long times) {}
 
-    /** Returns missed answers, and first words that only a catch-all script took; the 500 most frequent. */
+    /** Returns the 500 most frequent unrecognized answers and opening messages that only a catch-all script accepted. */
     public Flux<Miss> misses(Instant since, List<String> catchAll) {
         return sql.query(Miss.class, """
                 select dialog_before as dialog, step_before as step, m.content as words, count(*) as times from dialog_turn t join message m on m.id = t.message_id
@@ -145,7 +149,10 @@ public class DialogHistory {
                 group by 1, 2, 3 order by times desc, max(t.id) desc limit 500""", since, catchAll, Result.Note.MISSED);
     }
 
-    /** How many conversations ended in each dialog since some moment, and how: {@code done}, {@code person}, {@code cancelled}, {@code put-by}. */
+    /**
+     * Counts the conversations that have ended since a time, by dialog and ending: {@code done}, {@code person}, {@code
+     * cancelled}, {@code put-by}.
+     */
     public Mono<Map<String, Map<String, Long>>> endings(Instant since) {
         return sql.query(Count.class, """
                         select case when ending = 'done' or dialog_before = '' then dialog else dialog_before end as dialog, ending as what, '' as step, count(*) as times

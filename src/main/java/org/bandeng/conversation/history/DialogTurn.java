@@ -16,8 +16,8 @@ import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.annotation.JsonNaming;
 
 /**
- * What the engine was given in a turn and what it made of it: for replay, for pictures of dialogs and for their authors. A row of the table
- * {@code dialog_turn}, where each part is explained.
+ * The engine's input and result for one turn, used for replay, dialog diagrams and script authors. It is a row of {@code
+ * dialog_turn}, whose schema documents each column.
  */
 @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
 public record DialogTurn(
@@ -34,12 +34,12 @@ public record DialogTurn(
         @JsonRawValue String state) {
 
     /**
-     * What the engine ran.
+     * One run of the engine.
      *
-     * @param inputs what it was given, with the outcomes of its effects
-     * @param done the effects, in order
-     * @param steps as {@code dialog:index}
-     * @param after where the conversation stands
+     * @param inputs its inputs, including the outcomes of actions
+     * @param done the executed actions, in order
+     * @param steps the executed steps as {@code dialog:index}
+     * @param after the resulting state
      */
     public record Run(
             List<Input> inputs,

@@ -1,4 +1,4 @@
-/** Records what the engine did in each turn, for replay and for the figures of scripts. */
+/** Records what the engine did in each turn, for replay and script statistics. */
 @NamedInterface("history")
 @NullMarked
 package org.bandeng.conversation.history;

@@ -24,11 +24,11 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Turns by a queue, a lease and a fencing token in Redis.
+ * Implements the conversation lock with a queue, a lease and a fencing token in Redis.
  *
- * <p>All keys of a resident share a hash tag, so that they are on one node of a cluster. A holder that dies loses its
- * lease after {@link #LEASE}; a waiter that dies is passed over after {@link #PATIENCE}. Should a holder be thought dead
- * and wake up again, its fencing token is too low for the database.
+ * <p>A resident's keys share a hash tag, so that they are on one cluster node. A dead holder loses its lease after {@link
+ * #LEASE}, and a dead waiter is skipped after {@link #PATIENCE}. If a holder resumes after being replaced, the database rejects
+ * its fencing token.
  */
 @Component
 class RedisConversationLock implements ConversationLock {
@@ -40,7 +40,7 @@ class RedisConversationLock implements ConversationLock {
     private static final Duration PACE = Duration.ofSeconds(20);
     private static final Duration ASK_AGAIN = Duration.ofMillis(25);
 
-    /** WeChat delivers again within 15 s ("接收普通消息", reported practice); hours cost little. */
+    /** WeChat redelivers within 15 s ("接收普通消息", reported practice). Caching replies for hours costs little. */
     private static final Duration REPLY_LIFE = Duration.ofHours(6);
 
     private static final RedisScript<?> BEGIN = RedisScripts.read("begin-turn");
@@ -86,7 +86,7 @@ class RedisConversationLock implements ConversationLock {
                 .mapNotNull(answer -> turn(answer, openId, messageKey, lease)));
     }
 
-    /** Nearly every first attempt succeeds, so the repetition is only built when it is needed. */
+    /** Nearly every first attempt succeeds, so the retry chain is built lazily. */
     private static Mono<Turn> untilBegun(Mono<Turn> attempt) {
         return attempt.switchIfEmpty(
                 Mono.defer(() -> attempt.delaySubscription(ASK_AGAIN).repeatWhenEmpty(again -> again)));

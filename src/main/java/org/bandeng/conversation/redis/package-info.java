@@ -1,4 +1,4 @@
-/** Turns and conversation state in Redis: two scripted round trips a turn. */
+/** The conversation lock and state in Redis, with two script calls per turn. */
 @NullMarked
 package org.bandeng.conversation.redis;
 

@@ -12,7 +12,7 @@ import org.bandeng.yaml.YamlFile;
 import org.bandeng.yaml.YamlMap;
 
 /**
- * What is to be said first when somebody begins: {@code announcements.yaml}.
+ * The announcements in {@code announcements.yaml}, shown when a dialog starts.
  *
  * @param all in the order of the file
  */
@@ -24,14 +24,18 @@ public record Announcements(List<Announcement> all) {
         all = List.copyOf(all);
     }
 
-    /** @param dialogs with which scripts it is said; empty: with every matter */
+    /**
+     * An announcement for a period.
+     *
+     * @param dialogs the scripts that show it; empty for all report scripts
+     */
     public record Announcement(String text, LocalDateTime from, LocalDateTime until, Set<String> dialogs) {
         public Announcement {
             dialogs = Set.copyOf(dialogs);
         }
     }
 
-    /** What is to be said now to somebody who begins a script. */
+    /** Returns the current announcements for a script. */
     public Stream<String> on(String dialog, boolean matter, LocalDateTime now) {
         return all.stream()
                 .filter(each -> !now.isBefore(each.from()) && now.isBefore(each.until()))
@@ -40,7 +44,7 @@ public record Announcements(List<Announcement> all) {
                 .map(Announcement::text);
     }
 
-    /** Reads the file; what is wrong in it is added to the problems. */
+    /** Parses the file and adds its errors to {@code problems}. */
     public static Announcements read(String name, String text, Set<String> dialogs, List<Problem> problems) {
         YamlFile file = new YamlFile(name);
         List<Announcement> all = new ArrayList<>();
@@ -75,7 +79,7 @@ public record Announcements(List<Announcement> all) {
         return new Announcement(text, from, until, Set.copyOf(with));
     }
 
-    /** 2026-11-24 or 2026-11-24T08:00; a day alone lasts until its end. */
+    /** Parses 2026-11-24 or 2026-11-24T08:00. An end date without a time includes the whole day. */
     private static LocalDateTime time(YamlMap map, String key, boolean end) {
         String text = map.text(key);
         try {

@@ -5,7 +5,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Where the scripts are.
+ * Settings for dialog scripts.
  *
  * @param path the folder of the scripts
  */

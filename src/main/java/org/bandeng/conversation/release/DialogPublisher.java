@@ -39,15 +39,15 @@ import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
 /**
- * Publishes dialogs: what is saved in the folder, and what is written on a page. Each release is checked first; a bad one is
- * refused, and residents go on with the last good one.
+ * Publishes dialogs that were saved in the folder or edited on a page. Each release is checked first. An invalid release is
+ * rejected, and the last valid one stays active.
  */
 @Component
 public class DialogPublisher {
 
     private static final Logger LOG = LoggerFactory.getLogger(DialogPublisher.class);
 
-    /** No conversation is older: its state is gone from Redis before that. */
+    /** How far back script versions are loaded for conversations that are still open. */
     private static final Duration CONVERSATIONS_LAST = Duration.ofDays(14);
 
     private final PublishedDialogs dialogs;
@@ -56,10 +56,10 @@ public class DialogPublisher {
     private final Clock clock;
     private static final Pattern MENU_CLICK = Pattern.compile("click: *+[\"']?([^\\n,}#\"']+)");
 
-    /** Drafts are walked and trained one at a time, so that authors leave a core to the residents. */
+    /** Checks and trains drafts one at a time, so that a CPU core stays free for residents. */
     private static final Scheduler DRAFTS = Schedulers.newBoundedElastic(1, 100, "drafts", 60, true);
 
-    /** One release is made of the other, so one at a time. */
+    /** Each release is based on the previous one, so only one is built at a time. */
     private final Semaphore turn = new Semaphore(1);
 
     private volatile Map<String, FileTime> seen = Map.of();
@@ -76,7 +76,7 @@ public class DialogPublisher {
         this.clock = clock;
     }
 
-    /** Keeps what is published now, and makes known again what conversations from before the start may run in. */
+    /** Stores the published versions and loads the older ones that open conversations may still use. */
     @EventListener(ApplicationReadyEvent.class)
     void begin() {
         DialogFiles.misnamed(dialogs.folder()).forEach(problem -> LOG.warn("{}", problem));
@@ -90,7 +90,7 @@ public class DialogPublisher {
                         .publishOn(Schedulers.boundedElastic())
                         .doOnNext(dialogs::remember)
                         .thenReturn(kept))
-                // What was published before was walked then.
+                // Previously published versions were checked at that time.
                 .filter(kept ->
                         kept > 0 && !ShippedDialogs.areAll(dialogs.release().texts()))
                 .flatMap(kept -> Mono.fromRunnable(this::walkWhatRuns).subscribeOn(Schedulers.boundedElastic()))
@@ -105,7 +105,7 @@ public class DialogPublisher {
         }
     }
 
-    /** At the very first start there is nothing to go back to: what a walk finds wrong is told, and residents meet it all the same. */
+    /** Checks the published scripts and only logs their errors. At the first start there is no release to fall back to. */
     private void walkWhatRuns() {
         List<Problem> problems = Checker.check(dialogs.scripts()).problems();
         problems.forEach(problem -> LOG.error("Residents meet a script with a mistake: {}", problem));
@@ -123,7 +123,7 @@ public class DialogPublisher {
         }
     }
 
-    /** Looks whether anything was saved in the folder. */
+    /** Polls the folder for changed files. */
     @DueJob
     Mono<Void> watch() {
         return alone(Mono.fromCallable(this::stamps)
@@ -137,12 +137,12 @@ public class DialogPublisher {
     }
 
     /**
-     * Learns what staff taught, if that is new; residents are understood by it when this completes. Other instances look every few
-     * seconds whether anything is.
+     * Trains on new staff corrections, which are in effect when this completes. Other instances poll for them every few
+     * seconds.
      */
     @DueJob
     public Mono<Void> learn() {
-        // In its turn, also if nothing seems new: what is being learned at this moment may have been taken back.
+        // Take the lock even if nothing seems new: a correction that is being learned may have been withdrawn.
         return alone(staffCorrections
                         .taught()
                         .publishOn(Schedulers.boundedElastic())
@@ -156,9 +156,9 @@ public class DialogPublisher {
     }
 
     /**
-     * Checks a text for a file without publishing it.
+     * Checks a file's new text without publishing it.
      *
-     * @return the release that it would make
+     * @return the resulting release
      */
     public Mono<DialogRelease> tried(String file, String text) {
         return draft(file, text)
@@ -166,13 +166,13 @@ public class DialogPublisher {
                 .map(next -> next.withLearned(dialogs.taught()));
     }
 
-    /** Reads a text for a file on a worker thread, without walking its script. */
+    /** Parses a file's new text on a worker thread, without checking the script's paths. */
     public Mono<DialogRelease> draft(String file, String text) {
         return Mono.fromCallable(() -> DialogRelease.of(dialogs.name(), with(file, text)))
                 .subscribeOn(DRAFTS);
     }
 
-    /** Throws a {@link ProblemsException} if the present text is not the revision that a change was made from. */
+    /** Throws a {@link ProblemsException} if the current text is not the revision that the edit was based on. */
     public static void requireUnchanged(String file, String base, String present) {
         if (!base.equals(DialogFiles.revision(present))) {
             throw new ProblemsException(
@@ -201,11 +201,11 @@ public class DialogPublisher {
     }
 
     /**
-     * Publishes a text for a file and saves it in the folder.
+     * Publishes a file's new text and saves it in the folder.
      *
-     * @param base the revision that the text was made from
-     * @return completes when residents meet it; fails with {@link ProblemsException} if something is wrong with it, and with
-     *     {@link java.io.UncheckedIOException} if the folder cannot be written to
+     * @param base the revision that the text is based on
+     * @return completes when the text is live; fails with {@link ProblemsException} if it is invalid, or with {@link
+     *     java.io.UncheckedIOException} if the folder is not writable
      */
     public Mono<Void> publish(String file, String base, String text, StaffId staff, String note) {
         return publish(
@@ -218,7 +218,7 @@ public class DialogPublisher {
                 note);
     }
 
-    /** The same, with a text that is made of what is published at that moment: of two changes at once, none is lost. */
+    /** Applies a change to the currently published text and publishes the result, so that concurrent changes are not lost. */
     public Mono<Void> publish(String file, UnaryOperator<String> next, StaffId staff, String note) {
         return alone(Mono.fromCallable(
                                 () -> next.apply(dialogs.release().texts().getOrDefault(file, "")))
@@ -230,11 +230,11 @@ public class DialogPublisher {
                                         .thenReturn(release)))
                         .doOnNext(dialogs::publish)
                         .then())
-                // It goes on when the author leaves the page.
+                // Publishing continues if the author leaves the page.
                 .cache();
     }
 
-    /** Off the event loop, and not while another release is being made. */
+    /** Runs work off the event loop while holding the release lock. */
     private <T> Mono<T> alone(Mono<T> work) {
         return Mono.usingWhen(
                 Mono.fromCallable(() -> {
@@ -252,7 +252,7 @@ public class DialogPublisher {
         return texts;
     }
 
-    /** Something was saved in the folder. */
+    /** Publishes the changes in the folder, or rejects them if they are invalid. */
     private Mono<Void> saved() {
         DialogFiles.misnamed(dialogs.folder()).forEach(problem -> LOG.warn("{}", problem));
         Map<String, String> before = dialogs.release().texts();
@@ -276,7 +276,7 @@ public class DialogPublisher {
         }
     }
 
-    /** What was wrong in the folder is as it was before. */
+    /** Clears the rejection once the folder matches the published release again. */
     private void folderIsWhatRuns() {
         if (dialogs.refused() != null) {
             LOG.info("The folder holds what is published again.");
@@ -284,7 +284,7 @@ public class DialogPublisher {
         }
     }
 
-    /** Reads and walks. */
+    /** Parses and checks the files. */
     private DialogRelease checked(Map<String, String> texts) {
         DialogRelease next = DialogRelease.of(dialogs.name(), texts);
         walk(next, dialogs.release());
@@ -292,12 +292,12 @@ public class DialogPublisher {
     }
 
     /**
-     * Walks what has changed; the rest was walked when it was published.
+     * Checks the changed scripts. The others were checked when they were published.
      *
-     * @throws ProblemsException if anything is wrong with it
+     * @throws ProblemsException if there are errors
      */
     private static void walk(DialogRelease next, DialogRelease before) {
-        // The menu is read at the start, which would fail without the script of one of its entries.
+        // The menu is read at startup, which would fail if an entry had no script.
         MENU_CLICK
                 .matcher(next.texts().getOrDefault("menu.yaml", ""))
                 .results()
@@ -331,7 +331,7 @@ public class DialogPublisher {
         }
     }
 
-    /** How many of the texts are new. */
+    /** Stores the texts as versions and returns how many were new. */
     private Mono<Long> keep(Map<String, String> texts, @Nullable StaffId staff, String note) {
         return Flux.fromIterable(new TreeMap<>(texts).entrySet())
                 .concatMap(each -> versions.keep(

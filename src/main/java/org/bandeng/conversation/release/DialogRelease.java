@@ -32,11 +32,11 @@ import org.bandeng.yaml.ProblemsException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One state of the folder of dialogs, read whole, free of mistakes, and ready to use.
+ * A complete, validated and compiled snapshot of the dialog folder.
  *
- * @param featureFiles what features keep in the folder, see {@link FeatureFile}
- * @param understanding taught by the examples of the scripts
- * @param texts the files as they were read, by name
+ * @param featureFiles the features' configuration, see {@link FeatureFile}
+ * @param understanding the NLU model, trained on the scripts' examples
+ * @param texts the file contents by name
  */
 public record DialogRelease(
         Scripts scripts,
@@ -56,13 +56,13 @@ public record DialogRelease(
     private static final String ANNOUNCEMENTS = "announcements.yaml";
     private static final String FAQ = "faq.yaml";
 
-    /** What the office answers beside what comes with the program. */
+    /** The office's own FAQ, which extends the shipped one. */
     public static final String OFFICE_FAQ = "office-faq.yaml";
 
     /**
      * Reads the folder.
      *
-     * @throws ProblemsException with all mistakes of all files, if there is any
+     * @throws ProblemsException with the errors of all files
      */
     public static DialogRelease read(Path folder) {
         DialogFiles files = DialogFiles.read(folder);
@@ -70,21 +70,21 @@ public record DialogRelease(
     }
 
     /**
-     * Makes a release of files that are at hand already.
+     * Creates a release from files that are already loaded.
      *
-     * @param folder the name of their folder, for messages
-     * @param texts by name
-     * @throws ProblemsException with all mistakes of all files, if there is any
+     * @param folder the folder's name, for error messages
+     * @param texts the file contents by name
+     * @throws ProblemsException with the errors of all files
      */
     public static DialogRelease of(String folder, Map<String, String> texts) {
         return of(folder, DialogFiles.of(folder, texts));
     }
 
     /**
-     * The danger that the scripts have advice for. Those of an office may be older than a danger that is told apart by now: there, everybody
-     * gets the numbers to call.
+     * Returns the kind of emergency if the scripts have advice for it, or else {@code help}, which gives the emergency numbers.
+     * An office's scripts may predate a new kind.
      *
-     * @param alarm the kind of danger; empty: there is none
+     * @param alarm the kind of emergency; empty if there is none
      */
     public String advisedFor(String alarm) {
         String name = "\"" + alarm + "\"";
@@ -157,7 +157,7 @@ public record DialogRelease(
                 (name, text) -> file.read(name, text, matters, problems));
     }
 
-    /** What a {@link FeatureFile} of that type had in this state of the folder. */
+    /** Returns this release's content of the {@link FeatureFile} with the given type. */
     public <T> T config(Class<T> type) {
         return type.cast(Objects.requireNonNull(featureFiles.get(type), type.getName()));
     }
@@ -181,7 +181,7 @@ public record DialogRelease(
                 .collect(Collectors.toSet());
     }
 
-    /** Of a script that answers questions, these are examples, too. */
+    /** Returns a script's examples. They include the FAQ questions if the script answers questions. */
     private static List<String> examples(Script script, Faq faq) {
         return script.answersQuestions()
                 ? Stream.concat(script.head().examples().stream(), faq.all().stream())
@@ -190,7 +190,7 @@ public record DialogRelease(
                 : script.head().examples();
     }
 
-    /** The answer to a question, its blanks filled; empty if there is none, or it is not clear which. */
+    /** Finds the FAQ answer to a question and fills its placeholders. Returns empty if there is no clear match. */
     public Optional<Faq.Entry> answer(String question, Variables variables) {
         return understanding
                 .answer(question)
@@ -199,7 +199,7 @@ public record DialogRelease(
                 .map(entry -> entry.filled(name -> variables.values().getOrDefault(name, "")));
     }
 
-    /** Whether words surely ask for something to be done. */
+    /** Returns whether a text clearly asks for something to be done. */
     public boolean soundsLikeMatter(String words) {
         return understanding.categories(words).stream()
                 .limit(1)
@@ -208,14 +208,14 @@ public record DialogRelease(
                 .anyMatch(Script::isMatter);
     }
 
-    /** Whether nobody here is sure what words are about. */
+    /** Returns whether a text matches no category, script keyword or FAQ entry with confidence. */
     public boolean isUnsureOf(String words) {
         return understanding.categories(words).stream().limit(1).noneMatch(Analysis.Guess::isSure)
                 && scripts.startedBy(words).isEmpty()
                 && understanding.answer(words).isEmpty();
     }
 
-    /** What each matter is for, by its name. */
+    /** Returns the description of each report category, by name. */
     public Map<String, String> matters() {
         return scripts.all().stream()
                 .filter(Script::isMatter)
@@ -233,7 +233,7 @@ public record DialogRelease(
         return scripts.all().stream().filter(Script::answersQuestions).findFirst();
     }
 
-    /** The same, with what staff taught. */
+    /** Returns a copy that also uses the staff's corrections. */
     public DialogRelease withLearned(LearnedExamples taught) {
         return new DialogRelease(
                 scripts,
@@ -246,14 +246,14 @@ public record DialogRelease(
                 texts);
     }
 
-    /** The matters that words could be about, most probable first. */
+    /** Returns the possible categories of a text, most probable first. */
     public List<String> categoriesOf(String words) {
         return understanding.categories(words).stream()
                 .map(Analysis.Guess::category)
                 .toList();
     }
 
-    /** Whether a word is in several of the examples: 楼下 cannot be the name of a place. */
+    /** Returns whether a word occurs in several examples. Such a word, like 楼下, cannot be a place name. */
     public boolean isOrdinary(String word) {
         return scripts.all().stream()
                         .flatMap(script -> script.head().examples().stream())
@@ -263,17 +263,17 @@ public record DialogRelease(
                 == ORDINARY;
     }
 
-    /** The place that words name. */
+    /** Finds the place named in a text. */
     public PlaceReading placeIn(String words, PlaceDirectory directory) {
         return understanding.place(words, directory);
     }
 
-    /** The same, with older revisions of scripts for conversations that began with them. */
+    /** Returns a copy with the given scripts, which include older revisions for open conversations. */
     public DialogRelease with(Scripts more) {
         return new DialogRelease(more, notices, calendar, announcements, faq, featureFiles, understanding, texts);
     }
 
-    /** What scripts may know at a moment. */
+    /** Returns the variables available to scripts at the given time. */
     public Variables facts(String community, @Nullable Candidate home, LocalDateTime now) {
         Map<String, String> values = new HashMap<>();
         values.put("community.name", community);

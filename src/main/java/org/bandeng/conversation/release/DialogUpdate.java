@@ -18,13 +18,13 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /**
- * Updates the scripts with the program. A file that nobody here has changed gets the text that comes with this version, one that is new is
- * added, and one that is no more is taken away. What the office wrote stays. What is replaced is kept in {@value #EARLIER}.
+ * Updates the dialog folder after an application upgrade. Replaces unmodified files, adds new ones and removes obsolete ones.
+ * The office's edits are preserved. Replaced files are backed up in {@value #EARLIER}.
  */
 @Component
 public class DialogUpdate {
 
-    /** In the folder of the dialogs; whoever goes back to an earlier program finds its scripts there. */
+    /** The backup folder inside the dialog folder. It holds the scripts needed for a downgrade. */
     private static final String EARLIER = "earlier";
 
     private static final Logger LOG = LoggerFactory.getLogger(DialogUpdate.class);
@@ -35,14 +35,14 @@ public class DialogUpdate {
         this.sql = sql;
     }
 
-    /** The text of a file; both tell whether it ever came with the program. */
+    /** Identifies a shipped text by file name and revision. */
     private record Shipped(String file, String revision) {
         static Shipped of(String file, String text) {
             return new Shipped(file, DialogFiles.revision(text));
         }
     }
 
-    /** Updates the folder and waits for it; does nothing if this version or a later one has been here before. */
+    /** Updates the folder and blocks until done. Does nothing if this version or a later one has already run. */
     public void run(Path folder) {
         Map<String, String> texts = ShippedDialogs.texts();
         Set<Shipped> before = before();
@@ -109,7 +109,7 @@ public class DialogUpdate {
                 .block());
     }
 
-    /** Whoever published an old text again on a page has a reason. */
+    /** Returns the files last published by staff. They may have restored an old text on purpose. */
     private Set<String> publishedByStaff() {
         return Set.copyOf(
                 sql.query(String.class, """

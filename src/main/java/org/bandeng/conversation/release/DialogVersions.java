@@ -13,7 +13,7 @@ import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Every text of every dialog file that residents ever met, with who published it and when. */
+/** Stores every published version of each dialog file, with its publisher and time. */
 @Repository
 @DependsOnDatabaseInitialization
 public class DialogVersions {
@@ -27,14 +27,14 @@ public class DialogVersions {
     }
 
     /**
-     * A text that was published.
+     * A published version.
      *
-     * @param staff who published it on a page; empty: it was saved in the folder
+     * @param staff who published it on a page; empty if it was saved in the folder
      */
     public record Version(
             long id, String file, String revision, String content, Instant at, String staff, String note) {}
 
-    /** Keeps a text, unless it is the one that was published last; returns 1 if it was kept. */
+    /** Stores a version unless it equals the latest one. Returns 1 if it was stored. */
     public Mono<Long> keep(String file, String revision, String content, @Nullable StaffId staff, String note) {
         return sql.update(
                 """
@@ -59,7 +59,7 @@ public class DialogVersions {
                         where v.file = $1 order by v.id desc limit $2""", file, limit);
     }
 
-    /** Versions that conversations may still run in, the latest first. */
+    /** Returns the versions that open conversations may still use, latest first. */
     Flux<Version> since(Instant since) {
         return sql.query(Version.class, """
                         select v.*, v.published_at as at, '' as staff from dialog_version v where v.published_at >= $1
@@ -67,7 +67,7 @@ public class DialogVersions {
                         order by v.id desc""", since);
     }
 
-    /** The text of each file that was published last. */
+    /** Returns the latest published text of each file. */
     Mono<Map<String, String>> latest(Collection<String> files) {
         return sql.query(Version.class, """
                         select v.*, v.published_at as at, '' as staff from dialog_version v where v.id in (select max(id) from dialog_version group by file)""")

@@ -5,10 +5,10 @@ import java.util.Set;
 import org.bandeng.yaml.Problem;
 
 /**
- * A file in the folder of dialogs that belongs to one feature, such as {@code forums.yaml}. It is read, checked and published together
- * with the scripts. Implementations are named in {@code META-INF/services}, since scripts are also checked without a server.
+ * A feature's file in the dialog folder, such as {@code forums.yaml}. It is read, checked and published with the scripts.
+ * Implementations are listed in {@code META-INF/services}, because scripts are also checked without a server.
  *
- * @param <T> what it says; see {@link DialogRelease#config(Class)}
+ * @param <T> the parsed content; see {@link DialogRelease#config(Class)}
  */
 public interface FeatureFile<T> {
 
@@ -16,7 +16,7 @@ public interface FeatureFile<T> {
 
     Class<T> type();
 
-    /** What a folder without the file has. */
+    /** Returns the value to use when the file is missing. */
     T defaultValue();
 
     /** Reads the text and adds its mistakes to {@code problems}. The categories are the names of the scripts that register something. */

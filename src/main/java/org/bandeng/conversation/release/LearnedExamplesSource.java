@@ -3,9 +3,9 @@ package org.bandeng.conversation.release;
 import org.bandeng.nlu.LearnedExamples;
 import reactor.core.publisher.Mono;
 
-/** The port for what staff have taught the bot by their corrections. */
+/** The port that supplies training examples from staff corrections. */
 public interface LearnedExamplesSource {
 
-    /** Returns all that was taught and not taken back. */
+    /** Returns all corrections that have not been withdrawn. */
     Mono<LearnedExamples> taught();
 }

@@ -23,7 +23,7 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 
-/** The dialogs that residents meet now; a new release takes the place of the old one as a whole. */
+/** Holds the published dialog release. A new release replaces the old one atomically. */
 @Component
 public class PublishedDialogs implements NoticeSource, SmartInitializingSingleton {
 
@@ -47,7 +47,7 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
             @Value("${bandeng.data-dir}") Path dataDir) {
         trained = dataDir.resolve("understanding").resolve("models.bin");
         folder = properties.path().toAbsolutePath().normalize();
-        // Beside the start of everything else, which takes as long.
+        // Runs in parallel with the rest of the startup, which takes about as long.
         updated = CompletableFuture.runAsync(() -> update.run(folder));
         read = updated.thenRunAsync(() -> {
             taught = staffCorrections.taught().blockOptional().orElse(LearnedExamples.NOTHING);
@@ -58,9 +58,9 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
     }
 
     /**
-     * A release that residents do not meet, because something is wrong with it.
+     * A release that was rejected because of errors.
      *
-     * @param at when it was refused
+     * @param at when it was rejected
      */
     public record Refused(List<Problem> problems, Instant at) {
         public Refused {
@@ -69,8 +69,8 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
     }
 
     /**
-     * What was published last, if there is any: a slip in a file that was saved while the program was stopped must not keep it from
-     * starting. {@link DialogPublisher} publishes what is new in the folder as soon as the program runs.
+     * Loads the last published release, if there is one, so that a file broken during downtime cannot prevent startup. {@link
+     * DialogPublisher} publishes the folder's changes after startup.
      */
     private DialogRelease begin(DialogVersions versions, Clock clock) {
         Map<String, String> published =
@@ -90,12 +90,12 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
         try {
             return DialogRelease.of(name(), published);
         } catch (ProblemsException outdated) {
-            // An update of the program reads scripts in another way.
+            // An application upgrade has changed the script format.
             return DialogRelease.read(folder);
         }
     }
 
-    /** Returns the folder once its files were updated with the program. */
+    /** Waits until the shipped scripts are updated, then returns the folder. */
     public Path updatedFolder() {
         updated.join();
         return folder;
@@ -105,27 +105,27 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
         return folder;
     }
 
-    /** The folder's name, as problems are told with it. */
+    /** Returns the folder's name for error messages. */
     String name() {
         return String.valueOf(folder.getFileName());
     }
 
-    /** The release of this moment; take it once a turn, so that a turn has only one. */
+    /** Returns the current release. Call it once per turn, so that a turn uses only one release. */
     public DialogRelease release() {
         DialogRelease now = present;
         return now == null ? first() : now;
     }
 
-    /** Mistakes in the scripts end the start before anybody can connect. */
+    /** Aborts startup on script errors, before connections are accepted. */
     @Override
     public void afterSingletonsInstantiated() {
         LOG.info("Residents meet {} scripts", release().scripts().all().size());
     }
 
     /**
-     * Waits until the dialogs were read at the start.
+     * Waits until the initial release is loaded.
      *
-     * @throws ProblemsException if there are none that residents could meet
+     * @throws ProblemsException if there is no valid release
      */
     private DialogRelease first() {
         try {
@@ -140,7 +140,10 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
         return release().scripts();
     }
 
-    /** The scripts in the folder, which may be newer than those that residents meet; these, if the folder has mistakes. */
+    /**
+     * Returns the scripts in the folder, which may be newer than the published ones. Falls back to the published scripts if the
+     * folder has errors.
+     */
     public Scripts scriptsOfFolder() {
         try {
             Map<String, String> texts = DialogFiles.texts(folder);
@@ -157,12 +160,12 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
         return release().notices();
     }
 
-    /** What is in the folder and was refused; null: residents meet what is in the folder. */
+    /** Returns the rejection of the folder's content; null if that content is published. */
     public @Nullable Refused refused() {
         return refused;
     }
 
-    /** Residents who begin now meet the new release; who is in the middle goes on with the texts that they began with. */
+    /** Activates a release for new dialogs. Open dialogs continue with the revision that they started with. */
     void publish(DialogRelease next) {
         DialogRelease knowing = next.withLearned(taught);
         knowing.understanding().prepare(trained);
@@ -172,13 +175,13 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
         }
     }
 
-    /** What staff taught; it is learned now, and from then on residents are understood by it. */
+    /** Trains on the staff's corrections and activates the new model. */
     void teach(LearnedExamples lessons) {
         DialogRelease next = release().withLearned(lessons);
         next.understanding().prepare(trained);
         synchronized (this) {
             taught = lessons;
-            // What came while it was learned is kept.
+            // Keep the scripts that were added during training.
             present = next.with(scripts());
         }
     }
@@ -187,7 +190,7 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
         return taught;
     }
 
-    /** Conversations may have begun with these, too. */
+    /** Registers older script revisions that open conversations may use. */
     synchronized void remember(List<Script> older) {
         present = release().with(scripts().withOlder(older));
     }

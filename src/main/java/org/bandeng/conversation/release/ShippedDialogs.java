@@ -17,9 +17,9 @@ public final class ShippedDialogs {
     private ShippedDialogs() {}
 
     /**
-     * Whether all scripts among the files are the shipped ones.
+     * Returns whether all scripts among the files equal the shipped ones.
      *
-     * @param texts by name; files that are no scripts may differ
+     * @param texts the file contents by name; files other than scripts may differ
      */
     static boolean areAll(Map<String, String> texts) {
         return texts.entrySet().stream()
@@ -27,7 +27,7 @@ public final class ShippedDialogs {
                 .allMatch(file -> file.getValue().equals(text(file.getKey())));
     }
 
-    /** All files by name, but for the stories. */
+    /** Returns all shipped files except stories, by name. */
     static Map<String, String> texts() {
         try {
             Map<String, String> texts = new TreeMap<>();

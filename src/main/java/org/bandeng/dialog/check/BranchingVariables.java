@@ -16,8 +16,8 @@ import org.bandeng.dialog.ValueType;
 import org.bandeng.dialog.Variable;
 
 /**
- * The names whose values decide how scripts go on, with the values that make a difference: those that expressions compare
- * them with, and their neighbours. Whatever else a name may hold leads the same way.
+ * The variables that influence branching, with the values worth testing: the literals in their expressions and the adjacent
+ * numbers. All other values behave alike.
  */
 final class BranchingVariables {
 
@@ -26,7 +26,7 @@ final class BranchingVariables {
 
     private final Map<String, Set<String>> literals = new HashMap<>();
 
-    /** What decides in a script and in those that it calls. */
+    /** Collects the variables of a script and of the scripts that it calls. */
     BranchingVariables(Script script, Scripts scripts) {
         this(within(script, scripts, new LinkedHashSet<>()));
     }
@@ -41,7 +41,7 @@ final class BranchingVariables {
         return found;
     }
 
-    /** What decides in any of the scripts. */
+    /** Collects the variables of all given scripts. */
     BranchingVariables(Collection<Script> scripts) {
         scripts.forEach(script -> script.steps().forEach(step -> {
             if (step instanceof Step.Branch branch) {
@@ -69,20 +69,20 @@ final class BranchingVariables {
                 .addAll(said));
     }
 
-    /** Whether any expression reads it. */
+    /** Whether any expression reads the variable. */
     boolean decides(String name) {
         return literals.containsKey(name);
     }
 
-    /** What it is compared with; numbers also stand among these as text. */
+    /** Returns the literals that the variable is compared with, including numbers as text. */
     Set<String> literals(String name) {
         return literals.getOrDefault(name, Set.of());
     }
 
     /**
-     * Values of a name of the house that together lead every way it can lead.
+     * Returns values of a built-in variable that together cover all its branches.
      *
-     * @param other any other text
+     * @param other a text that stands for any other value
      */
     Set<String> values(Variable variable, String other) {
         if (!decides(variable.name())) {

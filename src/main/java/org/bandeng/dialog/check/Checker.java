@@ -15,8 +15,8 @@ import org.bandeng.dialog.Step;
 import org.bandeng.yaml.Problem;
 
 /**
- * Checks scripts that have been read without a mistake: whether every step can be reached, every conversation can end, every
- * answer is there when it is read, every reply fits into a message, and nobody meets silence.
+ * Verifies compiled scripts: every step is reachable, every conversation can end, every slot is filled before it is read, every
+ * reply fits into a message, and every input gets a reply.
  */
 public final class Checker {
 
@@ -36,15 +36,15 @@ public final class Checker {
         this.walked = walked;
     }
 
-    /** Checks all scripts of a house. */
+    /** Checks all scripts. */
     public static Report check(Scripts scripts) {
         return check(scripts, script -> true);
     }
 
     /**
-     * Checks what has changed: the rest was walked before.
+     * Checks the changed scripts; the others were explored before.
      *
-     * @param changed the names of the scripts with a new text; whoever leads to them is walked, too
+     * @param changed the names of the changed scripts; scripts that lead to them are explored too
      */
     public static Report checkChanged(Scripts scripts, Set<String> changed) {
         Set<String> affected = new HashSet<>(changed);
@@ -55,7 +55,7 @@ public final class Checker {
             return check(scripts);
         }
         while (scripts.all().stream().anyMatch(script -> leadsTo(script, affected) && affected.add(script.name()))) {
-            // Whoever leads to one that leads to a changed one is affected, too.
+            // Repeat until all scripts that lead indirectly to a changed one are added.
         }
         return check(scripts, script -> affected.contains(script.name()));
     }
@@ -66,12 +66,12 @@ public final class Checker {
                         || (step instanceof Step.GoTo goTo && affected.contains(goTo.dialog())));
     }
 
-    /** Checks all, and walks only some. */
+    /** Checks all scripts statically, but explores only the selected ones. */
     static Report check(Scripts scripts, Predicate<Script> walked) {
         Checker checker = new Checker(scripts, walked);
         new ScriptGraph(scripts, checker.problems::add).check();
         scripts.all().forEach(script -> new Flow(script, scripts).check(checker.problems::add, checker.notes::add));
-        // In a circle the walk would not end.
+        // Exploration would not end if the scripts form a cycle.
         if (checker.problems.isEmpty()) {
             checker.explore();
         }
@@ -139,7 +139,7 @@ public final class Checker {
 
     private void sides(
             Script script, int at, Step.Branch branch, Set<String> moves, boolean[] told, List<Problem> problemsFound) {
-        // The walk tries texts by what they are compared with; what a function makes of them it cannot know.
+        // The explorer only tries the literals of a condition, so it cannot predict the result of a function.
         List<Problem> found = FUNCTION.matcher(branch.condition().source()).find() ? notes : problemsFound;
         if (!moves.contains(move(script, at, at + 1))) {
             found.add(problem(

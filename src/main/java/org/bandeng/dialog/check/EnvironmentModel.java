@@ -14,16 +14,19 @@ import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Variable;
 import org.bandeng.dialog.Variables;
 
-/** What can come from outside a script: every value that leads somewhere else, everything else at its longest. */
+/**
+ * Simulates the values that come from outside a script. Branching variables take every relevant value; the others take their
+ * longest.
+ */
 final class EnvironmentModel {
 
-    /** More combinations of what is known from outside are not tried; the report says so. */
+    /** The limit on combinations of values. The report says when it is exceeded. */
     private static final int MAX_COMBINATIONS = 300;
 
-    /** As many tickets as a list of the longest length holds. */
+    /** The number of tickets in a list of maximum length. */
     private static final int OFFERED = 6;
 
-    /** What comes of the first words, and not from outside. */
+    /** Variables derived from the resident's messages rather than from outside. */
     private static final List<String> OF_THE_WORDS = List.of("request", "note", "located");
 
     private final BranchingVariables branching;
@@ -33,17 +36,17 @@ final class EnvironmentModel {
         this.branching = branching;
     }
 
-    /** A text of some length that means nothing to any script. */
+    /** Returns filler text of the given length that no script recognises. */
     static String words(int length) {
         return "㐂".repeat(length);
     }
 
-    /** Whether every combination was given out. */
+    /** Whether no combination was dropped. */
     boolean isComplete() {
         return complete;
     }
 
-    /** What every script may know, in each way that makes a difference. */
+    /** Returns every relevant combination of the variables that are always available. */
     List<Variables> facts() {
         List<Variable> always = Variable.all().values().stream()
                 .filter(variable -> variable.from().equals("always"))
@@ -58,7 +61,7 @@ final class EnvironmentModel {
                 .toList();
     }
 
-    /** What a script may know when it begins, in each way that makes a difference. */
+    /** Returns every relevant combination of the variables that a script receives at its start. */
     List<Map<String, String>> known(Script script) {
         Set<String> events = script.head().events();
         List<Map<String, Set<String>>> choices = new ArrayList<>();
@@ -99,7 +102,7 @@ final class EnvironmentModel {
         return ticket || reply || danger || home || variable.from().equals("on: " + event);
     }
 
-    /** What may come of an effect. */
+    /** Returns the possible outcomes of an action. */
     List<Input.Outcome> outcomes(DialogAction action) {
         if (action instanceof DialogAction.FindTickets) {
             return found();
@@ -122,7 +125,7 @@ final class EnvironmentModel {
                 .toList();
     }
 
-    /** What was done lacks nothing, and only a ticket that is known is done or lacks something. */
+    /** Whether at most one of these holds: the command succeeded, it lacks something, the ticket is unknown. */
     private static boolean isPossible(Map<String, String> outcome) {
         boolean done = "true".equals(outcome.get("done"));
         boolean lacks = !outcome.getOrDefault("lacks", "").isEmpty();
@@ -145,7 +148,7 @@ final class EnvironmentModel {
         return outcomes;
     }
 
-    /** Tickets to choose from, with lines as long as they get. */
+    /** Returns ticket candidates with names of maximum length. */
     List<Candidate> offered() {
         return IntStream.rangeClosed(1, OFFERED)
                 .mapToObj(number -> new Candidate("10" + number, words(Variable.LONGEST_LIST / OFFERED - 3) + number))
@@ -166,7 +169,7 @@ final class EnvironmentModel {
                 || action instanceof DialogAction.Join) {
             return ticket;
         }
-        // What is noted in a ticket leaves it as it is known to be.
+        // These actions leave the ticket variables unchanged.
         if (action instanceof DialogAction.AddToTicket
                 || action instanceof DialogAction.Urge
                 || action instanceof DialogAction.Reopen) {

@@ -25,25 +25,25 @@ import org.bandeng.yaml.Problem;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Walks one script through every state that its conversations can be in, with the engine itself: at each question it tries what
- * residents could do, at each effect what could come of it. Answers that no condition reads are all taken for the same.
+ * Explores every state of one script with the real engine. It tries sample inputs at each question and all outcomes at each
+ * action. Answers that no condition reads count as equal.
  */
 final class Explorer {
 
-    /** WeChat's limit for one message, in bytes of UTF-8 (practice; the documents give none). */
+    /** WeChat's limit for one message, in UTF-8 bytes. It is known from practice; the documentation gives none. */
     static final int MAX_BYTES = 2048;
 
-    /** An announcement may be said first to who begins a matter: two hundred signs, and a line's end. */
+    /** Bytes reserved for an announcement before the first reply to a report: 200 characters and a line break. */
     private static final int ANNOUNCEMENT = 601;
 
     private static final int MAX_STATES = 4_000;
     private static final int MAX_TURNS = 800_000;
     private static final int MAX_EFFECTS = 30;
 
-    /** No way back from an interruption takes more answers than that. */
+    /** The most answers that returning from an interruption may take. */
     private static final int PATIENCE = 60;
 
-    /** What gets through almost any question. */
+    /** Answers of which almost any question accepts one. */
     private static final List<String> EASY = List.of("没有", "1", "是", "13812345678", "不是", SampleInputs.NONSENSE);
 
     private final Scripts scripts;
@@ -63,7 +63,7 @@ final class Explorer {
     private int longest;
     private boolean whole = true;
 
-    /** @param scripts in their longest wordings */
+    /** @param scripts the scripts with their longest prompt variants */
     Explorer(Scripts scripts, Script script, Consumer<Problem> problems) {
         this.scripts = scripts;
         this.script = script;
@@ -74,10 +74,10 @@ final class Explorer {
         this.problems = problems;
     }
 
-    /** A state of a conversation in one of the worlds that were tried. */
+    /** A conversation state under one combination of variables. */
     private record Place(ConversationState state, Variables facts) {}
 
-    /** A state with the way to it. */
+    /** A state and the path that reached it. */
     private static final class Node {
         private final Place place;
         private final @Nullable Node from;
@@ -92,7 +92,7 @@ final class Explorer {
         }
     }
 
-    /** One turn while its effects are being carried out. */
+    /** One turn while its actions are being executed. */
     private record Run(
             @Nullable Node from, Input first, Variables facts, List<String> said, List<String> ran, int effects) {
         Run and(Result result) {
@@ -104,7 +104,7 @@ final class Explorer {
         }
     }
 
-    /** Walks it all. */
+    /** Explores the script. */
     Report.Explored explore() {
         for (Variables variables : environment.facts()) {
             for (Map<String, String> known : environment.known(script)) {
@@ -148,7 +148,10 @@ final class Explorer {
         return moves;
     }
 
-    /** By itself and, if it may, in the middle of a matter and of something that registers nothing. */
+    /**
+     * Starts the script alone. If it may interrupt, also starts it inside a dialog that opens a ticket and inside one that does
+     * not.
+     */
     private void begin(Input.Event event, Variables variables) {
         run(ConversationState.EMPTY, event, new Run(null, event, variables, List.of(), List.of(), 0));
         if (script.head().interrupts()) {
@@ -157,7 +160,7 @@ final class Explorer {
         }
     }
 
-    /** In the middle of the first other script of that sort that asks something short. */
+    /** Starts the script inside the first other matching script that waits at a question without a numbered list. */
     private void within(Predicate<Script> sort, Input.Event event, Variables variables) {
         scripts.all().stream()
                 .filter(other -> sort.test(other) && !other.name().equals(script.name()))
@@ -229,7 +232,7 @@ final class Explorer {
         }
     }
 
-    /** What a turn said must fit into one message, and must not be nothing. */
+    /** Checks that a turn has a reply and that the reply fits into one message. */
     private void judge(Run run) {
         int bytes = String.join("\n", run.said()).getBytes(StandardCharsets.UTF_8).length;
         longest = Math.max(longest, bytes);
@@ -291,7 +294,7 @@ final class Explorer {
                 .toList();
     }
 
-    /** From every question each interruption must be understood, and lead back or out. */
+    /** Checks that at every question each interruption gets a reply, then returns to the script or ends the conversation. */
     private void interruptions() {
         List<Input.Words> interruptions = new ArrayList<>();
         for (String event : List.of("person", "cancel", "help", "progress")) {
@@ -327,7 +330,7 @@ final class Explorer {
         problem(at, "after “%s” the conversation does not come back to this question".formatted(words.text()), run);
     }
 
-    /** One turn with the first of what may come of each effect. */
+    /** Runs one turn, using the first possible outcome of each action. */
     private ConversationState through(ConversationState from, Input input, Variables variables, List<String> said) {
         ConversationState state = from;
         Input next = input;
@@ -343,7 +346,7 @@ final class Explorer {
         return state;
     }
 
-    /** A state from which no way leads out would hold a resident for ever. */
+    /** Reports a state from which the dialog can never end. */
     private void deadEnds() {
         if (!whole) {
             return;
@@ -378,7 +381,7 @@ final class Explorer {
         }
     }
 
-    /** What residents said on the way, first to last. */
+    /** Describes the inputs that led to this turn, in order. */
     private static String way(Run run) {
         Deque<String> way = new ArrayDeque<>();
         way.add(SampleInputs.told(run.first()));

@@ -18,8 +18,8 @@ import org.bandeng.dialog.Variable;
 import org.bandeng.yaml.Problem;
 
 /**
- * Which answers are there when a step reads them. Steps only ever jump forward, so one pass over them knows, for each, what
- * may and what must have been answered on the way to it.
+ * Checks that slots are filled before steps read them. Steps only jump forward, so one pass finds the slots that may be filled
+ * and those that must be filled at each step.
  */
 final class Flow {
 
@@ -33,7 +33,7 @@ final class Flow {
         this.scripts = scripts;
     }
 
-    /** Tells of answers that are read where they cannot be there, and of those that may be missing in a sentence. */
+    /** Reports a problem for a slot that cannot be filled when it is read, and a note for one that may be empty in a reply. */
     void check(Consumer<Problem> problems, Consumer<Problem> notes) {
         arrive(0, Set.of(), Set.of());
         for (int i = 0; i < script.steps().size(); i++) {
@@ -68,7 +68,10 @@ final class Flow {
         }
     }
 
-    /** A ticket takes the place and the pictures by itself. The answers of a part are for its callers. */
+    /**
+     * Reports unused answers. Tickets use the place and pictures automatically. The answers of a sub-dialog are for its
+     * callers.
+     */
     private void checkUsed(int at, Consumer<Problem> notes) {
         if (script.steps().get(at) instanceof Step.Ask ask
                 && !script.isPart()
@@ -101,7 +104,7 @@ final class Flow {
         }
     }
 
-    /** A script that others call speaks of what they have done; so they must have done it. */
+    /** Checks that a ticket exists before a call to a sub-dialog that reads ticket variables. */
     private void checkCall(int at, Consumer<Problem> problems) {
         if (!(script.steps().get(at) instanceof Step.Call call) || script.isPart()) {
             return;
@@ -122,7 +125,7 @@ final class Flow {
         });
     }
 
-    /** What a step gives, as {@link Variable#from} says it. */
+    /** Returns the {@link Variable#from} value "ticket" if the step provides a ticket, otherwise an empty string. */
     private static String deed(Step step) {
         boolean one = step instanceof Step.OpenTicket
                 || step instanceof Step.Perform perform && perform.action() == Step.Action.JOIN

@@ -10,7 +10,7 @@ import org.bandeng.dialog.Step;
 import org.bandeng.dialog.Template;
 import org.bandeng.dialog.Variable;
 
-/** The same script in the longest of its wordings, so that one walk through it shows the longest answers. */
+/** Reduces each prompt of a script to its longest variant, so that one exploration finds the longest replies. */
 final class Longest {
 
     private Longest() {}

@@ -4,11 +4,11 @@ import java.util.List;
 import org.bandeng.yaml.Problem;
 
 /**
- * What the checker found.
+ * The result of checking scripts.
  *
- * @param problems what must be mended before residents meet the scripts
- * @param notes what is worth a look but stops nobody
- * @param explored what was gone through, script by script
+ * @param problems errors that must be fixed before publishing
+ * @param notes warnings that do not block publishing
+ * @param explored the exploration statistics of each script
  */
 public record Report(List<Problem> problems, List<Problem> notes, List<Explored> explored) {
     public Report {
@@ -20,14 +20,14 @@ public record Report(List<Problem> problems, List<Problem> notes, List<Explored>
     /**
      * How far one script was explored.
      *
-     * @param states places in conversations that differ in what can come next
-     * @param turns what residents could say or do there, tried one by one
-     * @param longest bytes of the longest answer of a turn
-     * @param whole whether every state was gone through; else the rest is not known
+     * @param states the number of distinct conversation states
+     * @param turns the number of turns simulated
+     * @param longest the longest reply of a turn, in bytes
+     * @param whole whether every state was explored
      */
     public record Explored(String dialog, int states, int turns, int longest, boolean whole) {}
 
-    /** Whether residents may meet the scripts. */
+    /** Whether the scripts may be published. */
     public boolean isFine() {
         return problems.isEmpty();
     }

@@ -18,10 +18,10 @@ import org.bandeng.dialog.TimeMatch;
 import org.bandeng.dialog.slot.ChoiceSlot;
 import org.bandeng.dialog.slot.NumberSlot;
 
-/** What a resident could do at a waiting step: one of each kind that can lead somewhere else. */
+/** Generates the inputs to try at a waiting step: one of each kind that can lead to a different state. */
 final class SampleInputs {
 
-    /** Words that no question takes for anything but words. */
+    /** Text that has no special meaning to any question. */
     static final String NONSENSE = "嗯哼";
 
     private static final Candidate DOOR = new Candidate("7", EnvironmentModel.words(40));
@@ -40,7 +40,7 @@ final class SampleInputs {
         this.branching = branching;
     }
 
-    /** How residents may begin. */
+    /** Returns sample opening messages. */
     List<Input.Words> openings(Script script) {
         List<Input.Words> openings = new ArrayList<>();
         openings.add(Input.Words.of(EnvironmentModel.words(60)));
@@ -65,7 +65,7 @@ final class SampleInputs {
         return openings;
     }
 
-    /** Everything that can be said at once, so that one turn goes as far as any can. */
+    /** Builds a message that fills all choices and the place at once, to produce the longest turn. */
     private static Input.Words all(Script script) {
         String words = script.questions()
                 .map(Question::kind)
@@ -77,7 +77,7 @@ final class SampleInputs {
         return new Input.Words(words + EnvironmentModel.words(60), MessageAnalysis.of(ONE));
     }
 
-    /** What can come while a step waits. */
+    /** Returns the sample inputs for a waiting step. */
     List<Input> at(Step step, DialogFrame state) {
         List<Input> inputs = new ArrayList<>();
         if (step instanceof Step.Ask ask) {
@@ -133,7 +133,7 @@ final class SampleInputs {
         return inputs;
     }
 
-    /** All options, by number and by name, where the choice decides anything; else the one with the longest label. */
+    /** Returns all options by label and number if the choice influences branching, otherwise only the longest label. */
     private List<String> labels(Question question) {
         List<String> labels = ((ChoiceSlot) question.kind())
                 .options().values().stream().map(ChoiceSlot.Option::label).toList();
@@ -154,7 +154,7 @@ final class SampleInputs {
         return List.of(String.valueOf(kind.min()), String.valueOf(kind.max()));
     }
 
-    /** An input as the report tells it. */
+    /** Describes an input for the report. */
     static String told(Input input) {
         if (input instanceof Input.Words words) {
             boolean any = words.text().startsWith("㐂");

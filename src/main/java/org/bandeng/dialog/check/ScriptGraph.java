@@ -15,10 +15,10 @@ import org.bandeng.dialog.Step;
 import org.bandeng.dialog.slot.ChoiceSlot;
 import org.bandeng.yaml.Problem;
 
-/** The ways between scripts: circles among them, and the ways out that every question relies on. */
+/** Checks the relations between scripts: cycles, conflicting triggers and the exits that every question relies on. */
 final class ScriptGraph {
 
-    /** Without words for these, residents could not leave a question or reach a person. */
+    /** Events that need start phrases. Otherwise residents could not leave a question or reach staff. */
     static final List<String> EXITS = List.of("person", "cancel", "help", "progress");
 
     private final Scripts scripts;
@@ -36,7 +36,7 @@ final class ScriptGraph {
         sameWords();
     }
 
-    /** Scripts that lead to each other without a bound would ask for ever, or call each other until nothing is left. */
+    /** Reports unbounded cycles between scripts, which would ask or call for ever. */
     private void circles() {
         for (Script script : scripts.all()) {
             for (int i = 0; i < script.steps().size(); i++) {
@@ -103,7 +103,7 @@ final class ScriptGraph {
                         "who asks for a person gets none: this script needs the step \"%s\"".formatted(step)));
     }
 
-    /** Answers that something else would hear first. */
+    /** Reports options that a command or an interrupting script would intercept. */
     private void hiddenAnswers(Script script) {
         for (int i = 0; i < script.steps().size(); i++) {
             if (script.steps().get(i) instanceof Step.Ask ask && ask.question().kind() instanceof ChoiceSlot choice) {
@@ -137,7 +137,7 @@ final class ScriptGraph {
         }
     }
 
-    /** One word cannot start two scripts. */
+    /** Reports start phrases, events and examples that belong to two scripts. */
     private void sameWords() {
         Map<String, Script> first = new LinkedHashMap<>();
         for (Script script : scripts.all()) {

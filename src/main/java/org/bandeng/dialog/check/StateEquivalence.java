@@ -15,8 +15,8 @@ import org.bandeng.dialog.ValueType;
 import org.bandeng.dialog.Variable;
 
 /**
- * Which states of conversations come to the same: those that differ only in answers that no condition reads, in how many turns
- * there were, or in what was put by. Without it there would be no end to the states.
+ * Keeps the state space finite. States are equivalent if they differ only in the turn count, the paused dialogs or answers that
+ * no condition reads.
  */
 final class StateEquivalence {
 
@@ -28,7 +28,7 @@ final class StateEquivalence {
         this.branching = branching;
     }
 
-    /** The state with everything that makes no difference taken out. */
+    /** Returns the state without its irrelevant details. */
     ConversationState of(ConversationState state) {
         return new ConversationState(state.stack().stream().map(this::plain).toList(), state.asides(), List.of(), 0);
     }
@@ -51,7 +51,7 @@ final class StateEquivalence {
                 state.floor());
     }
 
-    /** Once the place is known, it makes no difference any more whether it was in the first words. */
+    /** Drops the analysis of the opening message once the place is known, unless a condition reads {@code located}. */
     private Input.Words openingOf(DialogFrame state, Script of) {
         boolean placed = of.questions()
                 .filter(question -> question.kind().name().equals("place"))

@@ -1,6 +1,6 @@
 /**
- * Proves scripts before residents meet them: walks each as the state machine that it is, with the engine itself, and tells
- * what can go wrong in it, where, and after which words.
+ * Verifies scripts before they are published. Explores each as a state machine with the real engine, and reports each problem
+ * with its position and the inputs that cause it.
  */
 @NamedInterface("check")
 @NullMarked

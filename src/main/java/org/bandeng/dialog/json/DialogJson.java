@@ -17,9 +17,9 @@ public final class DialogJson {
     private DialogJson() {}
 
     /**
-     * What the engine was given in one turn.
+     * The recorded input of one turn.
      *
-     * @param inputs in order, with the outcomes of its effects
+     * @param inputs in order, including the outcomes of actions
      */
     public record Played(List<Input> inputs, Variables facts) {
         public Played {

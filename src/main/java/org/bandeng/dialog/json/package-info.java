@@ -1,4 +1,4 @@
-/** How conversations are written out and read back. */
+/** JSON serialization of conversations. */
 @NamedInterface("json")
 @NullMarked
 package org.bandeng.dialog.json;

@@ -16,9 +16,9 @@ import org.bandeng.dialog.Input;
 import org.bandeng.dialog.ValueType;
 
 /**
- * One of a few: by number, by label, by one of its words, by a part of them, or by words that sound like them.
+ * A slot for one of a few options. Matches by number, label, synonym, substring or pronunciation.
  *
- * @param options by key, in the order shown
+ * @param options by key, in display order
  */
 public record ChoiceSlot(Map<String, Option> options) implements SlotType {
 
@@ -30,10 +30,10 @@ public record ChoiceSlot(Map<String, Option> options) implements SlotType {
     }
 
     /**
-     * One of the answers to choose from.
+     * One option of a choice.
      *
-     * @param label as shown
-     * @param words other words for it, by which it is also found in the opening sentence
+     * @param label the display text
+     * @param words synonyms, which are also searched in the opening message
      */
     public record Option(String label, List<String> words) {
         public Option {
@@ -97,7 +97,7 @@ public record ChoiceSlot(Map<String, Option> options) implements SlotType {
         return AnswerPatterns.isRefusal(words.text()) ? declined(moment) : SlotMatch.NONE;
     }
 
-    /** Who cannot say which is taken at their word, if the question has an answer for it. */
+    /** Handles a refusal: skips an optional question, or else selects the catch-all option if there is one. */
     private SlotMatch declined(Moment moment) {
         if (moment.optional()) {
             return SlotMatch.SKIPPED;
@@ -127,7 +127,7 @@ public record ChoiceSlot(Map<String, Option> options) implements SlotType {
                 .map(this::answer);
     }
 
-    /** The key of the option that a resident who says just this gets; empty: none, or it could be several. */
+    /** Returns the key of the option that the text selects, or empty if none or several match. */
     public Optional<String> chosenBy(String words) {
         int number = AnswerPatterns.ordinal(words);
         if (number > 0) {
@@ -143,7 +143,7 @@ public record ChoiceSlot(Map<String, Option> options) implements SlotType {
         return one(String::equals, AnswerPatterns.plain(words)).isPresent();
     }
 
-    /** The option that the words mean, tried from the surest way of meaning it to the least; empty: none or several. */
+    /** Matches an option by text, trying the most reliable method first. Returns empty if none or several match. */
     Optional<String> spokenOf(String words) {
         String plain = AnswerPatterns.plain(words);
         if (plain.isEmpty()) {
@@ -164,7 +164,7 @@ public record ChoiceSlot(Map<String, Option> options) implements SlotType {
         return fitting.size() == 1 ? Optional.of(fitting.get(0)) : Optional.empty();
     }
 
-    /** Whether the words speak of it, and not just to say that it is not so. */
+    /** Whether the text contains the name without a negation before it. */
     private static boolean mentions(String said, String name) {
         for (int at = said.indexOf(name); at >= 0; at = said.indexOf(name, at + 1)) {
             if (!NEGATION.matcher(said.substring(0, at)).find()) {

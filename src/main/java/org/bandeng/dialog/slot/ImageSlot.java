@@ -5,7 +5,7 @@ import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.ValueType;
 
-/** Pictures; words instead of one are kept, too. */
+/** A slot for pictures. If it is optional, text sent instead is stored as a note. */
 public record ImageSlot() implements SlotType {
     @Override
     public String name() {
@@ -45,7 +45,7 @@ public record ImageSlot() implements SlotType {
                 : new SlotMatch.Filled(Answer.NOTHING, words.text(), "用文字代替照片");
     }
 
-    /** One more picture. */
+    /** Adds a picture to an answer. */
     public static Answer more(Answer before, String media) {
         String all = before.value().isEmpty() ? media : before.value() + "," + media;
         return new Answer(all, "有照片");

@@ -10,11 +10,11 @@ import org.bandeng.dialog.Input;
 import org.bandeng.dialog.ValueType;
 
 /**
- * A whole number.
+ * A slot for a whole number.
  *
- * @param min the least that is taken
- * @param max the most that is taken
- * @param unit by which it is also found in other words, such as 天; empty: only as an answer
+ * @param min the smallest accepted value
+ * @param max the largest accepted value
+ * @param unit such as 天, which identifies the number in other messages too; if empty, only a direct answer counts
  */
 public record NumberSlot(long min, long max, String unit) implements SlotType {
 

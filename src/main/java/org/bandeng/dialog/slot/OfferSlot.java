@@ -11,14 +11,13 @@ import org.bandeng.dialog.Offers;
 import org.bandeng.dialog.ValueType;
 
 /**
- * One of the things that an event or a step offers: the resident's tickets, the matters that their words may be
- * about.
+ * A slot for one of the candidates that an event or a step offers: the resident's tickets or possible intents.
  *
- * @param none what is chosen for none of them, {@link #NONE} being the answer; empty: it must be one of them
+ * @param none the caption of the "none of these" option, whose value is {@link #NONE}; empty if there is no such option
  */
 record OfferSlot(String name, String label, int longest, String none) implements SlotType {
 
-    /** No ticket has this number, and no script this name. */
+    /** Cannot collide with a ticket number or a script name. */
     static final String NONE = "#none";
 
     static OfferSlot ticket() {

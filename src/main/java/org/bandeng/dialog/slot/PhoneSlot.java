@@ -9,7 +9,7 @@ import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.ValueType;
 
-/** A telephone number of mainland China: a mobile, or a landline with or without its area. Shown masked. */
+/** A slot for a mainland China phone number: mobile, or landline with or without area code. The number is displayed masked. */
 record PhoneSlot() implements SlotType {
 
     private static final Pattern SPOKEN = Pattern.compile("[零〇幺一二三四五六七八九]{7,12}");
@@ -70,7 +70,7 @@ record PhoneSlot() implements SlotType {
         return digits.toString();
     }
 
-    /** 138****5678: enough to see that it is the right one. */
+    /** Masks a number so that its owner still recognises it: 138****5678. */
     static String masked(String number) {
         return number.substring(0, 3) + "****" + number.substring(number.length() - (number.length() > 8 ? 4 : 2));
     }

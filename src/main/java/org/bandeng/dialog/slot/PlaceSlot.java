@@ -11,23 +11,23 @@ import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.dialog.ValueType;
 
 /**
- * A place of the community. One that the directory does not know is kept as it was said after the second miss: better a
- * rough place than no report.
+ * A slot for a place in the community. A place that is not in the directory is stored verbatim at the second attempt, so that
+ * the report is not lost.
  *
- * @param home whether the matter is at the resident's home where no place is said
+ * @param home whether to use the resident's home address if no place is mentioned
  */
 public record PlaceSlot(boolean home) implements SlotType {
 
     private static final int TRIES = 2;
 
-    /** Who says twice that they do not know is not asked a third time. */
+    /** A resident who says twice that they do not know is not asked again. */
     private static final int PATIENCE = 1;
 
-    /** 喷水池旁边, 车棚最里头: a place in somebody's own words. */
+    /** Matches a freely described place: 喷水池旁边, 车棚最里头. */
     private static final Pattern SOMEWHERE = Pattern.compile(
             "[东西南北上下左右前后里外中旁边]+(边|面|头|侧|间|口|角)|旁边|附近|对面|隔壁|楼下|楼上|楼顶|门口|拐角|拐弯|尽头|当中|之间|那儿?$|米$|区[0-9]|[门路街园池亭棚库场站房店桥坡角区楼栋梯室厅台院处口边外旁前后]$");
 
-    /** 三楼到四楼拐角 is in every building. */
+    /** Matches a floor without a building: 三楼到四楼拐角 could be in any building. */
     private static final Pattern FLOOR_ALONE = Pattern.compile("[就在是]{0,2}[0-9一二三四五六七八九十]{1,2}[楼层]");
 
     private static final int SHORTEST = 2;
@@ -106,7 +106,7 @@ public record PlaceSlot(boolean home) implements SlotType {
                 : SlotMatch.NONE;
     }
 
-    /** 是, 2 and 我不知道 are kept as no place, however often they are said. */
+    /** Whether the text is never stored as a place, however often it is sent: 是, 2, 我不知道. */
     private static boolean isNoPlace(String words) {
         return AnswerPatterns.isYes(words)
                 || AnswerPatterns.isNo(words)
@@ -115,7 +115,7 @@ public record PlaceSlot(boolean home) implements SlotType {
                 || AnswerPatterns.plain(words).length() < SHORTEST;
     }
 
-    /** The rough place, with what the resident said about where in it. */
+    /** Combines the partial place with the resident's description. */
     private static Answer asSaid(Answer coarse, String words) {
         if (coarse.text().isEmpty()) {
             return new Answer("", words);

@@ -10,7 +10,7 @@ import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Rating;
 import org.bandeng.dialog.ValueType;
 
-/** A mark from 1 to 5. */
+/** A slot for a rating from 1 to 5. */
 record RatingSlot() implements SlotType {
     @Override
     public String name() {

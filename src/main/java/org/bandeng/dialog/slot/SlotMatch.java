@@ -4,20 +4,20 @@ import java.util.List;
 import org.bandeng.dialog.Answer;
 import org.bandeng.dialog.Candidate;
 
-/** What a question made of an input. */
+/** The result of parsing an input for a slot. */
 public sealed interface SlotMatch {
 
-    /** It does not fit. */
+    /** The input does not match. */
     SlotMatch NONE = new None();
 
-    /** The resident will not answer. */
+    /** The resident declines to answer. */
     SlotMatch SKIPPED = new Skipped();
 
     /**
-     * It is the answer.
+     * The input fills the slot.
      *
-     * @param note words that came instead of it and are worth keeping; usually empty
-     * @param why such as “楼道”, for authors
+     * @param note text that was sent instead of an answer and should be stored; usually empty
+     * @param why the reason for the match, such as “楼道”, for authors
      */
     record Filled(Answer answer, String note, String why) implements SlotMatch {
         public Filled(Answer answer, String why) {
@@ -25,13 +25,13 @@ public sealed interface SlotMatch {
         }
     }
 
-    /** It could be any of these. */
+    /** The input matches several candidates. */
     record Several(List<Candidate> candidates) implements SlotMatch {}
 
     /**
-     * It is right but coarse.
+     * The input names a place that is not precise enough.
      *
-     * @param wide a whole compound rather than a building
+     * @param wide whether it is a whole compound rather than a building
      */
     record Partial(Candidate candidate, boolean wide) implements SlotMatch {}
 

@@ -7,7 +7,7 @@ import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.ValueType;
 
-/** The kind of answer that a question takes: how it is understood, how it is read out. */
+/** The type of a slot. Defines how answers are parsed and displayed. */
 public sealed interface SlotType
         permits TextSlot,
                 ChoiceSlot,
@@ -27,36 +27,36 @@ public sealed interface SlotType
     /** Its type in expressions. */
     ValueType type();
 
-    /** What a question of this kind asks for, in a word: 地点. */
+    /** Returns the default label of a question, such as 地点. */
     String label();
 
-    /** Characters of its text at most. */
+    /** Returns the maximum length of the display text, in characters. */
     int longest();
 
-    /** Reads the answer to a question of this kind. */
+    /** Parses the answer to a question of this type. */
     SlotMatch parse(Input input, Moment moment);
 
-    /** What words that answer something else tell by the way. */
+    /** Extracts a value from a message that was not an answer to this question. */
     default Optional<Answer> volunteered(Input.Words words) {
         return Optional.empty();
     }
 
-    /** Answers to tap or to choose by number, caption by value, in the order shown. */
+    /** Returns the captions of the selectable answers by value, in display order. */
     default Map<String, String> options(Moment moment) {
         return Map.of();
     }
 
-    /** Whether the options stand below the question, numbered. */
+    /** Whether the options appear as a numbered list below the question. */
     default boolean listed() {
         return false;
     }
 
-    /** The re-ask of the house, by its name in phrases.yaml, for questions without one of their own. */
+    /** Returns the name of the default retry prompt in phrases.yaml. */
     default String again() {
         return "again";
     }
 
-    /** A kind that has no settings: yes-no, phone, image, location, rating, ticket or matter. */
+    /** Creates a type without settings: yes-no, phone, image, location, rating or ticket. Any other name gives a text slot. */
     static SlotType plain(String name) {
         return switch (name) {
             case "yes-no" -> new YesNoSlot(false);
@@ -71,29 +71,29 @@ public sealed interface SlotType
     }
 
     /**
-     * Words.
+     * Creates a text slot.
      *
-     * @param sentence whether a number or a sign is no answer
+     * @param sentence whether to ask again after a bare number or symbol
      */
     static SlotType text(boolean sentence) {
         return new TextSlot(sentence);
     }
 
-    /** Whether a neighbour has reported the same problem. */
+    /** Creates the yes-no slot that asks whether a neighbour's ticket is about the same problem. */
     static SlotType joins() {
         return new YesNoSlot(true);
     }
 
     /**
-     * A whole number.
+     * Creates a whole-number slot.
      *
-     * @param unit such as 天; empty: none
+     * @param unit such as 天, or empty
      */
     static SlotType number(long min, long max, String unit) {
         return new NumberSlot(min, max, unit);
     }
 
-    /** A time: past, future or any. */
+    /** Creates a time slot: past, future or any. */
     static SlotType time(String side) {
         return new TimeSlot(
                 switch (side) {
@@ -104,21 +104,21 @@ public sealed interface SlotType
     }
 
     /**
-     * A place.
+     * Creates a place slot.
      *
-     * @param home whether the resident's home is meant where none is said
+     * @param home whether to use the resident's home address if no place is mentioned
      */
     static SlotType place(boolean home) {
         return new PlaceSlot(home);
     }
 
     /**
-     * The moment at which a question waits.
+     * The context in which an answer is parsed.
      *
-     * @param tries how often it was missed
-     * @param offered what was offered to choose from
-     * @param coarse what was understood right but coarse before; {@link Answer#NOTHING}: nothing
-     * @param optional whether it need not be answered
+     * @param tries the number of failed answers
+     * @param offered the offered candidates
+     * @param coarse an earlier partial answer, or {@link Answer#NOTHING}
+     * @param optional whether the question may be skipped
      */
     record Moment(int tries, java.util.List<Candidate> offered, Answer coarse, boolean optional) {}
 }

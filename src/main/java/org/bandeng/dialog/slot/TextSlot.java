@@ -6,13 +6,13 @@ import org.bandeng.dialog.Input;
 import org.bandeng.dialog.ValueType;
 
 /**
- * Any words.
+ * A slot for free text.
  *
- * @param sentence whether somebody else gets to read them, so that a number or a sign is asked about once more
+ * @param sentence whether to ask once more after a bare number or symbol, because another person will read the text
  */
 public record TextSlot(boolean sentence) implements SlotType {
 
-    /** Characters shown back; the ticket has them all. */
+    /** The most characters echoed in a reply. The ticket stores the full text. */
     private static final int SHOWN = 60;
 
     @Override
@@ -43,7 +43,7 @@ public record TextSlot(boolean sentence) implements SlotType {
         if (moment.optional() && AnswerPatterns.isRefusal(words.text())) {
             return SlotMatch.SKIPPED;
         }
-        // Asked for it once more; whoever insists is told by whoever takes the words.
+        // Ask again only once. After that, the code that uses the text must reject it.
         return sentence && moment.tries() == 0 && !AnswerPatterns.isSentence(words.text())
                 ? SlotMatch.NONE
                 : new SlotMatch.Filled(Answer.of(words.text()), "原话");

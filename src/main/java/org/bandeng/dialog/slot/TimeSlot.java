@@ -8,9 +8,9 @@ import org.bandeng.dialog.TimeMatch;
 import org.bandeng.dialog.ValueType;
 
 /**
- * A day, a time of day, or from when to when.
+ * A slot for a day, a time or a period.
  *
- * @param side past: when something happened; future: when somebody may come; any
+ * @param side past (when something happened), future (when somebody may visit) or any
  */
 record TimeSlot(Side side) implements SlotType {
 
@@ -40,15 +40,15 @@ record TimeSlot(Side side) implements SlotType {
         return "again-time";
     }
 
-    /** 昨天11月24日（周二）晚上11点30分到今天11月25日（周三）凌晨2点30分. */
+    /** Leaves room for 昨天11月24日（周二）晚上11点30分到今天11月25日（周三）凌晨2点30分. */
     @Override
     public int longest() {
         return 44;
     }
 
     /**
-     * Words that are no time (下班以后) are kept as they are after the first miss, and at once where nobody insists on an answer:
-     * people know when they are at home.
+     * Stores an unrecognised time (下班以后) verbatim at the second attempt, or at once if the question is optional. Residents know
+     * best when they are at home.
      */
     @Override
     public SlotMatch parse(Input input, Moment moment) {

@@ -9,13 +9,13 @@ import org.bandeng.dialog.Input;
 import org.bandeng.dialog.ValueType;
 
 /**
- * Yes or no.
+ * A slot for yes or no.
  *
- * @param joins whether it asks if a neighbour has reported the same: 没人被困 does not tell that
+ * @param joins whether the question asks if a neighbour reported the same problem; 没人被困 does not answer that
  */
 record YesNoSlot(boolean joins) implements SlotType {
 
-    /** 里头有个老太太, 两个人在里面: said for yes where somebody may be in danger. */
+    /** Means yes when the bot asks whether somebody is in danger: 里头有个老太太, 两个人在里面. */
     private static final Pattern SOMEBODY = Pattern.compile(
             "(里面|里头|现在|电梯里)*+(还)?有(人|个|一个|两个|几个|老|小孩|孩子|好几).*|(?>.*?(?:个人|老人|老太太|大爷|孩子|小孩)).*(在里|困|关在|出不来).*");
 

@@ -1,4 +1,4 @@
-/** The types of answers, and how each is read. Pure. */
+/** Slot types and their parsers. They have no side effects. */
 @NamedInterface("slot")
 @NullMarked
 package org.bandeng.dialog.slot;

@@ -38,22 +38,22 @@ import org.bandeng.yaml.YamlFile;
 import org.bandeng.yaml.YamlMap;
 
 /**
- * The folder of dialogs: a script in each {@code *.yaml}, the bot's common phrases in {@code phrases.yaml} and the wording of
- * pushes in {@code notices.yaml}.
+ * The compiled dialog folder: one script per {@code *.yaml}, standard replies in {@code phrases.yaml} and notification
+ * templates in {@code notices.yaml}.
  *
  * @param scripts all scripts
- * @param notices what is pushed when something happens to a ticket
- * @param texts the files as they were read, by name without folder
+ * @param notices the notification templates
+ * @param texts the raw file contents, by file name without folder
  */
 public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String, String> texts) {
 
     private static final Pattern CALL = Pattern.compile("- call: *([a-z0-9-]+)");
 
-    /** All scripts are read again when one of them is published; those that did not change are taken from here. */
+    /** Caches compiled scripts, because publishing one script reloads all of them. */
     private static final Cache<Source, Script> READ =
             Caffeine.newBuilder().maximumSize(100).build();
 
-    /** What a script is made of. */
+    /** The cache key: all inputs to the compilation of a script. */
     private record Source(String file, String text, String examples, Map<String, Map<String, ValueType>> called) {}
 
     /** The ending of the file with a script's training examples. */
@@ -61,7 +61,7 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
 
     private static final String PHRASES = "phrases.yaml";
 
-    /** Files of the folder that are no scripts. */
+    /** Files in the folder that are not scripts. */
     private static final Set<String> OTHERS = Set.of(
             PHRASES,
             "templates.yaml",
@@ -74,9 +74,9 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
             "office-faq.yaml");
 
     /**
-     * Reads a folder whole.
+     * Reads and compiles a folder.
      *
-     * @throws ProblemsException with all mistakes of all files, if there is any
+     * @throws ProblemsException with the problems of all files
      */
     public static DialogFiles read(Path folder) {
         if (!Files.isDirectory(folder)) {
@@ -95,16 +95,16 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
         return of(name, texts, problems);
     }
 
-    /** Whether a file of the folder says what residents hear; stories do not. */
+    /** Whether a file is dialog content. Test stories and hidden files are not. */
     public static boolean isContent(Path file) {
         String name = String.valueOf(file.getFileName());
         return name.endsWith(".yaml") && !name.endsWith(".test.yaml") && !name.startsWith(".");
     }
 
     /**
-     * Writes a file beside the old one and moves it over that, so that nobody ever reads half a file.
+     * Replaces a file atomically, so that nobody reads a partly written file.
      *
-     * @throws UncheckedIOException if the folder cannot be written to
+     * @throws UncheckedIOException if the folder is not writable
      */
     public static Path save(Path folder, String file, String text) {
         Path target = folder.resolve(file);
@@ -127,12 +127,12 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
         return !OTHERS.contains(name) && !NoticeFiles.contains(name) && !name.endsWith(EXAMPLES);
     }
 
-    /** Whether the checker reads a file: a script, or what the bot says in every script. */
+    /** Whether the checker reads the file: a script, its examples or the standard replies. */
     public static boolean isChecked(String name) {
         return name.equals(PHRASES) || name.endsWith(EXAMPLES) || isScript(name);
     }
 
-    /** The names of the files of a folder that say what residents hear. */
+    /** Lists the names of the content files in a folder. */
     public static Set<String> names(Path folder) {
         return Files.isDirectory(folder)
                 ? yamlFiles(folder).stream()
@@ -142,9 +142,9 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
     }
 
     /**
-     * The files of a folder, unread, by name.
+     * Returns the unparsed contents of a folder's files, by name.
      *
-     * @throws ProblemsException if one of them is not UTF-8
+     * @throws ProblemsException if a file is not UTF-8
      */
     public static Map<String, String> texts(Path folder) {
         Map<String, String> texts = new TreeMap<>();
@@ -156,17 +156,17 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
         return texts;
     }
 
-    /** Tells two texts of one file apart. */
+    /** Computes the revision hash of a file's text. */
     public static String revision(String text) {
         return ScriptReader.revision(text);
     }
 
     /**
-     * Reads files that are at hand already.
+     * Compiles files that are already in memory.
      *
-     * @param folder the name of their folder, for messages
-     * @param texts by name without folder
-     * @throws ProblemsException with all mistakes of all files, if there is any
+     * @param folder the folder name, for error messages
+     * @param texts the contents by file name without folder
+     * @throws ProblemsException with the problems of all files
      */
     public static DialogFiles of(String folder, Map<String, String> texts) {
         return of(folder, texts, new ArrayList<>());
@@ -189,9 +189,9 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
     }
 
     /**
-     * One script by itself, such as an older revision that conversations still run in.
+     * Compiles a single script, such as an older revision that conversations still use.
      *
-     * @throws ProblemsException if it has mistakes
+     * @throws ProblemsException if it has problems
      */
     public static Script script(String name, String text, Scripts others) {
         ScriptReader reader = new ScriptReader(name);
@@ -205,10 +205,10 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
     }
 
     /**
-     * Reads one script of a folder, and those that it calls, for mistakes that show without the others.
+     * Validates one script and the scripts that it calls, without the checks across all scripts.
      *
-     * @param name of the file, without folder
-     * @throws ProblemsException if there is any
+     * @param name the file name without folder
+     * @throws ProblemsException if there are problems
      */
     public static void readAlone(Path folder, String name) {
         Map<String, String> sources = texts(folder);
@@ -222,7 +222,7 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
         }
     }
 
-    /** Scripts that are called are read before those that call them, because they tell what they find out. */
+    /** Compiles called scripts before their callers, which need their slot types. */
     private static Map<String, Script> scripts(
             String folder, Map<String, String> sources, Map<String, String> texts, List<Problem> problems) {
         Map<String, Script> scripts = new LinkedHashMap<>();
@@ -271,7 +271,7 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
         return top.map(map -> map.texts("examples")).orElse(List.of());
     }
 
-    /** What the scripts find out that a script calls, by their names. */
+    /** Returns the slot types of each called script, by script name. */
     private static Map<String, Map<String, ValueType>> called(String text, Map<String, Script> scripts) {
         return CALL.matcher(text)
                 .results()

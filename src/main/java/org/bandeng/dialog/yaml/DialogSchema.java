@@ -8,15 +8,15 @@ import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The JSON Schema of scripts, for editors that complete keys and underline what is wrong while an author types. Made from
- * {@link Grammar}, as the parser is.
+ * Generates the JSON Schema of scripts, for completion and validation in editors. Like the parser, it is derived from {@link
+ * Grammar}.
  */
 public final class DialogSchema {
 
     private static final JsonMapper MAPPER =
             JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
-    /** YAML reads 3 and true as a number and a flag; the parser takes them for words. */
+    /** YAML reads 3 and true as a number and a boolean, but the parser treats them as text. */
     private static final List<String> SCALAR = List.of("string", "number", "boolean");
 
     private DialogSchema() {}

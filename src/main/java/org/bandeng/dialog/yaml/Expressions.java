@@ -25,8 +25,8 @@ import org.bandeng.yaml.Nearest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compiles the expressions of scripts: the Common Expression Language, which is typed, always ends, and reaches nothing but the
- * names it is given.
+ * Compiles script expressions in the Common Expression Language. It is typed, always terminates and can access only the given
+ * variables.
  */
 final class Expressions {
 
@@ -45,7 +45,7 @@ final class Expressions {
 
     private Expressions() {}
 
-    /** An expression cannot be used; says where in it and what to do. */
+    /** Reports an invalid expression, with the position and advice. */
     static final class MistakeException extends Exception {
         private final int offset;
         private final String what;
@@ -61,7 +61,7 @@ final class Expressions {
             return what;
         }
 
-        /** From 0. */
+        /** Returns the position in the expression, counted from 0. */
         int offset() {
             return offset;
         }
@@ -70,8 +70,8 @@ final class Expressions {
     /**
      * Compiles an expression.
      *
-     * @param known the types of the slots that are known where it stands
-     * @throws MistakeException if it is none, or not of a type that scripts have
+     * @param known the types of the slots in scope
+     * @throws MistakeException if the expression is invalid or has an unsupported type
      */
     static Expression compile(String source, Map<String, ValueType> known) throws MistakeException {
         if (source.length() > MAX_CHARACTERS) {

@@ -6,19 +6,19 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The form of scripts: which keys may stand where. The parser and the JSON Schema for editors are both made from it, so
- * they cannot drift apart.
+ * Defines which keys are allowed where in a script. The parser and the JSON Schema are both derived from it, so they stay
+ * consistent.
  */
 final class Grammar {
 
-    /** What stands under a key. */
+    /** The type of a key's value. */
     enum Shape {
         TEXT,
         /** One text or a list of them. */
         TEXTS,
         FLAG,
         NUMBER,
-        /** A name that answers are kept under. */
+        /** A slot name. */
         SLOT,
         /** A typed expression. */
         EXPRESSION,
@@ -28,21 +28,21 @@ final class Grammar {
         QUESTIONS,
         /** Options of a choice, by key. */
         OPTIONS,
-        /** Nothing: the key alone says it all. */
+        /** No value. */
         NOTHING,
         /** One of a few words. */
         WORD
     }
 
     /**
-     * A key.
+     * A key of a script.
      *
-     * @param words which words are possible; empty: any
-     * @param means for authors
+     * @param words the allowed values; an empty list allows any
+     * @param means a description for authors
      */
     record Key(String name, Shape shape, boolean required, List<String> words, String means) {}
 
-    /** A step: its first key is its name. */
+    /** The syntax of a step. Its first key is its name. */
     record Form(String name, List<Key> keys) {
         List<String> names() {
             return keys.stream().map(Key::name).toList();
@@ -68,11 +68,11 @@ final class Grammar {
             "resolve",
             "explain");
 
-    /** Deeds for which something must be said. */
+    /** Assignee commands that require a note. */
     static final List<String> SAYING =
             List.of("decline", "hand-over", "note", "wait-resident", "wait-parts", "wait-office", "resolve", "explain");
 
-    /** What starts a script beside words. Each of these needs one, or residents could meet silence. */
+    /** Events that must have a script. Otherwise residents could get no reply. */
     static final List<String> NEEDED_EVENTS = List.of(
             "subscribe",
             "scanned",
@@ -96,7 +96,7 @@ final class Grammar {
             "invited",
             "work");
 
-    /** Also what other scripts answer where there is none for it. */
+    /** All events, including the optional ones, for which other scripts can reply. */
     static final List<String> EVENTS =
             Stream.concat(NEEDED_EVENTS.stream(), Stream.of("thanks")).toList();
 

@@ -20,25 +20,25 @@ import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 
 /**
- * Reads {@code notices.yaml} and the {@code notices-FEATURE.yaml} of each feature. The packaged files say which notices exist.
- * A notice that an office's file lacks has the packaged text, so an update may add notices.
+ * Reads {@code notices.yaml} and each feature's {@code notices-FEATURE.yaml}. The packaged files define which notifications
+ * exist. If an office's file lacks one, the packaged text is used, so an update can add notifications.
  */
 public final class NoticeFiles {
 
-    /** Notices of earlier versions. Files that an office has edited may still name them. */
+    /** Notifications of earlier versions. Files that an office has edited may still contain them. */
     private static final Pattern RETIRED =
             Pattern.compile("(?:line|topic|ballot|occasion|agreement|duty|talent|works|canvass|care)-.+");
 
     private static final Map<String, Map<String, Template>> PACKAGED = packaged();
 
     private NoticeFiles() {}
-    /** The names of all notices. */
+    /** Returns the names of all notifications. */
     public static List<String> names() {
         return PACKAGED.values().stream()
                 .flatMap(file -> file.keySet().stream())
                 .toList();
     }
-    /** Whether only earlier versions had a notice of that name. */
+    /** Whether the notification existed only in earlier versions. */
     public static boolean isRetired(String name) {
         return RETIRED.matcher(name).matches() && !names().contains(name);
     }

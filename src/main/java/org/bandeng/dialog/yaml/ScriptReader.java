@@ -31,10 +31,10 @@ final class ScriptReader {
     }
 
     /**
-     * The script; empty when it has mistakes, which are then among {@link #problems()}.
+     * Compiles the script. Returns empty if there are {@link #problems()}.
      *
-     * @param examples those of its examples file
-     * @param slotsOf what another script finds out, for who calls it; empty if there is no such script
+     * @param examples the sentences of its examples file
+     * @param slotsOf returns the slot types of a called script, or an empty map if it does not exist
      */
     Optional<Script> read(String text, List<String> examples, Function<String, Map<String, ValueType>> slotsOf) {
         Optional<Script> script = file.read(text).map(top -> script(top, text, examples, slotsOf));

@@ -3,7 +3,7 @@ package org.bandeng.dialog.yaml;
 import org.bandeng.dialog.slot.SlotType;
 import org.bandeng.yaml.YamlMap;
 
-/** Reads what kind of answer a question accepts. */
+/** Reads the slot type of a question. */
 final class SlotTypes {
 
     private static final long MOST = 999_999_999;

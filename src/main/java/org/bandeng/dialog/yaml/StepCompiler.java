@@ -26,7 +26,7 @@ import org.bandeng.yaml.Nearest;
 import org.bandeng.yaml.YamlMap;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the steps of a script into a flat program: branches become jumps, so that one number says where a dialog is. */
+/** Compiles the steps of a script into a flat program. Branches become jumps, so one index identifies a dialog's position. */
 final class StepCompiler {
 
     private static final String NAME = "[a-z][a-z0-9_]{0,30}";
@@ -35,7 +35,7 @@ final class StepCompiler {
     private static final Set<String> ABOUT_A_TICKET =
             Set.of("follow-up", "survey", "ticket-number", "emergency-reply", "called-off", "work");
 
-    /** A name beside the text that it is compared with, in either order. */
+    /** Matches a variable compared with a string literal, in either order. */
     private static final Pattern COMPARED = Pattern.compile(
             "([a-z][a-z0-9_.]*)\\s*[!=]=\\s*[\"']([^\"']*)[\"']|[\"']([^\"']*)[\"']\\s*[!=]=\\s*([a-z][a-z0-9_.]*)");
 
@@ -52,8 +52,8 @@ final class StepCompiler {
     private String placeSlot = "place";
 
     /**
-     * @param events what starts the script; null: nothing but other scripts, which give it what they know
-     * @param slotsOf what another script finds out, for who calls it; empty: there is no such script
+     * @param events the events that start the script; null for a sub-dialog, which receives its caller's variables
+     * @param slotsOf returns the slot types of a called script, or an empty map if it does not exist
      */
     StepCompiler(
             String dialog,
@@ -85,7 +85,7 @@ final class StepCompiler {
             List<String> kinds = Grammar.STEPS.stream().map(Grammar.Form::name).toList();
             map.problem("there is no step \"%s\"; did you mean \"%s\"? (possible: %s)"
                     .formatted(kind, Nearest.to(kind, kinds), String.join(", ", kinds)));
-            // It most likely was a question: what reads its answer further down is no second mistake.
+            // The step was probably a question. Declare its slot to avoid follow-up errors.
             map.names().stream()
                     .findFirst()
                     .filter(name -> !map.isMap(name))
@@ -183,7 +183,7 @@ final class StepCompiler {
         return question;
     }
 
-    /** The same name may be asked for on two ways, but for the same kind of answer. */
+    /** Declares a slot. Two branches may ask for the same slot, but only with the same type. */
     private void remember(YamlMap map, String slot, SlotType slotType) {
         SlotType before = kinds.put(slot, slotType);
         if (before != null && !before.equals(slotType)) {
@@ -230,7 +230,7 @@ final class StepCompiler {
         return kind;
     }
 
-    /** Whoever says an option's label, or one of its words, must get that option. */
+    /** Checks that an option's label and each of its synonyms select that option. */
     private static void canBeChosen(YamlMap options, String key, ChoiceSlot kind) {
         ChoiceSlot.Option option = Objects.requireNonNull(kind.options().get(key));
         List<String> said = new ArrayList<>(option.words());
@@ -342,7 +342,7 @@ final class StepCompiler {
         }
     }
 
-    /** What is compared with a text that it can never be, never holds. */
+    /** Reports a comparison with a value that the variable can never have. */
     private void checkCompared(YamlMap map, String key, String source) {
         Matcher compared = COMPARED.matcher(source);
         while (compared.find()) {
@@ -364,7 +364,7 @@ final class StepCompiler {
         }
     }
 
-    /** Authors compare with the label of an option instead of its key. */
+    /** Maps an option's label to its key, because authors confuse the two. */
     private String keyOf(String slot, String text) {
         return kinds.get(slot) instanceof ChoiceSlot choice
                 ? choice.options().entrySet().stream()
@@ -384,7 +384,7 @@ final class StepCompiler {
                 .orElse(Set.of());
     }
 
-    // Deeds.
+    // Actions.
 
     private void ticket(YamlMap map) {
         String deed = map.text("ticket");
@@ -457,7 +457,7 @@ final class StepCompiler {
         }
     }
 
-    /** A deed with an answer of the right kind. */
+    /** Adds an action whose slot must have the given type. */
     private void performWith(YamlMap map, Step.Action action, String deed, String kind) {
         perform(map, action, answerOf(map, deed, kind), deed);
     }
@@ -520,7 +520,7 @@ final class StepCompiler {
         deeds.add(deed);
     }
 
-    // Names.
+    // Variables.
 
     private String slotOr(YamlMap map, String key, String otherwise) {
         return map.has(key) ? known(map, key) : otherwise;

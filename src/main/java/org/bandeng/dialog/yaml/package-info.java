@@ -1,4 +1,4 @@
-/** Reads scripts and notices from YAML files and reports every mistake with its file, line and column. */
+/** Reads scripts and notification templates from YAML files. Reports each problem with its file, line and column. */
 @NamedInterface("yaml")
 @NullMarked
 package org.bandeng.dialog.yaml;

@@ -6,11 +6,11 @@ import org.bandeng.community.PhoneContacts;
 import org.bandeng.nlu.PersonalData;
 
 /**
- * The head of a conversation.
+ * The header of a conversation.
  *
  * @param phone masked unless {@code editable}
- * @param suggested what the resident has written and the card does not have yet
- * @param owner the colleague who answers the resident; empty: nobody, or the reader
+ * @param suggested contact details from the resident's messages that the card lacks
+ * @param owner the colleague who is answering the resident; empty if that is nobody or the current user
  */
 record ContactCard(
         String name,

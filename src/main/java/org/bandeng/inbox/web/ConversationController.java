@@ -48,7 +48,7 @@ import org.springframework.web.server.ResponseStatusException;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** The conversation with a resident: to read, to take part in, to give back to the bot. */
+/** Lets staff read a resident's conversation, reply, and hand it back to the bot. */
 @Controller
 public class ConversationController {
 
@@ -116,7 +116,7 @@ public class ConversationController {
         this.homeVisits = homeVisits;
     }
 
-    /** What the reply form sends; {@code ticket} is the page that it was written on. */
+    /** The data of the reply form. {@code ticket} is the number of the ticket on whose page it was submitted. */
     record Written(
             @Nullable String text,
             @Nullable String ticket,
@@ -151,7 +151,7 @@ public class ConversationController {
                 });
     }
 
-    /** The changing part of the page, here and on the page of a ticket. */
+    /** Renders the conversation fragment that updates live on the resident's page and on ticket pages. */
     @GetMapping("/inbox/residents/{id}/thread")
     Mono<String> thread(
             @AuthenticationPrincipal StaffUser user,
@@ -165,9 +165,9 @@ public class ConversationController {
     }
 
     /**
-     * Puts the conversation into the model, with what somebody needs to answer.
+     * Adds the conversation and the reply form's data to the model, and marks the resident's notes as read.
      *
-     * @param ticket beside which it stands; null: beside none
+     * @param ticket the ticket shown beside the conversation, or null
      */
     public Mono<Resident> fill(StaffUser user, Resident resident, @Nullable Ticket ticket, Model model) {
         Map<String, String> facts = ticket == null ? new HashMap<>() : words.facts(ticket);
@@ -184,7 +184,10 @@ public class ConversationController {
         return notes.markRead(resident.id(), user.id()).then(lines(user, resident, model));
     }
 
-    /** What a colleague is told of their work is shown only to those who see all tickets. */
+    /**
+     * Adds the messages and notes to the model. A colleague's work notifications are shown only to users who may see all
+     * tickets.
+     */
     private Mono<Resident> lines(StaffUser user, Resident resident, Model model) {
         model.addAttribute("resident", resident)
                 .addAttribute("times", times)
@@ -241,7 +244,7 @@ public class ConversationController {
                                         name))));
     }
 
-    /** What was tried to bring one message to the resident. */
+    /** Lists the delivery attempts of a message. */
     @GetMapping("/inbox/residents/{id}/messages/{message}/attempts")
     Mono<String> attempts(@PathVariable long id, @PathVariable long message, Model model) {
         return attempts.of(new ResidentId(id), message)
@@ -253,13 +256,13 @@ public class ConversationController {
                 });
     }
 
-    /** One try, in one line. */
+    /** A delivery attempt with its formatted time. */
     record Tried(Attempts.Attempt attempt, String time) {}
 
     @PostMapping("/inbox/residents/{id}/messages")
     Mono<String> write(
             @AuthenticationPrincipal StaffUser user, @PathVariable long id, @ModelAttribute Written written) {
-        // Browsers send every new line as two signs.
+        // Browsers send line breaks as CRLF.
         String text = written.text() == null
                 ? ""
                 : written.text().replace("\r\n", "\n").strip();
@@ -315,7 +318,7 @@ public class ConversationController {
                 .thenReturn(back(id, written.ticket(), ""));
     }
 
-    /** Our id of the ticket, if it is the resident's own; else 0. */
+    /** Returns the ticket's id if it belongs to the resident, otherwise 0. */
     private Mono<Long> ticketId(@Nullable String number, Resident resident) {
         return Mono.justOrEmpty(org.bandeng.ticket.TicketNumber.parse(number == null ? "" : number))
                 .flatMap(tickets::byNumber)

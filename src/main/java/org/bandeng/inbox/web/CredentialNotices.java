@@ -10,7 +10,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
 import reactor.core.publisher.Mono;
 
-/** Tells somebody above the list that their password was changed or their second factor ended: it may not have been their wish. */
+/**
+ * Warns a user above the queue that their password was changed or their second factor was removed, in case they did not request
+ * it.
+ */
 @Component
 class CredentialNotices {
 
@@ -28,10 +31,10 @@ class CredentialNotices {
     }
 
     /**
-     * One change.
+     * One credential change.
      *
-     * @param factor whether their second factor was ended; else their password was changed
-     * @param who did it
+     * @param factor true if the second factor was removed, false if the password was changed
+     * @param who the name of the person who made the change
      */
     record Notice(boolean factor, String at, String who) {}
 

@@ -16,11 +16,11 @@ import org.springframework.web.bind.annotation.ResponseBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-/** What somebody has begun to write to a resident: it is still there tomorrow, and on the phone. */
+/** Stores unsent staff replies, so they are available later and on other devices. */
 @Controller
 class DraftController {
 
-    /** Longer than what can be sent: who must shorten it should not lose it. */
+    /** Exceeds the reply limit, so a text that must be shortened is not lost. */
     private static final int LONGEST = 5_000;
 
     private final Sql sql;
@@ -31,7 +31,7 @@ class DraftController {
         this.clock = clock;
     }
 
-    /** What stands in the field. */
+    /** The content of the reply field. */
     record Typed(@Nullable String text) {}
 
     @PostMapping("/inbox/residents/{id}/draft")
@@ -48,7 +48,7 @@ class DraftController {
                         on conflict (staff_id, resident_id) do update set content = excluded.content, at = excluded.at""", user.id(), id, text.length() > LONGEST ? text.substring(0, LONGEST) : text, clock.instant());
     }
 
-    /** What somebody had begun; empty: nothing. */
+    /** Returns the staff member's draft for a resident, or empty if there is none. */
     Mono<String> of(StaffId staff, ResidentId resident) {
         return sql.queryFirst(
                 String.class,
@@ -57,7 +57,7 @@ class DraftController {
                 resident);
     }
 
-    /** It was sent. */
+    /** Deletes the draft. */
     Mono<Void> drop(StaffId staff, ResidentId resident) {
         return sql.execute("delete from reply_draft where staff_id = $1 and resident_id = $2", staff, resident);
     }

@@ -15,7 +15,7 @@ import org.bandeng.ui.Times;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/** The problems that several people reported, the hottest first. */
+/** Lists the issues that several people reported, highest heat score first. */
 @Component
 class HotIssues {
 
@@ -34,15 +34,15 @@ class HotIssues {
     }
 
     /**
-     * A problem, for people.
+     * An issue formatted for display.
      *
-     * @param where the smallest place that all reports are in; empty: there is none
-     * @param words one report's, without names and numbers of people
-     * @param percent its heat, the hottest having 100
+     * @param where the smallest place that contains all reports; empty if none
+     * @param words the latest report's text, with personal data masked
+     * @param percent the heat score as a percentage of the highest
      */
     record Hot(Issue issue, String title, String where, String words, String from, String to, long percent) {}
 
-    /** Whoever sees a part of the community sees the problems that lie wholly in it. */
+    /** Returns the top issues whose tickets are all visible to the user. */
     Mono<List<Hot>> of(TicketVisibility visibility) {
         return issues.hottest(SHOWN)
                 .filter(issue -> issue.tickets().stream().allMatch(visibility::covers))
@@ -69,7 +69,7 @@ class HotIssues {
         return words.length() <= WORDS ? words : words.substring(0, WORDS) + "…";
     }
 
-    /** 3号楼 for its second and third door, 幸福里 for its third and fifth house. */
+    /** Names the smallest place that contains all reports: 3号楼 for its units 2 and 3, 幸福里 for its buildings 3 and 5. */
     private static String where(Issue issue, PlaceDirectory directory) {
         List<Place> at = issue.tickets().stream()
                 .map(Ticket::place)

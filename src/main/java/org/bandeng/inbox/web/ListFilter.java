@@ -28,17 +28,17 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.UriComponentsBuilder;
 
 /**
- * What the filter form of the list asks for; null and empty mean any.
+ * The data of the list's filter form. Null or empty matches everything.
  *
  * @param view {@code mine}, or a {@link TicketFilter.View}
- * @param place a part of the full name of a place, or the whole
- * @param person who has it, our id
- * @param mark 1 to 5
- * @param from the first day on which it was opened
- * @param until the last
- * @param order {@code due}: by deadline
- * @param after where the page begins
- * @param rows how many rows of the queue are shown
+ * @param place all or part of a place's full name
+ * @param person the assignee's id
+ * @param mark the rating, 1 to 5
+ * @param from the earliest opening date
+ * @param until the latest opening date, inclusive
+ * @param order {@code due} sorts by deadline
+ * @param after the paging cursor
+ * @param rows how many queue rows to show
  */
 public record ListFilter(
         @Nullable String view,
@@ -59,7 +59,7 @@ public record ListFilter(
     static final String MINE = "mine";
     private static final String DUE = "due";
 
-    /** The list for somebody, as far as {@code sight} reaches. */
+    /** Builds the user's ticket filter, limited by {@code visibility}. */
     public TicketFilter.Builder asTicketFilter(
             StaffUser user, TicketVisibility visibility, PlaceDirectory directory, ZoneId zone) {
         boolean mine = MINE.equals(view);
@@ -100,7 +100,7 @@ public record ListFilter(
         return "hot".equals(view);
     }
 
-    /** The view of the queue; empty if a list of tickets is asked for. */
+    /** Returns the queue view, or empty if the filter asks for a ticket list. */
     Optional<QueueRepository.View> queueView() {
         return Stream.of(QueueRepository.View.values())
                 .filter(each -> each.name().equalsIgnoreCase(shownView())
@@ -109,14 +109,14 @@ public record ListFilter(
                 .findFirst();
     }
 
-    /** The view whose tab is marked. Without one, a search or a filter looks at all tickets. */
+    /** Returns the view whose tab is selected. The default is "all" for a search or filter, otherwise "open". */
     public String shownView() {
         return !text(view).isEmpty()
                 ? text(view)
                 : isNarrowed() || !searchText().isEmpty() ? "all" : "open";
     }
 
-    /** The places that are meant, with all that is in them; null: any. */
+    /** Returns the matching places and all places within them, or null if no place was entered. */
     private @Nullable Scope places(PlaceDirectory directory) {
         String wanted = text(place);
         if (wanted.isEmpty()) {
@@ -159,7 +159,7 @@ public record ListFilter(
         return after == null ? null : TicketCursor.parse(after).orElse(null);
     }
 
-    /** Whether more than a view and words is asked for. */
+    /** Returns whether any criterion other than the view and the search text is set. */
     public boolean isNarrowed() {
         return Stream.of(status, category, place, level, from, until, tag, order)
                         .anyMatch(each -> !text(each).isEmpty())
@@ -167,7 +167,7 @@ public record ListFilter(
                 || mark != null;
     }
 
-    /** The same list as an address; with where it goes on. */
+    /** Returns this filter as a URL query string, with the cursor of the next page if given. */
     public String query(@Nullable TicketCursor next) {
         Map<String, String> parts = new TreeMap<>();
         put(parts, "view", shownView());

@@ -16,7 +16,7 @@ import reactor.core.publisher.BufferOverflowStrategy;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Tells an open page that it is out of date; what is new it fetches itself, with the rights that it has then. */
+/** Notifies open pages of changes. Each page then fetches the new content itself, with the user's current permissions. */
 @RestController
 class LiveUpdateController {
 
@@ -28,7 +28,10 @@ class LiveUpdateController {
         this.access = access;
     }
 
-    /** Sends the id of each resident who changes. It begins with 0, anybody, if something changed in the {@code age} milliseconds since the page was requested. */
+    /**
+     * Streams the id of each visible resident whose data changes. Starts with 0 (any resident) if something changed in the
+     * {@code age} milliseconds since the page was requested.
+     */
     @GetMapping(path = "/inbox/live", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
     Flux<ServerSentEvent<String>> live(
             @AuthenticationPrincipal StaffUser user, @RequestParam(defaultValue = "0") int age) {

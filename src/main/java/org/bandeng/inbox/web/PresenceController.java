@@ -14,11 +14,11 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import reactor.core.publisher.Mono;
 
-/** Who else has the same conversation open, and who is typing: so that two do not answer at once. */
+/** Shows which colleagues have the same conversation open or are typing, so that two do not reply at once. */
 @Controller
 class PresenceController {
 
-    /** An open page tells every four seconds that it is still open. */
+    /** An open page sends a heartbeat every four seconds. */
     private static final Duration GONE_AFTER = Duration.ofSeconds(15);
 
     private static final String SEPARATOR = "|";
@@ -31,10 +31,9 @@ class PresenceController {
         this.clock = clock;
     }
 
-    /** What a page tells of whoever looks at it. */
+    /** The data of a page's heartbeat. */
     record Looking(boolean typing) {}
 
-    /** A colleague. */
     record Colleague(String name, boolean typing) {}
 
     @PostMapping("/inbox/residents/{resident}/here")
@@ -56,7 +55,7 @@ class PresenceController {
                 .filter(parts -> Long.parseLong(parts[0]) > now - GONE_AFTER.toSeconds())
                 .map(parts -> new Colleague(parts[2], Boolean.parseBoolean(parts[1])))
                 .collectList()
-                // Without Redis nobody is seen; the work goes on.
+                // If Redis is down, show no colleagues instead of failing.
                 .onErrorReturn(List.of())
                 .map(colleagues -> {
                     model.addAttribute("colleagues", colleagues);

@@ -79,7 +79,7 @@ public class QueueController {
         return credentials.fill(user, model).then(column(user, filter, model)).thenReturn("inbox/workbench");
     }
 
-    /** The column alone, for a page that was opened at a ticket or a conversation. */
+    /** Renders only the column, for a page that was opened at a ticket or a conversation. */
     @GetMapping("/inbox/queue")
     Mono<String> column(
             @AuthenticationPrincipal StaffUser user, @ModelAttribute("filter") ListFilter filter, Model model) {
@@ -90,7 +90,7 @@ public class QueueController {
         return rows(user, filter, model).thenReturn("inbox/queue :: column");
     }
 
-    /** The part of the column that live updates and the search change. */
+    /** Renders the part of the column that live updates and searches replace. */
     @GetMapping("/inbox/rows")
     Mono<String> rows(
             @AuthenticationPrincipal StaffUser user, @ModelAttribute("filter") ListFilter filter, Model model) {
@@ -115,9 +115,9 @@ public class QueueController {
     }
 
     /**
-     * Rows of the queue.
+     * A page of queue rows.
      *
-     * @param more the query that shows more; empty: there are no more
+     * @param more the query string that loads more rows; empty if there are no more
      */
     record Page(List<QueueEntry> rows, String more) {}
 
@@ -166,7 +166,7 @@ public class QueueController {
                         .map(rows -> new Page(rows, found.next() == null ? "" : filter.query(found.next()))));
     }
 
-    /** What every open page of the inbox sounds for. */
+    /** Returns the alerts for which open inbox pages play a sound. */
     @GetMapping("/inbox/alerts")
     @ResponseBody
     Flux<Alert> alerts(@AuthenticationPrincipal StaffUser user) {

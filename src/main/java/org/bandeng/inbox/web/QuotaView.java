@@ -5,12 +5,12 @@ import org.bandeng.notification.QuotaStatus;
 import org.bandeng.ui.Times;
 
 /**
- * How a resident can be reached now, for who is about to write.
+ * A resident's current message quota, shown to staff before they reply.
  *
- * @param kind open, closed, unfollowed or erased; the words for it are in the messages
- * @param left messages that may still be sent
- * @param until when that ends; empty: it has
- * @param untilAt the same for a clock, ISO 8601
+ * @param kind open, closed, used-up, unfollowed or erased; the message bundle has a text for each
+ * @param left how many messages may still be sent
+ * @param until when the messaging window closes; empty if it is closed
+ * @param untilAt the same time in ISO 8601; empty unless the kind is open
  */
 record QuotaView(String kind, int left, String until, String untilAt) {
 

@@ -121,7 +121,7 @@ class ResidentController {
                 .then(back(resident, form));
     }
 
-    /** Somebody has told a message at the door or by telephone. */
+    /** Records that staff delivered a message in person or by telephone. */
     @PostMapping("/inbox/residents/{id}/doorstep/{message}")
     Mono<String> told(@PathVariable long id, @PathVariable long message, Form form) {
         ResidentId resident = new ResidentId(id);

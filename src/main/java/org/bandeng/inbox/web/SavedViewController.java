@@ -12,7 +12,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** 我的视图: lists that somebody wants to have at hand, by a name of their own. */
+/** Manages 我的视图: list filters that a staff member saves under a name. */
 @Controller
 class SavedViewController {
 
@@ -27,16 +27,15 @@ class SavedViewController {
     }
 
     /**
-     * A list.
+     * A saved filter.
      *
-     * @param query of its address, with the question mark; empty: everything
+     * @param query its URL query string, including the question mark; empty for no filter
      */
     record SavedView(long id, String name, String query) {}
 
-    /** What the form sends. */
     record Typed(@Nullable String name, @Nullable String query) {}
 
-    /** All of somebody's, in the order in which they were saved. */
+    /** Returns a staff member's views in the order in which they were saved. */
     Flux<SavedView> of(StaffId staff) {
         return sql.query(
                 SavedView.class,
@@ -45,7 +44,7 @@ class SavedViewController {
                 MOST);
     }
 
-    /** Keeps the list that is shown; the same name again means the new one. */
+    /** Saves the current filter, replacing a view with the same name. */
     @PostMapping("/inbox/views")
     Mono<String> save(@AuthenticationPrincipal StaffUser user, @ModelAttribute Typed typed) {
         String name = typed.name() == null ? "" : typed.name().strip();

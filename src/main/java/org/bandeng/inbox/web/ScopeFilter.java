@@ -21,8 +21,8 @@ import org.springframework.web.util.pattern.PathPatternParser;
 import reactor.core.publisher.Mono;
 
 /**
- * Stands before every page and form about one ticket, resident or medium, whatever they are called: what is in another part of
- * the community is answered as if it were not there, so that nobody learns by guessing that it is.
+ * Checks access to every inbox URL of a ticket, resident or media file. Anything outside the user's area returns 404, so
+ * guessing ids does not reveal what exists.
  */
 @Component
 @Order(Ordered.LOWEST_PRECEDENCE - 1)
@@ -50,7 +50,7 @@ class ScopeFilter implements WebFilter {
 
     @Override
     public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
-        // Matched as controllers match it: decoded, whatever way it was written.
+        // Match the decoded path, as controllers do, however it was encoded.
         PathContainer path = exchange.getRequest().getPath().pathWithinApplication();
         return StaffUser.current()
                 .flatMap(user -> sees(user, path))
@@ -84,7 +84,7 @@ class ScopeFilter implements WebFilter {
         return match == null ? Map.of() : match.getUriVariables();
     }
 
-    /** Written as we write it; whatever else could be read as a number is none. */
+    /** Parses an id in canonical decimal form. Returns empty for any other way of writing a number. */
     private static Optional<Long> id(Map<String, String> variables) {
         return Optional.of(variables.getOrDefault("id", ""))
                 .filter(id -> ID.matcher(id).matches())

@@ -11,16 +11,16 @@ import org.springframework.web.util.UriUtils;
 /**
  * A message of a conversation as the page shows it.
  *
- * @param time when, for people
- * @param canResend whether somebody may send it again
+ * @param time the formatted time
+ * @param canResend whether staff may resend it
  */
 public record ThreadLine(Transcript.Line line, String time, boolean canResend) {
 
-    /** A shared position, as the transcript has it. */
+    /** Matches a shared location in the transcript. */
     private static final Pattern POSITION =
             Pattern.compile("(.*?) ?[(（]?(-?\\d{1,2}\\.\\d+)[,，] ?(-?\\d{1,3}\\.\\d+)[)）]?", Pattern.DOTALL);
 
-    /** Counts in GCJ-02, as WeChat does (腾讯位置服务, 调起地图 URI API, 标记点). */
+    /** Uses GCJ-02 coordinates, as WeChat does (腾讯位置服务, 调起地图 URI API, 标记点). */
     private static final String MAP =
             "https://apis.map.qq.com/uri/v1/marker?marker=coord:%s,%s;title:%s&referer=bandeng";
 
@@ -33,12 +33,12 @@ public record ThreadLine(Transcript.Line line, String time, boolean canResend) {
         return new ThreadLine(line, times.show(line.at()), canResend);
     }
 
-    /** The words without the addresses in them: the links are for the resident alone. */
+    /** Returns the text. Link URLs are removed from outgoing messages because they are only for the resident. */
     public String words() {
         return line.inbound() ? line.text() : Markup.withLinksNamed(line.text());
     }
 
-    /** Where a shared position is on a map; empty: it is none. */
+    /** Returns the map URL of a shared location, or an empty string for other messages. */
     public String map() {
         return line.kind().equals("position") ? mapOf(line.text()) : "";
     }
@@ -53,7 +53,7 @@ public record ThreadLine(Transcript.Line line, String time, boolean canResend) {
         return MAP.formatted(position.group(2), position.group(3), UriUtils.encode(title, StandardCharsets.UTF_8));
     }
 
-    /** Where the bubble stands and how it looks. */
+    /** Returns the sender type, which determines the bubble's position and style. */
     public String side() {
         return line.inbound() ? "resident" : line.author();
     }

@@ -14,11 +14,11 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ResponseStatusException;
 import reactor.core.publisher.Mono;
 
-/** Residents' pictures, voices and videos, for staff only. */
+/** Serves residents' pictures, voice messages and videos to staff only. */
 @RestController
 class MediaController {
 
-    /** A conversation that loads itself again does not fetch its pictures again. */
+    /** Lets a conversation reload without downloading its pictures again. */
     private static final Duration CACHED = Duration.ofMinutes(10);
 
     private final Media media;

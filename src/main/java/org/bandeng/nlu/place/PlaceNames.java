@@ -15,24 +15,24 @@ import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.nlu.ChineseNumbers;
 
-/** The directory as residents speak of it: by numbers, by names, and by what sounds like a name. */
+/** Indexes the place directory by number and name. Names also match by pronunciation. */
 final class PlaceNames {
 
     private static final Pattern LEADING_NUMBER = Pattern.compile("([0-9]+|[a-z]).*");
     private static final Pattern PHASE = Pattern.compile("[0-9]期$");
 
-    /** Who calls a place 滑梯那里 may as well say 滑梯那边; 滑梯 alone may be any thing of the kind. */
+    /** A name such as 滑梯那里 also matches 滑梯那边. 滑梯 alone could be any slide. */
     private static final Pattern THERE = Pattern.compile("(?<=..)那里$");
 
     private static final List<String> BESIDE = List.of("那边", "旁边", "边上", "附近", "那儿", "对面", "门口");
 
-    /** Words of numbered places are nothing misheard: 2栋门口 is not 东门口. */
+    /** Address characters, which never count as homophones: 2栋门口 is not 东门口. */
     private static final String NUMBERING = "栋幢号楼单期层";
 
     /** A shorter name is part of too many words. */
     private static final int SHORTEST_BASE = 3;
 
-    /** 这一期, 每1期: no phase of building. */
+    /** After these characters, 期 is not a construction phase: 这一期, 每1期. */
     private static final String NO_PHASE_BEFORE = "这那每上下首分几第";
 
     private final Map<String, List<Place>> names = new LinkedHashMap<>();
@@ -69,7 +69,7 @@ final class PlaceNames {
         }
     }
 
-    /** 老锅炉房 for 5号楼: what has a number may have a name as well. */
+    /** Indexes the aliases of a numbered place, such as 老锅炉房 for 5号楼. */
     private void nickname(Place place) {
         place.aliases().stream()
                 .map(ChineseNumbers::toDigits)
@@ -101,7 +101,7 @@ final class PlaceNames {
                 .distinct();
     }
 
-    /** 03 is 3. */
+    /** Strips leading zeros. */
     private static String number(String written) {
         return written.replaceFirst("^0+(?=.)", "");
     }
@@ -117,7 +117,7 @@ final class PlaceNames {
                 .toList();
     }
 
-    /** A street is listed like a compound. */
+    /** Whether the compound has no buildings. Streets are stored as such compounds. */
     boolean hasNoBuildings(Place compound) {
         return inside.getOrDefault(compound, List.of()).stream()
                 .noneMatch(place -> place.kind() == Place.Kind.BUILDING);
@@ -128,11 +128,11 @@ final class PlaceNames {
     }
 
     /**
-     * Places named in a text.
+     * A place name found in a text.
      *
-     * @param places all that go by the name
-     * @param from where it begins
-     * @param base whether it is only the first part of their names: 幸福里 of 幸福里一期 and 幸福里二期
+     * @param places all places with that name
+     * @param from the start index
+     * @param base whether only the name without the phase matched: 幸福里 for 幸福里一期 and 幸福里二期
      */
     record Named(List<Place> places, int from, int to, boolean base) {
         int length() {
@@ -140,7 +140,7 @@ final class PlaceNames {
         }
     }
 
-    /** All names in a text, the longest where several overlap, in their order. */
+    /** Finds all place names, in text order. Of overlapping names, the longest wins. */
     List<Named> in(String text) {
         List<Named> found = new ArrayList<>();
         names.forEach((name, places) -> find(text, name, places, false, found));
@@ -172,7 +172,10 @@ final class PlaceNames {
         return PHASE.matcher(name).matches() && at > 0 && NO_PHASE_BEFORE.indexOf(text.charAt(at - 1)) >= 0;
     }
 
-    /** Letter by letter or, as voice and haste have it, in part by the sound: 东们口, 阳关花园. One letter at least must be right. */
+    /**
+     * Whether the name occurs at the index, allowing homophones from speech or typing: 东们口, 阳关花园. At least one character must
+     * match exactly.
+     */
     private static boolean isSaid(String text, int at, String name) {
         boolean one = false;
         for (int i = 0; i < name.length(); i++) {

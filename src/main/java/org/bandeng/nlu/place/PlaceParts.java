@@ -7,11 +7,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The numbers of a place, as they stand in a {@linkplain PlaceText text}; empty where none was said.
+ * The address numbers in a {@linkplain PlaceText normalized text}. Missing parts are empty.
  *
- * @param building 3, or a for a tower with a letter
- * @param bay B区 or B12 of a garage
- * @param floor -1 for the first one below ground
+ * @param building a number such as 3, or a letter such as a
+ * @param bay a garage zone or space: B区, B12
+ * @param floor -1 for the first basement level
  */
 record PlaceParts(String building, String unit, String floor, String room, String bay) {
 
@@ -40,7 +40,7 @@ record PlaceParts(String building, String unit, String floor, String room, Strin
 
     private static final String NO_ROOM = "(?![0-9]|[年月日天元块路点度平斤米次人分兆胶瓦多个])";
 
-    /** Where a number is a room, the surest first. */
+    /** Patterns for a room number, the most reliable first. */
     private static final List<Pattern> ROOMS = Stream.of(
                     "(?:单元|号楼|栋|幢|座|#|楼|层)的?[，, ]*" + NUMBER + NO_ROOM,
                     "(?<![0-9-])" + NUMBER + "\\s*(?:号?房|室|户(?!人)|家(?!公司))",

@@ -17,10 +17,10 @@ import org.bandeng.nlu.ChineseNumbers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the place in a message: 3号楼2单元501, 三栋二但元, 3-2-501, 东们口, 幸福里一期地库, and 2单元 when the building is known.
+ * Finds the place in a message: 3号楼2单元501, 三栋二但元, 3-2-501, 东们口, 幸福里一期地库, and 2单元 if the building is known.
  *
- * <p>A name that the resident says is binding: 二期3号楼, if the second phase has no third house, is a place that the directory
- * does not have. What the conversation spoke of before only helps to choose.
+ * <p>A name in the message is binding: 二期3号楼 is an unknown place if phase 2 has no building 3. The conversation context only
+ * helps to choose among matches.
  */
 public final class PlaceReader {
 
@@ -30,16 +30,16 @@ public final class PlaceReader {
     private static final Pattern UNKNOWN_PHASE =
             Pattern.compile("(?<![这那每上下首分几第0-9])[0-9]期(?=[0-9]{1,3}(?:号|栋|幢|#))|(?<=\u0000)[0-9]期");
 
-    /** Who says where home is tells of something elsewhere, if a street is named, too. */
+    /** Marks a home address. If the message also names a street, the problem is in that street. */
     private static final Pattern HOME = Pattern.compile("我家?(?:是|在|住)|家住|住在");
 
-    /** Who shares a position stands at the place, or as far from it as positions are wrong between houses. */
+    /** The distance within which a shared position counts as at a place. It allows for positioning errors between buildings. */
     private static final double HERE_METRES = 60;
 
     private static final double NEAR_METRES = 250;
     private static final int MOST_NEAR = 4;
 
-    /** Made once for each state of the directory. */
+    /** Caches one index per version of the directory. */
     private static final LoadingCache<PlaceDirectory, PlaceNames> NAMES =
             Caffeine.newBuilder().weakKeys().build(PlaceNames::new);
 
@@ -51,14 +51,14 @@ public final class PlaceReader {
         this.names = NAMES.get(directory);
     }
 
-    /** @param within the place that the conversation spoke of; null: none */
+    /** @param within the place mentioned earlier in the conversation, or null */
     public PlaceReading read(String words, @Nullable Place within) {
         String text = PlaceText.of(words);
         PlaceReading meant = readText(text, within);
         if (meant.named()) {
             return meant;
         }
-        // 健身园那个 不对 是扭腰的圆盘: what was taken back is not where it is.
+        // The correction may not concern the place, so try the whole text: 健身园那个 不对 是扭腰的圆盘.
         String all = PlaceText.withTakenBack(words);
         return all.equals(text) ? meant : readText(all, within);
     }
@@ -88,7 +88,7 @@ public final class PlaceReader {
         return reading(compounds, parts, !compounds.isEmpty());
     }
 
-    /** 广场 and 公交站 are the last words of many names. */
+    /** Whether the name is distinctive. A two-character name such as 广场 also ends many other names. */
     private static boolean isTelling(PlaceNames.Named named) {
         return named.length() > 2 || named.places().get(0).kind() == Place.Kind.COMPOUND;
     }
@@ -99,10 +99,7 @@ public final class PlaceReader {
         return rest.toString();
     }
 
-    /**
-     * The compounds in the text, or the other places with a name; where the full name of one is said, the half names of several are
-     * no matter.
-     */
+    /** Returns either the compounds or the other named places in the text. A full name takes precedence over partial names. */
     private static List<Place> named(List<PlaceNames.Named> named, boolean compounds) {
         List<PlaceNames.Named> ofKind = named.stream()
                 .filter(each -> (each.places().get(0).kind() == Place.Kind.COMPOUND) == compounds)
@@ -111,14 +108,14 @@ public final class PlaceReader {
         Stream<PlaceNames.Named> kept = ofKind.stream().filter(each -> !full || !each.base());
         return compounds
                 ? kept.flatMap(each -> each.places().stream()).distinct().toList()
-                // The first spot is where; those after it are what is seen from there.
+                // The first spot is the location; later ones are only seen from there.
                 : kept.limit(1).flatMap(each -> each.places().stream()).toList();
     }
 
     private List<Place> spots(List<Place> spots, List<Place> compounds, PlaceParts parts, @Nullable Place within) {
         if (!compounds.isEmpty()) {
             List<Place> there = in(spots, compounds);
-            // 我家在阳光花园3栋，和平路上…: a spot with a compound of its own may be far from the home that was named.
+            // A spot in another compound may be far from the home address in the message: 我家在阳光花园3栋，和平路上….
             return there.isEmpty() && spots.size() == 1 && !parts.building().isEmpty() ? spots : there;
         }
         Set<Place> beside = parts.building().isEmpty()
@@ -136,7 +133,7 @@ public final class PlaceReader {
                 .toList();
     }
 
-    /** Those in the same compound, if there are any. */
+    /** Keeps the places in the context's compound, or all if none is in it. */
     private List<Place> preferring(List<Place> places, @Nullable Place within) {
         if (within == null) {
             return places;
@@ -169,12 +166,12 @@ public final class PlaceReader {
         return reading(places, parts, true);
     }
 
-    /** 19栋, when the conversation is in a compound without one, is not the nineteenth house of another. */
+    /** Prefers buildings in the context's compound. If it has no 19栋, those of other compounds remain. */
     private List<Place> inCompoundOf(@Nullable Place within, List<Place> buildings) {
         return within == null ? buildings : preferring(buildings, within);
     }
 
-    /** The building that the conversation is in. */
+    /** Returns the building of the context place, if any. */
     private List<Place> building(@Nullable Place within) {
         if (within == null) {
             return List.of();
@@ -203,7 +200,7 @@ public final class PlaceReader {
                 named);
     }
 
-    /** The place at a shared position; several if it could be any of them, none if nothing is near. */
+    /** Finds the place at a shared position. The result has several places if it is ambiguous, and none if nothing is near. */
     public PlaceReading at(Position position) {
         List<Place> near = directory.nearest(position).stream()
                 .filter(place -> place.kind() != Place.Kind.COMPOUND)

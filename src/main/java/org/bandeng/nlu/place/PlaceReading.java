@@ -4,13 +4,13 @@ import java.util.List;
 import org.bandeng.community.Place;
 
 /**
- * The place in a message.
+ * The place found in a message.
  *
- * @param places none: no known place; one: this; several: any of these
- * @param floor the floor said along with it, -1 the first below ground; empty if none was
- * @param room a room number said along with it; empty if none was
- * @param bay a part of a garage or square: B区, B12; empty if none was
- * @param named whether a place was named at all, known or not (99号楼)
+ * @param places the matching known places; several if the text is ambiguous
+ * @param floor the floor, or empty; -1 is the first basement level
+ * @param room the room number, or empty
+ * @param bay a part of a garage or square (B区, B12), or empty
+ * @param named whether any place was mentioned, even an unknown one (99号楼)
  */
 public record PlaceReading(List<Place> places, String floor, String room, String bay, boolean named) {
 
@@ -21,7 +21,7 @@ public record PlaceReading(List<Place> places, String floor, String room, String
         places = List.copyOf(places);
     }
 
-    /** What was said of where in the place it is, as people write it after the place's name. */
+    /** Returns the text to append to the place name: the room, or else the floor and bay. */
     public String detail() {
         if (!room.isEmpty()) {
             return room;

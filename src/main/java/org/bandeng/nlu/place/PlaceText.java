@@ -8,7 +8,7 @@ import org.bandeng.nlu.ChineseNumbers;
 import org.bandeng.nlu.PersonalData;
 import org.bandeng.nlu.PlainText;
 
-/** A message made ready for finding places in it: one way of writing numbers, and the words around them as they were meant. */
+/** Normalizes a message for place parsing: unifies numbers and corrects the address words around them. */
 final class PlaceText {
 
     private static final String NUMBER = "[0-9零〇一二两三四五六七八九十百幺a-z]";
@@ -23,7 +23,7 @@ final class PlaceText {
     private static final Pattern DATE = Pattern.compile(
             "[0-9]{4}\\s*[-./年]\\s*[0-9]{1,2}\\s*[-./月]\\s*[0-9]{1,2}[日号]?|[0-9一二三四五六七八九十]{1,3}月[0-9一二三四五六七八九十]{1,3}[日号]");
 
-    /** A number of houses, not the house with the number. */
+    /** A count of buildings rather than a building number. */
     private static final Pattern QUANTITY =
             Pattern.compile("[一两几整每这那哪全]\\s*[栋幢]\\s*[楼房](?!\\s*" + NUMBER + "{1,2}\\s*(?:单元|门|-))|[两几]\\s*[栋幢]");
 
@@ -35,7 +35,7 @@ final class PlaceText {
     private static final Pattern MISHEARD_PHASE =
             Pattern.compile("(?<![0-9一二三四五六七八九十])([1-9一二三四五])[其启七起气](?=[0-9一二三四五六七八九十]{1,3}(?:号|栋|幢|#|-))");
 
-    /** 五零一 is a room, 一二 rather not. */
+    /** A number spelled digit by digit: 五零一 is a room, but 一二 probably is not. */
     private static final Pattern SPELLED = Pattern.compile("[零〇幺一二三四五六七八九]{3,4}(?![十百])");
 
     private static final Pattern HUNDREDS = Pattern.compile("[一二三四五六七八九]百(?:零[一二三四五六七八九]|[一二三四五六七八九]十[一二三四五六七八九]?)");
@@ -50,26 +50,26 @@ final class PlaceText {
     private static final String FORMAL = "壹贰叁肆伍陆柒捌玖拾號樓棟單門車庫東廣場園區層陽裡里";
     private static final String SIMPLE = "一二三四五六七八九十号楼栋单门车库东广场园区层阳里里";
 
-    /** 12 号 楼, as some keyboards write. */
+    /** Spaces that some keyboards insert: 12 号 楼. */
     private static final Pattern SPACES =
             Pattern.compile("\\s+(?=[号楼栋幢座单元层期])|(?<=[号单期])\\s+(?=[0-9楼元])|(?<=楼)\\s+(?=[0-9]{1,2}\\s*单)");
 
     private static final Pattern UNIT = Pattern.compile("[0-9]{1,2}\\s*单元");
     private static final Pattern HOUSE = Pattern.compile("[0-9a-z]\\s*(?:号楼|栋|幢|座|#)");
 
-    /** Where nobody is to go, or the home of a resident who goes on to say that the trouble is in another building. */
+    /** An address to ignore: one that nobody should go to, or the resident's home if the problem is in another building. */
     private static final Pattern ELSEWHERE =
             Pattern.compile("(?:别|不用|不要)去%1$s|我们?家?住在?%1$s(?=[,。\\s]*+(?:(?:不过|但是?|可是).?.?|.{1,3}的)[是在][0-9])"
                     .formatted("[0-9]{1,3}(?:号楼|栋|幢)(?:[0-9]{1,2}单元)?+[0-9]{0,4}+[室了的]?"));
 
     private PlaceText() {}
 
-    /** What is meant, in the spelling of the directory. */
+    /** Normalizes the text to the directory's spelling and removes retracted and negated parts. */
     static String of(String words) {
         return meant(asSaid(words));
     }
 
-    /** The same with what was taken back, and without what it is said not to be. */
+    /** Normalizes the text and removes negated parts, but keeps retracted ones. */
     static String withTakenBack(String words) {
         return withoutDenied(asSaid(words));
     }
@@ -100,7 +100,7 @@ final class PlaceText {
         return ChineseNumbers.toDigits(text);
     }
 
-    /** 叁号楼 as in contracts, 三號樓 as from abroad. */
+    /** Simplifies formal numerals (叁号楼) and traditional characters (三號樓). */
     private static String simple(String text) {
         StringBuilder plain = new StringBuilder();
         for (char each : text.toCharArray()) {
@@ -110,7 +110,7 @@ final class PlaceText {
         return plain.toString();
     }
 
-    /** 二但元, 二丹园: whatever sounds like 单元 after a number. */
+    /** Corrects homophones of 单元 after a number: 二但元, 二丹园. */
     private static String units(String text) {
         StringBuilder mended = new StringBuilder(text);
         for (int i = 1; i + 1 < mended.length(); i++) {
@@ -125,7 +125,7 @@ final class PlaceText {
         return mended.toString();
     }
 
-    /** What is left when what was taken back is gone. */
+    /** Removes retracted and negated parts, and addresses to ignore. */
     private static String meant(String text) {
         Matcher back = TAKEN_BACK.matcher(text);
         String after = text;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Places with a name of their own that are not in the directory: 翠竹苑2栋, 解放路上, 万达广场门口. */
+/** Detects place names that are not in the directory: 翠竹苑2栋, 解放路上, 万达广场门口. */
 final class UnknownPlaces {
 
     private static final String HAN = "\\p{IsHan}";
@@ -18,13 +18,13 @@ final class UnknownPlaces {
 
     private static final Pattern SQUARE = Pattern.compile("(" + HAN + "{2})(?:广场(?!舞)|公园)");
 
-    /** What stands before 小区, 路 or 广场 without being a name. */
+    /** Words before 小区, 路 or 广场 that are not names. */
     private static final Pattern NO_NAME = Pattern.compile(
             ".*(?:[区我们咱本这那个你的住在整全进出到外是旧壁他别近型档通各每马公道走铁电网线短断管思水陆堵占让修铺带迷大小条了过上下一半问末后前入绕问顺挡拦路面侧旁]|门口|不[清见着了]|[旁路外里楼这那后前]边)$");
 
     private UnknownPlaces() {}
 
-    /** Whether the text names one; what the directory knows of it has been blanked out. */
+    /** Whether the text names an unknown place. The caller must blank out known names first. */
     static boolean in(String text) {
         return List.of(COMPOUND, STREET, SQUARE).stream().anyMatch(pattern -> names(pattern.matcher(text)));
     }

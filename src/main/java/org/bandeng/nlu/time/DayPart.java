@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** Parts of the day as people speak of them, and which hours are meant by a number beside them. */
+/** The colloquial parts of the day and their hours. */
 enum DayPart {
     BEFORE_DAWN(0, 6, "凌晨"),
     DAWN(5, 8, "清晨", "一大早", "大清早", "清早"),
@@ -21,7 +21,7 @@ enum DayPart {
 
     private static final int HALF_DAY = 12;
 
-    /** Who says 晚上2点 means the hours after midnight. */
+    /** Hours below this are after midnight, as in 晚上2点. */
     private static final int SMALL_HOURS = 5;
 
     private final int from;
@@ -38,12 +38,12 @@ enum DayPart {
         return Arrays.stream(values()).filter(part -> part.names.contains(name)).findFirst();
     }
 
-    /** What people call it. */
+    /** Returns the usual Chinese name. */
     String called() {
         return names.get(0);
     }
 
-    /** The part that lasts from one time to another. */
+    /** Finds the part of the day that covers exactly this period. */
     static Optional<DayPart> lasting(LocalDateTime from, LocalDateTime to) {
         LocalDateTime day = from.toLocalDate().atStartOfDay();
         return Arrays.stream(values())
@@ -52,21 +52,21 @@ enum DayPart {
                 .findFirst();
     }
 
-    /** The hour it begins at. */
+    /** Returns the start hour. */
     int from() {
         return from;
     }
 
-    /** The hour it ends at; from 24 on it is of the next day. */
+    /** Returns the end hour; 24 or more means the next day. */
     int to() {
         return to;
     }
 
     /**
-     * The hour of the day that is meant by a number.
+     * Converts an hour in this part of the day to the 24-hour clock.
      *
      * @param said from 0 to 24
-     * @return from 24 on it is of the next day
+     * @return the hour; 24 or more means the next day
      */
     int hour(int said) {
         return switch (this) {

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Says a time as people do: 昨天11月24日（周二）晚上10点到11点, 每周六上午8点到12点. */
+/** Formats a time in colloquial Chinese: 昨天11月24日（周二）晚上10点到11点, 每周六上午8点到12点. */
 record TimeInWords(LocalDateTime now) {
 
     private static final List<String> NAMES = List.of("周一", "周二", "周三", "周四", "周五", "周六", "周日");

@@ -13,10 +13,10 @@ import org.bandeng.nlu.ChineseNumbers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds when something was, is or shall be: 昨晚十点多, 明天下午三点到五点, 上周三, 12月3号, 半小时前, 三天前开始, 每天早上六点.
+ * Finds the time in a message: 昨晚十点多, 明天下午三点到五点, 上周三, 12月3号, 半小时前, 三天前开始, 每天早上六点.
  *
- * <p>A part of the day has the hours that people mean by it ({@link DayPart}); 十点多 is the hour from ten, 十点左右 half an hour
- * before and after.
+ * <p>{@link DayPart} defines the hours of each part of the day. 十点多 is the hour after ten; 十点左右 is half an hour before and
+ * after.
  */
 public final class TimeReader {
 
@@ -26,7 +26,7 @@ public final class TimeReader {
             "(?<![0-9第网差快便])(?<hour>[0-9]{1,2})(?:点钟?|时(?!间|候|代|常|不))(?<minute>半|1刻|3刻|[0-9]{1,2}(?!个|天|多?人|户|次|直|起|般|样|共)分?)?"
                     + "|(?<![0-9])(?<hour2>[0-9]{1,2})[:：](?<minute2>[0-5][0-9])(?![0-9兑比])";
 
-    /** Days, a part of the day, a time: any of them, in this order. */
+    /** A day, a part of the day and a clock time, in this order. Each is optional. */
     private static final Pattern EXPRESSION =
             Pattern.compile("(?<day>" + TimeWords.DAYS + ")?(?:那天)?的?全?天?的?(?<part>" + PARTS
                     + "|(?<=[今明昨前每])[早晚夜])?的?(?<about>大概|大约|差不多|约)?(?:(?<part2>" + PARTS
@@ -42,12 +42,12 @@ public final class TimeReader {
             + "(?:(前|以前|之前)|(后|以后|之后)(?!还|才|也|又|仍|都|没))");
     private static final Pattern NOW = Pattern.compile("刚才|刚刚|现在|这会儿|此刻");
     private static final Pattern TO = Pattern.compile("\\s*+(?:开始\\s*+)?(?:1直)?(?:到|至|~|～|-|—|－)\\s*");
-    /** It still lasts: until now. */
+    /** Marks a period that lasts until now. */
     private static final Pattern UNTIL_NOW = Pattern.compile(".{0,3}?(?:到现在|至今|到今(?![天早晚日夜])|到目前|以来)");
 
     private static final Pattern BEGINS = Pattern.compile(".{0,3}?(?:开始|起(?!来|火))");
 
-    /** 一点都不, 差一点, 三点意见, 半点用: no o'clock. */
+    /** Uses of 点 that are not clock times: 一点都不, 差一点, 三点意见, 半点用. */
     private static final Pattern NO_CLOCK = Pattern.compile(
             "(?<![午晨上夜里晚早0-9零〇一二两三四五六七八九十])[一1]点(?!钟|半|[0-9零〇一二三四五六七八九十]|多|左右|到|至|前后|过)|[0-9一二两三四五六七八九十几]+点(?=建议|意见|要求|问题|想法|看法|原因|理由|小?事|诉求|说明|疑问)|半点(?=用|都|也)|[晓网景]点");
 
@@ -65,10 +65,9 @@ public final class TimeReader {
         this.words = new TimeWords(now, text);
     }
 
-    /** From the beginning of something to its end. */
     private record Span(LocalDateTime from, LocalDateTime to) {}
 
-    /** One expression in the text. */
+    /** One time expression in the text. */
     private record Said(
             @Nullable String day, @Nullable DayPart part, int hour, int minute, boolean of24, String vague, int end) {
         boolean hasClock() {
@@ -106,7 +105,7 @@ public final class TimeReader {
         return new Span(at, lasts(text.substring(ago.end()), at) ? now : at);
     }
 
-    /** Whether what began then goes on until now. */
+    /** Whether the rest of the text says that the period lasts until now. */
     private boolean lasts(String rest, LocalDateTime from) {
         return from.isBefore(now)
                 && (UNTIL_NOW.matcher(rest).lookingAt() || BEGINS.matcher(rest).lookingAt());
@@ -129,7 +128,7 @@ public final class TimeReader {
         return Optional.empty();
     }
 
-    /** Empty if nothing of a time is in it, or no such time exists. */
+    /** Parses a match. Returns empty if it contains no time or an invalid one. */
     private static Optional<Said> said(Matcher expression) {
         String day = expression.group("day");
         String named = expression.group("part") != null ? expression.group("part") : expression.group("part2");
@@ -161,7 +160,7 @@ public final class TimeReader {
         };
     }
 
-    /** What was said, with what it lasts to; empty: there is no such day. */
+    /** Resolves an expression and any end time that follows it. Returns empty if the day does not exist. */
     private Optional<Span> span(Said said) {
         String rest = text.substring(said.end());
         return alone(said, null).map(first -> {
@@ -183,7 +182,7 @@ public final class TimeReader {
     private Optional<Span> upTo(Span first, Said end) {
         LocalDate day = first.from().toLocalDate();
         if (end.day() == null && end.part() == null) {
-            // 上午九点到五点, 晚上十点到六点: the first such hour after the beginning.
+            // Use the first such hour after the start: 上午九点到五点, 晚上十点到六点.
             return IntStream.of(0, 12, 24)
                     .mapToObj(later -> vague(end, at(day, end.hour() + later, end.minute()))
                             .to())
@@ -200,9 +199,9 @@ public final class TimeReader {
     }
 
     /**
-     * An expression by itself.
+     * Resolves a single expression.
      *
-     * @param before the day that was spoken of before, on which it is or after which, if it names none itself; null: none was
+     * @param before the day mentioned before, which completes a missing or partial date; may be null
      */
     private Optional<Span> alone(Said said, @Nullable LocalDate before) {
         Optional<TimeWords.Days> meant = said.day() == null
@@ -237,13 +236,16 @@ public final class TimeReader {
         };
     }
 
-    /** 半夜, told in the morning or of what was, is the night before. */
+    /**
+     * Returns the day for an expression without one. 半夜 means last night if the message is sent before noon or describes the
+     * past.
+     */
     private LocalDate dayOf(Said said) {
         boolean lastNight = said.part() == DayPart.NIGHT && (now.getHour() < 12 || words.isPast());
         return lastNight ? words.today().minusDays(1) : words.today();
     }
 
-    /** Three o'clock without a part of the day is in the afternoon; 03:00 is not. */
+    /** Reads hours 1 to 6 without a part of the day as afternoon, unless they are written like 03:00. */
     private static int plainHour(Said said) {
         return said.hour() >= 1 && said.hour() <= 6 && !said.of24() ? said.hour() + 12 : said.hour();
     }
@@ -254,7 +256,7 @@ public final class TimeReader {
 
     private TimeReading recurring(Matcher every) {
         Set<DayOfWeek> days = days(every);
-        // 每晚: the part of the day follows the word at once.
+        // The part of the day may follow directly, as in 每晚.
         Matcher expression = EXPRESSION.matcher(text).useTransparentBounds(true).region(every.end(), text.length());
         Optional<Said> time = expression.lookingAt() ? said(expression) : Optional.empty();
         LocalDate today = words.today();
@@ -271,7 +273,7 @@ public final class TimeReader {
                         reading(new Span(first.atStartOfDay(), first.plusDays(1).atStartOfDay()), days));
     }
 
-    /** The first time of what happens again and again: it has no end that was said with 开始 or 到现在. */
+    /** Resolves the first occurrence of a recurring time. 开始 and 到现在 do not extend it to the present. */
     private Optional<Span> again(Said said, LocalDate first) {
         String rest = text.substring(said.end());
         return alone(said, first).map(span -> {

@@ -7,13 +7,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The time in a message: from when to when, in the community's zone. A moment begins and ends at once; a day lasts to the next
+ * The period found in a message, in the community's time zone. An instant has the same start and end; a day ends at the next
  * midnight.
  *
- * @param every the days of the week on which it happens again and again, {@code from} and {@code to} being the first time from
- *     today on; empty: once
- * @param text as people say it: 昨天11月24日（周二）晚上10点到11点
- * @param past whether it began before the moment of the message
+ * @param every the days of the week on which it recurs, or empty; {@code from} and {@code to} are then the first occurrence
+ *     from today
+ * @param text the display text: 昨天11月24日（周二）晚上10点到11点
+ * @param past whether it starts before the message was sent
  */
 public record TimeReading(LocalDateTime from, LocalDateTime to, Set<DayOfWeek> every, String text, boolean past) {
 
@@ -25,8 +25,8 @@ public record TimeReading(LocalDateTime from, LocalDateTime to, Set<DayOfWeek> e
     }
 
     /**
-     * In ISO form: {@code 2026-11-25} for a day, {@code 2026-11-25T20:00} for a moment, else the two ends with a slash between; what
-     * happens again and again has the days of the week behind it, as in iCalendar: {@code 2026-11-28;BYDAY=SA,SU}.
+     * Returns the ISO form: {@code 2026-11-25} for a day, {@code 2026-11-25T20:00} for an instant, otherwise start and end
+     * separated by a slash. A recurring time appends its days as in iCalendar: {@code 2026-11-28;BYDAY=SA,SU}.
      */
     public String value() {
         String days =

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The words for days: which days they mean at a moment. */
+/** Resolves day expressions to dates, relative to the time of the message. */
 final class TimeWords {
 
     private static final Map<String, Integer> RELATIVE = Map.ofEntries(
@@ -36,14 +36,14 @@ final class TimeWords {
             Map.entry("前", -2),
             Map.entry("大前天", -3));
 
-    /** One day or several, as said. */
+    /** Matches an expression for one or several days. */
     static final String DAYS =
             "大后天|大前天|后天|前天|明[天日]|昨[天日]|今[天日]|当天|(?<![说声聪])明(?=早|晚|夜)|(?<![目以之提])前(?=晚|夜)|[今昨](?=早|晚|夜)"
                     + "|(?<!1|一)(?:上个?|下个?|这个?|本)?(?:周|星期|礼拜)(?:[1-6日天](?!周|直|般)|末)"
                     + "|(?:上个?|下个?|这个?|本)月(?:[0-9]{1,2}[日号])?|(?:上个?|下个?|这个?|本)(?:周|星期|礼拜)"
                     + "|(?:[0-9]{1,2}月)[0-9]{1,2}(?:[日号]|(?![0-9]))"
                     + "|(?<=[到至])[0-9]{1,2}[日号](?!楼|院|桩|车|线|门|机|单元|房|库)"
-                    // 3号 alone is a day only before what is said of days; 3号公寓, 5号泵房, 2号井盖 are none.
+                    // A bare 3号 is a date only before certain words. 3号公寓, 5号泵房 and 2号井盖 are not dates.
                     + "|(?<![0-9每月])[0-9]{1,2}[日号](?=$|[^\\p{IsHan}0-9A-Za-z楼]|凌晨|清|早|上午|中午|下午|傍晚|晚|夜|半夜|深夜|[0-9]{1,2}[点:：]|的|那天|前|后|之|"
                     + "开|停|来|去|(?:到|至)(?![0-9]{1,2}号?(?:楼|栋|幢|单元|桩|门))|起|就|要|会|能|有|没|在|报|交|办|搬|我|你|他|是|说|又|也|都|吗|呢|吧|选|发|收)"
                     + "|[0-9]{1,3}(?:天|个?星期|周)(?:前|以前|之前|后|以后|之后)"
@@ -54,22 +54,22 @@ final class TimeWords {
     private static final Pattern DATE = Pattern.compile("(?:([0-9]{1,2})月)?([0-9]{1,2})[日号]?");
     private static final Pattern AGO = Pattern.compile("([0-9]{1,3})(天|个?星期|周)(.+)");
 
-    /** What was, not what is to come. */
+    /** Words that indicate the past. */
     private static final Pattern PAST = Pattern.compile("了|过(?!来|去)|那天|没人|一直");
 
     private final LocalDateTime now;
     private final boolean past;
 
-    /** @param text the whole message: without it 周五 could be the last or the next one */
+    /** @param text the whole message, which decides whether 周五 is the last or the next Friday */
     TimeWords(LocalDateTime now, String text) {
         this.now = now;
         this.past = PAST.matcher(text).find();
     }
 
     /**
-     * Days from the first to before the last.
+     * A range of days; the end is exclusive.
      *
-     * @param open whether it ends with the moment of the message
+     * @param open whether it ends at the time of the message
      */
     record Days(LocalDate from, LocalDate to, boolean open) {
         static Days of(LocalDate day) {
@@ -77,7 +77,7 @@ final class TimeWords {
         }
     }
 
-    /** Whether the message speaks of what was. */
+    /** Whether the message describes the past. */
     boolean isPast() {
         return past;
     }
@@ -86,7 +86,7 @@ final class TimeWords {
         return now.toLocalDate();
     }
 
-    /** @param before what was spoken of just before: 12月3号到5号; null: nothing */
+    /** @param before the date mentioned just before, as in 12月3号到5号; may be null */
     Optional<Days> days(String said, @Nullable LocalDate before) {
         Integer relative = RELATIVE.get(said);
         if (relative != null) {
@@ -150,7 +150,10 @@ final class TimeWords {
                 : Optional.of(Days.of(first.withDayOfMonth(number)));
     }
 
-    /** Without a month: of this month, the last or the next, whichever is nearest; after a day that was named, the next such day. */
+    /**
+     * Resolves a date. Without a month, takes the nearest match in the previous, current or next month. After another date,
+     * takes the next match.
+     */
     private Optional<Days> date(@Nullable String month, String day, @Nullable LocalDate before) {
         int dayNumber = Integer.parseInt(day);
         LocalDate near = before == null ? today() : before;
@@ -158,7 +161,7 @@ final class TimeWords {
                 ? IntStream.rangeClosed(-1, 1).mapToObj(YearMonth.from(near)::plusMonths)
                 : IntStream.rangeClosed(near.getYear() - 1, near.getYear() + 1)
                         .filter(year -> ChronoField.MONTH_OF_YEAR.range().isValidValue(Long.parseLong(month)))
-                        // In December people say 1月5日 of the year to come.
+                        // In December, 1月5日 means next year.
                         .mapToObj(year -> YearMonth.of(year, Integer.parseInt(month)));
         return months.filter(each -> each.isValidDay(dayNumber))
                 .map(each -> each.atDay(dayNumber))

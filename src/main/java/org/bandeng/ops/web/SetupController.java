@@ -29,7 +29,10 @@ import org.springframework.web.bind.annotation.GetMapping;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** 开张清单: what an administrator still has to set up before residents come, each looked at when the page is opened. */
+/**
+ * Shows the setup checklist (开张清单) that an administrator completes before residents arrive. The checks run when the page is
+ * opened.
+ */
 @Controller
 class SetupController {
 
@@ -77,18 +80,18 @@ class SetupController {
     }
 
     /**
-     * One thing to set up.
+     * A checklist item.
      *
-     * @param name in the messages
-     * @param done whether it is
-     * @param found what was found, for people; empty: nothing worth telling
-     * @param link where it is set up; empty: in the program's settings
+     * @param name the name in message keys
+     * @param done whether the item is complete
+     * @param found the detected value, for display; may be empty
+     * @param link the page for setting it up; empty if it is an application setting
      */
     record Check(String name, boolean done, String found, String link) {
 
         private static final Set<String> WITH_WECHAT = Set.of("api", "callback", "menu", "templates");
 
-        /** Whether it was tried with the real platform, if there is one; else with the one that the sandbox plays. */
+        /** Returns whether the check involves WeChat: the real platform if configured, otherwise the sandbox's simulation. */
         public boolean isWithWeChat() {
             return WITH_WECHAT.contains(name);
         }
@@ -103,7 +106,7 @@ class SetupController {
         });
     }
 
-    /** The changing part of the page. */
+    /** Renders the checklist fragment. */
     @GetMapping("/inbox/setup/checks")
     Mono<String> checks(@AuthenticationPrincipal StaffUser user, Model model) {
         return checks(user).map(checks -> {
@@ -112,7 +115,7 @@ class SetupController {
         });
     }
 
-    /** The entry of the settings; it is empty when nothing is missing. */
+    /** Renders the checklist's entry in the settings. It is empty when setup is complete. */
     @GetMapping("/inbox/setup/entry")
     Mono<String> entry(@AuthenticationPrincipal StaffUser user, Model model) {
         return checks(user, model).thenReturn("inbox/parts :: setup-entry");
@@ -164,7 +167,7 @@ class SetupController {
                 .collectList();
     }
 
-    /** Nobody's phone gets to this very computer. */
+    /** Checks the public URL. Phones cannot reach localhost. */
     private Check address() {
         String found = address.get().orElse("");
         boolean here = found.contains("//localhost") || found.contains("//127.");
@@ -176,7 +179,7 @@ class SetupController {
         return new Check("directory", units > 0, String.valueOf(units), "/inbox/directory");
     }
 
-    /** Whoever has not bound their WeChat is asked to take nothing: it climbs past them. */
+    /** Counts role holders who have not linked their WeChat. They cannot be offered tickets there. */
     private static Check bound(RoleAssignments roleAssignments, List<StaffMember> present) {
         long without = present.stream()
                 .filter(member -> member.weChat() == null

@@ -20,7 +20,7 @@ import org.springframework.web.bind.annotation.RequestPart;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
-/** A resident registers something on a page, for whom that is easier than the chat. */
+/** Lets residents report a problem on a web page instead of in the chat. */
 @Controller
 class ResidentReportController {
 
@@ -95,7 +95,7 @@ class ResidentReportController {
         return "redirect:/r/t/" + links.token(ticket) + "?said=" + (ticket.urgent() ? "danger" : calm);
     }
 
-    /** What was typed stays. */
+    /** Shows the form again with the entered text. */
     private String again(String said, String words, String where, ServerWebExchange exchange, Model model) {
         model.addAttribute("home", where);
         model.addAttribute("words", words);
@@ -104,7 +104,7 @@ class ResidentReportController {
         return "portal/report";
     }
 
-    /** Whom WeChat knows and we do not would be sent round in a circle. */
+    /** Starts the login. A logged-in user who is not a known resident gets an error page instead, which avoids a redirect loop. */
     private String nobody(ServerWebExchange exchange, Model model) {
         if (login.whose(exchange).isEmpty()) {
             return login.ask(exchange, 1);

@@ -37,7 +37,7 @@ import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
-/** A resident's tickets: each by its sealed link, all of them for who comes by WeChat. */
+/** Serves a resident's tickets: one ticket through its signed link, and the list after a WeChat login. */
 @Controller
 class ResidentTicketController {
 
@@ -86,7 +86,7 @@ class ResidentTicketController {
         this.participation = participation;
     }
 
-    /** All matters of whoever's phone it is. */
+    /** Lists the logged-in resident's tickets and participation. */
     @GetMapping("/r/me")
     Mono<String> mine(ServerWebExchange exchange, Model model) {
         return Mono.justOrEmpty(login.whose(exchange))
@@ -124,7 +124,7 @@ class ResidentTicketController {
                 }));
     }
 
-    /** A picture, voice or video of the ticket; of no other. */
+    /** Serves a picture, voice message or video, but only if it belongs to the linked ticket. */
     @GetMapping("/r/t/{token}/media/{id}")
     Mono<ResponseEntity<Resource>> medium(@PathVariable String token, @PathVariable long id) {
         return linked(token)
@@ -138,7 +138,7 @@ class ResidentTicketController {
                 .switchIfEmpty(Mono.error(() -> new ResponseStatusException(HttpStatus.NOT_FOUND)));
     }
 
-    /** The form of a mark. */
+    /** The data of the rating form. */
     record Mark(@Nullable Integer score, @Nullable String words) {}
 
     @PostMapping("/r/t/{token}/rating")
@@ -180,7 +180,7 @@ class ResidentTicketController {
                 .switchIfEmpty(Mono.fromSupplier(() -> back(token, "")));
     }
 
-    /** What was typed is not lost because of a picture. */
+    /** Adds a comment. The text is stored even if the picture was rejected. */
     private Mono<String> add(Ticket ticket, String words, Pictures.Kept picture) {
         if (words.isBlank() && picture.id() == null) {
             return Mono.just(picture.unfit() ? "no-picture" : "nothing");
@@ -190,7 +190,7 @@ class ResidentTicketController {
                 .thenReturn(picture.unfit() ? "added-no-picture" : "added");
     }
 
-    /** The form of taking a ticket back. */
+    /** The data of the form that withdraws a ticket. */
     record Withdrawal(@Nullable String words) {}
 
     @PostMapping("/r/t/{token}/withdraw")
@@ -211,7 +211,10 @@ class ResidentTicketController {
                 .defaultIfEmpty("");
     }
 
-    /** The ticket of a link; empty if the link is not good, or no longer leads to the resident's own ticket. */
+    /**
+     * Returns the linked ticket. Returns empty if the link is invalid, the ticket now belongs to another resident, or the
+     * resident was erased.
+     */
     private Mono<Ticket> linked(String token) {
         return Mono.justOrEmpty(links.open(token)).flatMap(linked -> tickets.byNumber(linked.ticket())
                 .filter(ticket -> ticket.resident().equals(linked.resident()))

@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A ticket as its resident sees it.
  *
- * @param status in the same words as in the chat
- * @param steps what happened, latest first
- * @param rating whether a mark is asked for
- * @param mark the last mark given; null: none
- * @param withdrawable whether it can still be taken back
+ * @param status the status, worded as in the chat
+ * @param steps the history, latest first
+ * @param rating whether to ask for a rating
+ * @param mark the latest rating, or null
+ * @param withdrawable whether the ticket can still be withdrawn
  */
 record TicketView(
         Ticket ticket,
@@ -25,6 +25,10 @@ record TicketView(
         @Nullable Integer mark,
         boolean withdrawable) {
 
-    /** @param note in words that a resident may read; empty: none */
+    /**
+     * One entry of the history.
+     *
+     * @param note the note that the resident may read; empty if none
+     */
     record Step(String time, String what, String note) {}
 }

@@ -25,7 +25,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/** Puts together what residents see of their tickets. */
+/** Builds the residents' views of their tickets. */
 @Component
 class TicketViews {
 
@@ -101,7 +101,7 @@ class TicketViews {
                 ticket.allows(TicketAction.WITHDRAW));
     }
 
-    /** A line of the list of somebody's matters. */
+    /** A row of a resident's ticket list. */
     record Line(Ticket ticket, String status, String opened, String token) {}
 
     Line line(Ticket ticket, String token) {
@@ -124,7 +124,7 @@ class TicketViews {
         return !event.isPrivate() && event.action() != TicketAction.LINK && event.action() != TicketAction.CALL_BACK;
     }
 
-    /** What colleagues say to each other is theirs. */
+    /** Returns the event's note, or an empty string if it is internal to staff. */
     private String note(TicketEvent event) {
         if (!event.action().isReadByResidents()) {
             return "";

@@ -37,7 +37,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-/** 数字: how it goes, for a span of days, and as a report of a week to print. */
+/** 数字: shows statistics for a date range and a printable weekly report. */
 @Controller
 class FiguresController {
 
@@ -70,7 +70,7 @@ class FiguresController {
         this.times = times;
     }
 
-    /** One line of a table: a category, a part of the grid, a person. */
+    /** A table row for a category, grid area or person. */
     record Line(String name, Summary summary) {
         public Span accepted() {
             return new Span(summary.untilAccepted());
@@ -81,7 +81,7 @@ class FiguresController {
         }
     }
 
-    /** How long something took, in the unit that people would say it in. */
+    /** A duration, shown in minutes or hours. */
     record Span(@Nullable Duration time) {
 
         public boolean isKnown() {
@@ -96,16 +96,16 @@ class FiguresController {
             return time == null ? "" : String.valueOf(time.toMinutes());
         }
 
-        /** With one digit after the point. */
+        /** Returns the hours with one decimal place. */
         public String hours() {
             return time == null ? "" : "%.1f".formatted(time.toMinutes() / MINUTES);
         }
     }
 
     /**
-     * A building on the map of heat.
+     * A building on the heat map.
      *
-     * @param heat 0 to 5, as deep as it is shown
+     * @param heat the colour intensity, 0 to 5
      */
     record Building(String name, long opened, long open, int heat) {}
 
@@ -122,7 +122,7 @@ class FiguresController {
         return fill(user, first, last, model).thenReturn("inbox/figures");
     }
 
-    /** The report of a week, from Monday to Sunday; the last whole one if none is asked for. */
+    /** Shows the report for a week from Monday to Sunday. Defaults to the last complete week. */
     @GetMapping("/inbox/figures/week")
     Mono<String> week(
             @AuthenticationPrincipal StaffUser user, @RequestParam(defaultValue = "") String of, Model model) {
@@ -170,7 +170,7 @@ class FiguresController {
                         last.plusDays(1).atStartOfDay(zone).toInstant(),
                         visibility)
                 .collectList()
-                // A year of a district takes a while to add up.
+                // Aggregating a district's year is too slow for the event loop.
                 .publishOn(Schedulers.boundedElastic());
     }
 
@@ -186,7 +186,7 @@ class FiguresController {
         }
     }
 
-    /** How many came on each day, also on those on which none came. */
+    /** Counts the tickets opened per day, including days with none. */
     private static Map<LocalDate, Long> days(List<TicketTimes> cases, LocalDate first, LocalDate last, ZoneId zone) {
         Map<LocalDate, Long> days = new LinkedHashMap<>();
         first.datesUntil(last.plusDays(1)).forEach(day -> days.put(day, 0L));
@@ -194,7 +194,7 @@ class FiguresController {
         return days;
     }
 
-    /** The most frequent first; what belongs to nothing is left out. */
+    /** Groups tickets by name, largest group first. Skips tickets that belong to no group. */
     private static List<Line> lines(List<TicketTimes> cases, Function<TicketTimes, Optional<String>> name) {
         Map<String, List<TicketTimes>> groups = new LinkedHashMap<>();
         cases.forEach(each -> name.apply(each).ifPresent(key -> groups.computeIfAbsent(key, none -> new ArrayList<>())

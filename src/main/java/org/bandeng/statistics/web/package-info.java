@@ -1,4 +1,4 @@
-/** The figures and the weekly report. */
+/** The statistics page and the weekly report. */
 @NullMarked
 package org.bandeng.statistics.web;
 

@@ -25,7 +25,7 @@ import org.bandeng.conversation.release.DialogPublisher;
 import org.bandeng.conversation.release.PublishedDialogs;
 import org.springframework.stereotype.Component;
 
-/** Office hours, holidays and make-up workdays. */
+/** The form for office hours, holidays and make-up workdays. */
 @Component
 class CalendarForm extends SettingsForm {
 

@@ -24,7 +24,10 @@ import org.bandeng.yaml.Nearest;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/** Canned answers. They live in the database, which counts their use; only their history is a text. */
+/**
+ * The form for canned answers. They are stored in the database, which counts their use. Only their version history is stored as
+ * text.
+ */
 @Component
 class CannedAnswersForm extends SettingsForm {
 

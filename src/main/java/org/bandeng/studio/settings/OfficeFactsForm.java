@@ -13,7 +13,7 @@ import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.conversation.release.PublishedDialogs;
 import org.springframework.stereotype.Component;
 
-/** What only the office knows, as questions with answers: telephone numbers, hours, fees, announced outages. */
+/** The form for the office's own FAQ: telephone numbers, hours, fees and announced outages. */
 @Component
 class OfficeFactsForm extends SettingsForm {
 

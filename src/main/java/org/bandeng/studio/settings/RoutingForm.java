@@ -23,7 +23,7 @@ import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.yaml.YamlMap;
 import org.springframework.stereotype.Component;
 
-/** What goes to whom, and how long each level has. */
+/** The form for ticket routing rules and the deadlines of each level. */
 @Component
 class RoutingForm extends SettingsForm {
 
@@ -120,7 +120,10 @@ class RoutingForm extends SettingsForm {
         return top;
     }
 
-    /** A rule that gets another's number takes its place. One without a number comes right after the rules for emergencies, where it takes effect. */
+    /**
+     * Sorts the rules by their entered numbers. A rule given another rule's number takes its position. A rule without a number
+     * goes right after the emergency rules, so that it takes effect.
+     */
     private static List<Map<String, Object>> inOrder(List<Map<String, Object>> routes) {
         long urgent = routes.stream()
                 .takeWhile(route -> "true".equals(route.get("urgent")))

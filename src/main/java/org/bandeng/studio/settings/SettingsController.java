@@ -25,7 +25,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-/** Shows a settings form. A change is first previewed and then saved; so is the return to an earlier version. */
+/** Serves the settings forms. Every change, including a revert to an earlier version, is previewed before it is saved. */
 @Controller
 @RequestMapping("/inbox/{name:faq|answers|hours|routing}")
 class SettingsController {
@@ -45,7 +45,7 @@ class SettingsController {
         this.times = times;
     }
 
-    /** A row that a change adds or removes, in words. */
+    /** The description of a row that a change adds or removes. */
     record Change(String table, String row, boolean added) {}
 
     /** A version, and what it changed. */
@@ -70,7 +70,7 @@ class SettingsController {
                 .map(text -> show(settings, settings.read(text), DialogFiles.revision(present), language, model)));
     }
 
-    /** Previews what was sent; with the field {@code save} it saves it. */
+    /** Previews the submitted form, or saves it if it has the field {@code save}. */
     @PostMapping
     Mono<String> change(@PathVariable String name, Form form, Locale language, Model model) {
         SettingsForm settings = named(name);
@@ -84,7 +84,7 @@ class SettingsController {
                     DialogPublisher.requireUnchanged(settings.file, base, present);
                     tables.forEach(table -> requireFilled(settings, table, language));
                     String text = SettingsForm.dump(settings.write(tables));
-                    // The first change can be undone too.
+                    // Store the current text as a version, so that even the first change can be undone.
                     return form.has("save")
                             ? versions.keep(settings.file, base, present, null, "")
                                     .then(settings.save(base, text, form.user().id()))

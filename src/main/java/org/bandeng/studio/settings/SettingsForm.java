@@ -21,7 +21,7 @@ import reactor.core.publisher.Mono;
 /** Shows a YAML text as tables and writes it back. By default the text is a file of the dialogs. Methods report bad input as a {@link ProblemsException}. */
 abstract class SettingsForm {
 
-    /** The last segment of its URL. */
+    /** The last segment of the form's URL. */
     final String name;
 
     final String file;
@@ -47,7 +47,7 @@ abstract class SettingsForm {
         return publisher.draft(file, text).then();
     }
 
-    /** Saves a text, unless the present one no longer has the revision {@code base}. */
+    /** Saves the text. Fails if the current revision is no longer {@code base}. */
     Mono<Void> save(String base, String text, StaffId staff) {
         return publisher.publish(file, base, text, staff, "");
     }

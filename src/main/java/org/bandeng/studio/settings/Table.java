@@ -12,10 +12,10 @@ import org.bandeng.text.Markup;
 import org.springframework.util.MultiValueMap;
 
 /**
- * One part of a settings form. Its texts are {@code table.NAME} and {@code table.NAME.COLUMN}.
+ * One section of a settings form. Its message keys are {@code table.NAME} and {@code table.NAME.COLUMN}.
  *
- * @param rows the cells by column; several values stand in lines
- * @param blankRows how many new rows the form offers; 0: rows can be neither added nor deleted
+ * @param rows each row's cells by column name; a cell with several values has one per line
+ * @param blankRows how many new rows the form offers; 0 means that rows cannot be added or deleted
  */
 record Table(String name, List<Column> columns, List<Map<String, String>> rows, int blankRows) {
 
@@ -55,7 +55,7 @@ record Table(String name, List<Column> columns, List<Map<String, String>> rows, 
         }
     }
 
-    /** The same table with the rows that a form has sent, without empty and deleted ones. */
+    /** Returns a copy with the submitted rows, without empty and deleted ones. */
     Table sent(MultiValueMap<String, String> fields) {
         List<Map<String, String>> sent = new ArrayList<>();
         for (int i = 0; fields.containsKey(name + "." + i); i++) {
@@ -78,7 +78,10 @@ record Table(String name, List<Column> columns, List<Map<String, String>> rows, 
         return row < rows.size() ? rows.get(row).getOrDefault(column, "") : "";
     }
 
-    /** The options of a cell. A value that is no longer offered stays among them, or saving would silently drop it. */
+    /**
+     * Returns the options of a cell. They include a current value that is no longer offered, because saving would otherwise
+     * drop it silently.
+     */
     public Map<String, String> options(int row, Column column) {
         Map<String, String> options = new LinkedHashMap<>(column.options);
         cell(row, column.name).lines().forEach(value -> options.putIfAbsent(value, value));
@@ -89,7 +92,7 @@ record Table(String name, List<Column> columns, List<Map<String, String>> rows, 
         return cell(row, column).lines().anyMatch(value::equals);
     }
 
-    /** Puts each row into words. */
+    /** Returns a readable description of each row. */
     List<String> describe(UnaryOperator<String> texts) {
         return IntStream.range(0, rows.size())
                 .mapToObj(row -> columns.stream()

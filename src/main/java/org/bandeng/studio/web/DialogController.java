@@ -53,7 +53,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-/** The list of scripts, and the page of one file with its figures and versions. */
+/** Serves the list of scripts, and each file's page with its statistics and versions. */
 @Controller
 class DialogController {
 
@@ -61,7 +61,7 @@ class DialogController {
 
     private static final int VERSIONS = 20;
 
-    /** These are read when the program starts, and belong to the account. */
+    /** Files that configure the WeChat account. They are read at start-up and cannot be edited here. */
     private static final Set<String> OF_THE_ACCOUNT = Set.of("menu.yaml", "templates.yaml");
 
     private final PublishedDialogs dialogs;
@@ -86,7 +86,7 @@ class DialogController {
         this.times = times;
     }
 
-    /** Returns the name of a published file or of a possible script; any other is not found. */
+    /** Returns the file name if it is an editable published file or a valid name for a new script. Fails with 404 otherwise. */
     static String editable(String file, DialogRelease release) {
         if (OF_THE_ACCOUNT.contains(file)
                 || !release.texts().containsKey(file)
@@ -96,7 +96,7 @@ class DialogController {
         return file;
     }
 
-    /** How often something happened in a script or at one of its questions. */
+    /** The event counts of a script or of one of its questions. */
     record Figures(String name, String title, String description, Map<String, Long> counts) {
         public int of(String what) {
             return Math.toIntExact(counts.getOrDefault(what, 0L));
@@ -154,7 +154,10 @@ class DialogController {
         return "studio/list";
     }
 
-    /** Opens the editor on a template. The file gets the pinyin of the subject as its name, and exists once it is published. */
+    /**
+     * Opens the editor on a template. The file is named after the pinyin of the subject and is created only when it is
+     * published.
+     */
     @PostMapping("/inbox/dialogs")
     String create(Form form) {
         String subject = form.text("subject", 12);
@@ -241,7 +244,7 @@ class DialogController {
                 .thenReturn("studio/dialog");
     }
 
-    /** The figures of the steps that wait for an answer, by their index. */
+    /** Returns the statistics of the steps that wait for an answer, by step index. */
     private static Map<Integer, Figures> questions(Script script, List<DialogHistory.Count> counts) {
         Map<String, Map<String, Long>> bySlot = counts.stream()
                 .collect(Collectors.groupingBy(
@@ -266,9 +269,9 @@ class DialogController {
     }
 
     /**
-     * Words that were not understood, without names and numbers of people.
+     * A message that the bot did not understand, with personal data removed.
      *
-     * @param options those of the question at which they were said; none if it has none
+     * @param options the options of the question that it answered; empty if there are none
      */
     record Unknown(String words, String step, long times, Map<String, ChoiceSlot.Option> options) {}
 
@@ -300,7 +303,7 @@ class DialogController {
                 .take(30);
     }
 
-    /** Makes words an example of a script, or a word of an option. The target is {@code SCRIPT} or {@code SCRIPT SLOT OPTION}. */
+    /** Adds a text to a script's examples or to an option's words. The target is {@code SCRIPT} or {@code SCRIPT SLOT OPTION}. */
     @PostMapping("/inbox/dialogs/examples")
     Mono<String> learn(Form form, Model model) {
         String words = form.text("words", 100);

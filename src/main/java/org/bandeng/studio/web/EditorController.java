@@ -30,7 +30,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.server.ResponseStatusException;
 import reactor.core.publisher.Mono;
 
-/** Answers the editor of one file. The page never reloads, so a draft is never lost; each action returns a part of it. */
+/** Handles the actions of the file editor. They return page fragments, so the page does not reload and the draft is not lost. */
 @Controller
 @RequestMapping("/inbox/dialogs/{file}")
 class EditorController {
@@ -63,10 +63,10 @@ class EditorController {
     }
 
     /**
-     * What the editor sends.
+     * The editor's form data.
      *
-     * @param base the revision that the draft was made from
-     * @param said the messages in the simulator, one a line
+     * @param base the revision that the draft is based on
+     * @param said the messages in the simulator, one per line
      */
     record Draft(
             String text,

@@ -33,7 +33,10 @@ import org.springframework.web.bind.annotation.GetMapping;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What goes on behind the simulator's phone: where the conversation stands, what is known, what was understood and why. */
+/**
+ * Serves the phone simulator's debug view: the dialog stack, the filled slots, and how the last message was interpreted and
+ * why.
+ */
 @Controller
 @Conditional(SandboxMode.class)
 class SimulatorTraceController {
@@ -60,13 +63,13 @@ class SimulatorTraceController {
         this.clock = clock;
     }
 
-    /** An answer that is known. */
+    /** A filled slot. */
     record Slot(String name, String label, String value, String text) {}
 
-    /** A script under way. */
+    /** A script on the dialog stack. */
     record Under(String title, String name, String step, String file, int line, List<Slot> slots) {}
 
-    /** What the last words can mean. */
+    /** A possible interpretation of the last message. */
     record Meaning(String kind, String meaning, long percent) {}
 
     @GetMapping("/simulator/mind")
@@ -151,7 +154,7 @@ class SimulatorTraceController {
         return dialogs.scripts().named(dialog).map(Script::title).orElse(dialog);
     }
 
-    /** The conversation on the phone as a story, to be saved beside its script. */
+    /** Downloads the simulated phone's conversation as a story, to be saved beside its script. */
     @GetMapping("/simulator/story")
     Mono<ResponseEntity<byte[]>> story(@CookieValue(name = COOKIE, defaultValue = "") String openId) {
         return Mono.zip(dialogHistory.lastOf(openId).collectList(), places.directory())

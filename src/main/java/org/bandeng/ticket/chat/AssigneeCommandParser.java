@@ -26,18 +26,18 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
 /**
- * Reads what those who work on tickets say in WeChat: short words such as 接单 or 办结 1013 换了灯泡, and what they tap. For
- * everybody else these are words like any other.
+ * Parses assignees' WeChat commands, tapped or typed, such as 接单 or 办结 1013 换了灯泡. For other senders these words have no special
+ * meaning.
  */
 @Component
 class AssigneeCommandParser {
 
-    /** What tapped choices of work are called: work:DEED:TICKET. */
+    /** The id of a tapped choice: work:ACTION:TICKET. */
     private static final Pattern TAPPED = Pattern.compile("work:([a-z-]{4,10}):([0-9]{2,15})");
 
     private static final Map<String, String> WORDS = new LinkedHashMap<>();
 
-    /** Words that no resident says for anything else. */
+    /** Command words that residents do not use with another meaning. */
     private static final Set<String> CERTAIN =
             Set.of("我的任务", "待办", "我的单", "接单", "退回", "退单", "转派", "转单", "写进展", "等居民", "等配件", "等别的单位", "办结");
 
@@ -57,15 +57,14 @@ class AssigneeCommandParser {
         of("explain", "办不了", "不能办");
     }
 
-    /** 办结; 办结 1013 换了灯泡; 办结，换了灯泡. A number with 楼, 天 or the like behind it is
-     * no ticket. */
+    /** Matches 办结; 办结 1013 换了灯泡; 办结，换了灯泡. A number followed by a unit such as 楼 or 天 is not a ticket number. */
     private static final Pattern COMMAND =
             Pattern.compile("""
             (?<word>%s)了?(?:
                 [\\s:：,，]*(?:编号|工单)?[\\s:：]*(?<number>[0-9]{2,15})(?![-0-9.号楼栋幢层单室年月日点天个米分小元块户件])[\\s:：,，]*(?<told>.{0,300})
                 |[\\s:：,，。]+(?<words>\\S.{0,299}))?""".formatted(String.join("|", WORDS.keySet())), Pattern.DOTALL | Pattern.COMMENTS);
 
-    /** By which each deed is known to the ticket. */
+    /** The ticket actions for each command. */
     private static final Map<String, Set<TicketAction>> ACTIONS = Map.of(
             "accept", Set.of(TicketAction.ACCEPT),
             "decline", Set.of(TicketAction.DECLINE),
@@ -78,10 +77,10 @@ class AssigneeCommandParser {
             "resolve", Set.of(TicketAction.RESOLVE),
             "explain", Set.of(TicketAction.RESOLVE));
 
-    /** Deeds that are done by tapping what was sent. */
+    /** Commands that can be given by tapping a choice. */
     private static final Set<String> TAPPABLE = Set.of("accept", "decline", "start", "resolve", "explain", "hand-over");
 
-    /** So long after they did something somebody still means that with a picture. */
+    /** A picture sent within this time after acting on a ticket belongs to that ticket. */
     private static final Duration AT_WORK = Duration.ofHours(1);
 
     private final StaffRepository staff;
@@ -105,7 +104,7 @@ class AssigneeCommandParser {
         }
     }
 
-    /** What is to be done about words or a tap; empty: they are nothing for those who work here. */
+    /** Converts text or a tapped choice to a dialog event. Returns empty if it is not a staff command. */
     Mono<Input.Event> parse(MessageContext context, String said, String choice) {
         Matcher invited = INVITED.matcher(said.strip());
         if (invited.matches()) {
@@ -142,7 +141,7 @@ class AssigneeCommandParser {
         boolean certain = CERTAIN.contains(word);
         String words =
                 command.group("words") == null ? "" : command.group("words").strip();
-        // 修好了 is also the answer to how it went, and 修好了，谢谢 what a resident says.
+        // 修好了 may also answer the question about the result, and residents say 修好了，谢谢.
         if (words.isEmpty() ? context.isAtWork() : !certain) {
             return Mono.empty();
         }
@@ -162,7 +161,7 @@ class AssigneeCommandParser {
                         .noneMatch(ticket::allows);
     }
 
-    /** What was said with the number; empty if it tells nobody anything, so that they are asked. */
+    /** Returns the text after the command, or an empty string if it is uninformative, so that the dialog asks for a note. */
     private static String told(String deed, String said, MessageContext context) {
         String told = deed.equals("explain")
                 ? Reasons.said(said, context.release().config(Routing.class).reasons())
@@ -170,12 +169,12 @@ class AssigneeCommandParser {
         return AnswerPatterns.isSentence(told) ? said : "";
     }
 
-    /** A new order takes the place of the question that the one before had left open. */
+    /** Drops the previous command's open question, because a new command replaces it. */
     MessageContext withoutWork(MessageContext context) {
         return context.isAtWork() ? context.with(context.before().withoutTop()) : context;
     }
 
-    /** Whoever has no desk knows of those tickets only that they were given. */
+    /** Builds the event for a command with a ticket number. Stewards can access only tickets that are or were assigned to them. */
     private Mono<Input.Event> about(
             MessageContext context, StaffMember member, String deed, String number, String said) {
         Map<String, String> known = known(context, deed, said);
@@ -193,14 +192,17 @@ class AssigneeCommandParser {
                 .switchIfEmpty(Mono.fromSupplier(() -> event(known(context, "list", number), List.of())));
     }
 
-    /** Of what they have, what the deed is possible for: if it is one, that; if there are several, they are asked which. */
+    /**
+     * Builds the event for a command without a number, from the sender's tickets that allow it. If several do, the sender
+     * chooses.
+     */
     private Mono<Input.Event> fitting(
             MessageContext context, StaffMember member, String deed, boolean certain, String said) {
         return tickets.heldBy(member.id())
                 .filter(ticket ->
                         !ACTIONS.containsKey(deed) || ACTIONS.get(deed).stream().anyMatch(ticket::allows))
                 .collectList()
-                // Whoever has nothing to do says 修好了 as a resident.
+                // A sender without a matching ticket says 修好了 as a resident.
                 .filter(fit -> certain || !fit.isEmpty())
                 .map(fit -> {
                     if (fit.isEmpty() || deed.equals("list")) {
@@ -210,7 +212,7 @@ class AssigneeCommandParser {
                 });
     }
 
-    /** Whoever sends a picture by itself shows what they are working on; empty: they are working on nothing. */
+    /** Treats a picture without text as a photo of the sender's recent work. Returns empty if there is no such ticket. */
     Mono<Input.Event> see(MessageContext context) {
         return staff.inWeChat(context.resident().id())
                 .flatMapMany(
@@ -220,7 +222,7 @@ class AssigneeCommandParser {
                 .map(fit -> oneOf(fit, "photo", "", context));
     }
 
-    /** If there are several they are asked which. */
+    /** Builds the event for a single ticket, or offers a choice between several. */
     private Input.Event oneOf(List<Ticket> fit, String deed, String said, MessageContext context) {
         NotificationTexts texts = context.release().notices();
         Map<String, String> known = known(context, deed, said);

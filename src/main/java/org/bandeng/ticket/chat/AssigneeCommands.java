@@ -32,11 +32,11 @@ import org.bandeng.ticket.routing.Routing;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/** Carries out what those who work on tickets do in WeChat, in the turn's transaction. */
+/** Executes assignees' WeChat commands in the turn's transaction. */
 @Component
 class AssigneeCommands {
 
-    /** Whose words a resident or a colleague gets to read. */
+    /** Commands whose note is read by a resident or colleague. */
     private static final Set<String> READ_BY_OTHERS =
             Set.of("note", "wait-resident", "wait-parts", "wait-office", "decline", "hand-over", "resolve", "explain");
 
@@ -62,7 +62,7 @@ class AssigneeCommands {
         this.clock = clock;
     }
 
-    /** Does it; the outcome says whether it could be done, and where the ticket stands. */
+    /** Executes a command. The outcome reports success or failure and the ticket's state. */
     Mono<Input.Outcome> carryOut(DialogAction.Work work, MessageContext context) {
         return staff.inWeChat(context.resident().id())
                 .flatMap(member -> work.deed().equals("list") ? list(member, context) : one(work, member, context))
@@ -91,7 +91,7 @@ class AssigneeCommands {
 
     private Mono<Input.Outcome> attempt(
             DialogAction.Work work, Ticket ticket, StaffMember member, MessageContext context) {
-        // What was shown before it was resolved counts.
+        // Attach the photos first, so that they count for the resolution.
         return Mono.just(ticket)
                 .filter(each -> each.allows(TicketAction.NOTE, Actor.of(member)))
                 .flatMap(each -> shown(work, each, context))
@@ -104,7 +104,7 @@ class AssigneeCommands {
                 .defaultIfEmpty(outcome(ticket, false, "", context));
     }
 
-    /** A number or a sign tells nobody anything. */
+    /** Returns whether a note that others will read is uninformative, such as a bare number or symbol. */
     private static boolean saysTooLittle(DialogAction.Work work, MessageContext context) {
         return READ_BY_OTHERS.contains(work.deed()) && !AnswerPatterns.isSentence(told(work, context));
     }
@@ -116,7 +116,7 @@ class AssigneeCommands {
                 : work.note();
     }
 
-    /** The ticket after it; empty if whoever it is to go to is not known. */
+    /** Returns the updated ticket. Returns empty if the target colleague is unknown or the sender may not add a photo. */
     private Mono<Ticket> done(DialogAction.Work work, Ticket ticket, StaffMember member, MessageContext context) {
         Actor who = Actor.of(member);
         return switch (work.deed()) {
@@ -157,7 +157,7 @@ class AssigneeCommands {
         return transcript.show(context.resident().id(), media, ticket.id().value());
     }
 
-    /** Until the evening of that day, as at the desk; no longer than the rules allow. */
+    /** Builds a hold that ends in the evening of the chosen day, as in the inbox. The routing rules limit its length. */
     private TicketCommand waits(DialogAction.Work work, Actor who, OnHold.For what, MessageContext context) {
         Duration longest = context.release().config(Routing.class).longestWait();
         return TicketCommand.waits(who, what, OnHold.untilEvening(work.days(), longest, clock), work.note());
@@ -167,7 +167,7 @@ class AssigneeCommands {
         return ticketService.change(ticket.number(), command);
     }
 
-    /** Somebody by name; empty if there is nobody, or several. */
+    /** Finds a colleague by name. Returns empty unless exactly one matches. */
     private Mono<StaffId> colleague(String name) {
         return staff.named(name.strip(), 2)
                 .collectList()
@@ -175,7 +175,7 @@ class AssigneeCommands {
                 .map(all -> all.get(0).id());
     }
 
-    /** @param lacks what must come first: a photo, another party's part, words that say something, or words without a mention */
+    /** @param lacks the unmet precondition: a photo, a finished subtask, a meaningful note, or a note without a mention */
     private Input.Outcome outcome(Ticket ticket, boolean done, String lacks, MessageContext context) {
         Map<String, String> values =
                 new HashMap<>(words.known(ticket, context.release().notices()));

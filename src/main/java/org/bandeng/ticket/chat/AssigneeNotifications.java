@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/** Tells those who work on tickets, in their WeChat, what was given to them, what becomes urgent and what was taken away. */
+/** Notifies assignees in WeChat when a ticket is assigned to them, needs attention or is taken away. */
 @Component
 class AssigneeNotifications implements TicketListener {
 
@@ -59,7 +59,7 @@ class AssigneeNotifications implements TicketListener {
                 .then(Mono.defer(() -> isLeftToTheDesk(ticket, event) ? tellTheDesk(ticket, event) : Mono.empty()));
     }
 
-    /** Whether nobody in particular has it and that must not wait until somebody looks into the inbox. */
+    /** Returns whether the ticket is unassigned and cannot wait until somebody checks the inbox. */
     private static boolean isLeftToTheDesk(Ticket ticket, TicketEvent event) {
         if (ticket.assignee() != null) {
             return false;
@@ -108,7 +108,7 @@ class AssigneeNotifications implements TicketListener {
                                 () -> notice.equals("work-offered") ? shows(who, ticket, event) : Mono.empty()));
     }
 
-    /** The latest picture of a resident's; one a time, WeChat lets only a few messages through. */
+    /** Sends the latest resident photo that the assignee has not seen. Sends only one, because WeChat's message quota is small. */
     private Mono<Void> shows(@Nullable StaffId who, Ticket ticket, TicketEvent event) {
         return Mono.justOrEmpty(who)
                 .flatMap(staff::find)

@@ -23,11 +23,11 @@ import org.bandeng.ticket.Ticket;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/** While a danger that a resident reported is not over, what they write belongs to it. */
+/** Treats a resident's messages as follow-ups to their emergency while it is ongoing. */
 @Component
 class EmergencyFollowUp {
 
-    /** The event for a resident who says that the danger is over, or was none. */
+    /** The event for a resident who says that the emergency is over or was a false alarm. */
     static final String OVER = "called-off";
 
     private static final String REPLY = "emergency-reply";
@@ -39,16 +39,16 @@ class EmergencyFollowUp {
     private static final String LIFT = "lift";
     private static final Pattern TRAPPED = Pattern.compile("(?<!没人|没有人)被困|困在|[出下]不[来去]");
 
-    /** A cry for help alone. */
+    /** The alarm type of an unspecific call for help. */
     private static final String ANY = "help";
 
-    /** Whoever writes later than that speaks of something else. */
+    /** Later messages no longer count as follow-ups. */
     private static final Duration LASTS = Duration.ofHours(3);
 
-    /** Less is not enough to stop answering somebody in danger. */
+    /** The minimum probability for deciding that the emergency is over or a message is unrelated. */
     private static final double SURE = 0.75;
 
-    /** 他手还在抖 is no second danger; whoever speaks of one plainly needs other advice. */
+    /** The minimum probability for a second emergency that needs different advice. 他手还在抖 is not one. */
     private static final double PLAIN = 0.95;
 
     private final TicketActionExecutor actions;
@@ -59,7 +59,10 @@ class EmergencyFollowUp {
         this.clock = clock;
     }
 
-    /** What words are to the danger that the resident reported; empty: there is none, or they are about something else. */
+    /**
+     * Converts a message to an event about the resident's emergency. Returns empty if there is no emergency or the message is
+     * unrelated.
+     */
     Mono<Input.Event> reply(MessageContext context, Input.Words words) {
         StoredConversation.Emergency emergency = context.before().emergency();
         Optional<Script> command = context.release().scripts().startedBy(words.text());
@@ -84,7 +87,7 @@ class EmergencyFollowUp {
             return Mono.empty();
         }
         boolean over = !relapse && sure && reply.kind() == EmergencyReply.OVER && alarm.isEmpty();
-        // 喷水池旁边 answers the question where it is; 没人被困 does not.
+        // 喷水池旁边 answers the question about the place; 没人被困 does not.
         boolean answers = !over
                 && context.isInDialog()
                 && wants(reply.kind()).equals(MORE)
@@ -92,17 +95,17 @@ class EmergencyFollowUp {
         if (answers || sure && reply.kind() == EmergencyReply.OTHER && alarm.isEmpty()) {
             return Mono.empty();
         }
-        // 里面老人喘不上气 needs other advice than the lift.
+        // 里面老人喘不上气 needs different advice than a stuck lift.
         DialogRelease release = context.release();
         String plain = release.advisedFor(release.understanding().alarm(words.text(), PLAIN));
-        // 被困 sounds like a lift. In a fire its advice, to stay inside, could kill.
+        // 被困 suggests a stuck lift. In a fire, the lift advice to stay inside could kill.
         boolean trapped = TRAPPED.matcher(words.text()).find();
         boolean another = !plain.isEmpty()
                 && (!plain.equals(LIFT)
                         || words.text().contains("电梯") && !emergency.alarm().equals("fire"))
                 && !plain.equals(ANY)
                 && !plain.equals(emergency.alarm());
-        // 南门的杆子快抬起来让消防车进 names another place and is part of the rescue.
+        // 南门的杆子快抬起来让消防车进 names another place but is part of the rescue.
         boolean reports = alarm.isEmpty()
                 && !RESCUERS.matcher(words.text()).find()
                 && new FollowingWords(release, words, intent, null, Set.of()).areNew();
@@ -114,7 +117,7 @@ class EmergencyFollowUp {
                         known.put("asking", String.valueOf(context.isInDialog()));
                     } else {
                         known.put("alarm", another ? plain : emergency.alarm());
-                        // 2单元 asks for nothing.
+                        // A place such as 2单元 only adds information.
                         boolean asksForNothing = words.reading().place().named();
                         known.put(
                                 "wants",
@@ -128,14 +131,17 @@ class EmergencyFollowUp {
                 });
     }
 
-    /** 停水, 人工, 查进度 and 谢谢 mean the same as always; another 救命 must not open a second ticket. */
+    /**
+     * Returns whether the script runs normally during an emergency, like 停水, 人工, 查进度 and 谢谢. Another 救命 must not open a second
+     * ticket.
+     */
     private static boolean answersByItself(Script script) {
         var events = script.head().events();
         return !events.contains("emergency")
                 && (script.isMatter() || script.head().interrupts() || events.contains("thanks"));
     }
 
-    /** 3号楼的灯坏了, an hour after a fire in 5号楼. */
+    /** Returns whether the message names a different place, such as 3号楼的灯坏了 an hour after a fire in 5号楼. */
     private static boolean isElsewhere(Input.Words words, Ticket ticket) {
         return words.reading().place().named()
                 && ticket.place() != null
@@ -143,7 +149,7 @@ class EmergencyFollowUp {
                         .equals(String.valueOf(ticket.place().value())));
     }
 
-    /** Where it is must be put right in the ticket at once. */
+    /** Returns whether the message corrects the place. The ticket must then be updated at once. */
     private static boolean corrects(MessageContext context, Input.Words words) {
         return words.reading().place().named()
                 && context.interpreter().intent(words.text(), false).kind() == Intent.CORRECT;

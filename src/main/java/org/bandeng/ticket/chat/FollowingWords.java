@@ -16,13 +16,13 @@ import org.bandeng.nlu.Prediction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a resident writes after something was registered: more about it, or a new matter. A new matter that is taken for a remark is
- * lost to whoever would repair it, so a clear one always counts.
+ * Classifies a message sent after a report as a follow-up or a new report. A clear new report always wins, because as a comment
+ * it would never reach the right assignee.
  *
- * @param release whose scripts register matters
- * @param intent what the resident probably wants with the words
- * @param latest what they reported a moment ago; null: nothing
- * @param reported the titles of all that they have reported
+ * @param release provides the scripts that open tickets
+ * @param intent the predicted intent of the message
+ * @param latest the ticket the resident has just reported, or null
+ * @param reported the titles of the resident's tickets
  */
 record FollowingWords(
         DialogRelease release,
@@ -31,22 +31,22 @@ record FollowingWords(
         @Nullable RecentTicket latest,
         Set<String> reported) {
 
-    /** 师傅来过了 没修好 is neither praise nor a new report. */
+    /** Intents that refer to an existing ticket. 师傅来过了 没修好 is neither praise nor a new report. */
     private static final Set<Intent> OF_WHAT_WAS_REPORTED =
             EnumSet.of(Intent.ADD, Intent.UNDONE, Intent.DONE, Intent.PROGRESS);
 
     private static final Pattern ANOTHER = Pattern.compile("^(?:还有(?!没)|另外|再报|再说一|对了|顺便|顺带)");
 
-    /** 在水表井后头 is not about water. */
+    /** Matches descriptions of a location: 在水表井后头 is not about water. */
     private static final Pattern LOCATES = Pattern.compile("^(?:就|是|位置)?(?:在|靠|挨着)");
 
     private static final double PROBABLE = 0.6;
     private static final double CLEAR = 0.75;
 
-    /** 停水了 is about water whatever else it sounds like. */
+    /** The probability at which the category is certain: 停水了 is about water, whatever the intent seems to be. */
     private static final double CERTAIN = 0.9;
 
-    /** Whether the words speak of something to be registered, and not only of more about what was. */
+    /** Returns whether the message is a new report rather than a follow-up. */
     boolean areNew() {
         Script matter = release.scripts()
                 .named(input.reading().matter())
@@ -68,7 +68,7 @@ record FollowingWords(
             return false;
         }
         return switch (intent.kind()) {
-            // A remark does not repeat the address.
+            // A follow-up does not repeat the address.
             case REPORT -> other || another || input.reading().place().named() || intent.probability() >= PROBABLE;
             case QUESTION ->
                 intent.probability() >= CLEAR
@@ -77,12 +77,12 @@ record FollowingWords(
         };
     }
 
-    /** What the words mean after something that the resident was told. */
+    /** Returns the intent of the message when read as a reply. */
     ReplyIntent kind() {
         ReplyIntent kind = ReplyIntent.of(input.text(), intent);
         boolean certain = areCertain();
         if (kind == ReplyIntent.UNDONE && certain && areNew()) {
-            // 电梯又停了, of who has reported a lamp alone.
+            // For example 电梯又停了 from a resident who has only reported a lamp.
             return ReplyIntent.WORDS;
         }
         if (kind == ReplyIntent.DONE
@@ -91,7 +91,7 @@ record FollowingWords(
                 && intent.probability() < CLEAR) {
             return ReplyIntent.WORDS;
         }
-        // Another place with nothing new to report belongs to what was just reported: 歪的那根在中心广场 我记混了.
+        // A new place without a new problem corrects the latest report: 歪的那根在中心广场 我记混了.
         boolean moved = kind == ReplyIntent.WORDS
                 && !certain
                 && input.reading().place().named()
@@ -99,7 +99,7 @@ record FollowingWords(
         return moved ? ReplyIntent.CORRECT : kind;
     }
 
-    /** Whether the words are about a matter and no other. */
+    /** Returns whether the message clearly belongs to one ticket category. */
     private boolean areCertain() {
         return release.scripts()
                 .named(input.reading().matter())
@@ -107,7 +107,10 @@ record FollowingWords(
                 .isPresent();
     }
 
-    /** 电梯又停了 names the lift, and they have reported none; 又吵起来了 names nothing. */
+    /**
+     * Returns whether the message names a category that the resident has not reported. 电梯又停了 names the lift; 又吵起来了 names
+     * nothing.
+     */
     private boolean isNotReported(Script matter) {
         return !reported.contains(matter.title())
                 && matter.head().about().stream().anyMatch(input.text()::contains);
@@ -120,7 +123,7 @@ record FollowingWords(
                 && guesses.get(0).probability() >= CERTAIN;
     }
 
-    /** Whether the words name no place, or the same. */
+    /** Returns whether the message names the ticket's place or no place. */
     private boolean isThere(RecentTicket ticket) {
         PlaceMatch place = input.reading().place();
         return !place.named()

@@ -21,9 +21,8 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Calls colleagues to a ticket whose names stand with an @ in a note for the staff: in their list, and in their WeChat if they
- * bound it. Whoever may not know of the ticket is not called, whatever they are called: a note shows nobody another part of the
- * community.
+ * Notifies colleagues who are mentioned with an @ in a private note, in the inbox and in WeChat if it is linked. Skips
+ * colleagues who may not see the ticket, so a mention never reveals a ticket outside their scope.
  */
 @Component
 class MentionNotifications implements TicketListener {

@@ -8,15 +8,15 @@ import org.bandeng.ticket.TicketStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A ticket that concerns a resident, with what they were last told about it.
+ * A ticket that a resident reported or follows, with the time of the last message about it.
  *
- * @param title of the category
- * @param words what the resident said when they reported it; empty: a neighbour did
- * @param place of a neighbour's matter without the room, or empty: the door is not told
- * @param own whether they reported it themselves
- * @param about words by which residents speak of such a matter later: 灯, 照明
- * @param toldAt when they were last told or asked something about it, or it was opened; never null
- * @param surveyAt when they were asked to rate it and have not yet; null: they were not, or have
+ * @param title the category's display name
+ * @param words the resident's original report; empty for a neighbour's ticket
+ * @param place the place text; for a neighbour's ticket it omits the room and may be empty
+ * @param own whether the resident reported it
+ * @param about keywords that residents use to refer to this category: 灯, 照明
+ * @param toldAt the time of the last message to the resident about it, or else its opening time
+ * @param surveyAt when the pending rating request was sent; null if there is none
  */
 public record RecentTicket(
         TicketNumber number,

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Mono;
 
-/** What a resident and the account have been speaking of. */
+/** Loads the tickets that a resident's reply may refer to. */
 @Repository
 class RecentTickets {
 
@@ -24,7 +24,7 @@ class RecentTickets {
         this.sql = sql;
     }
 
-    /** The tickets that concern a resident, latest first. */
+    /** Returns the tickets that a resident reported or follows, latest first. */
     Mono<List<RecentTicket>> of(ResidentId resident, Scripts scripts) {
         return sql.query(Row.class, """
                         select t.number, t.category, t.title, t.status, t.place_id,

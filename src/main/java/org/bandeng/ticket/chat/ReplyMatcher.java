@@ -17,32 +17,32 @@ import org.bandeng.conversation.ReplyIntent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds which of a resident's matters a reply belongs to: any reply, any day. Where two come into question it asks, and where
- * none does it lets the words pass for what they are; it never decides in silence between two.
+ * Determines which of a resident's tickets a reply refers to, even days later. If several match equally, the resident is asked.
+ * If none matches, the message is handled normally.
  */
 public final class ReplyMatcher {
 
-    /** How long a resident is likely to answer just what they were told. */
+    /** How long a resident's message is assumed to reply to the last notification. */
     private static final Duration FRESH = Duration.ofHours(48);
 
-    /** A survey older than that is not what a bare number answers any more. */
+    /** A bare number does not answer a survey older than this. */
     private static final Duration SURVEY_LIFE = Duration.ofDays(14);
 
-    /** How long after its end a matter is still spoken of. */
+    /** How long replies may still refer to an ended ticket. */
     private static final Duration REMEMBERED = Duration.ofDays(30);
 
-    /** Told about one matter so much later than about any other, residents mean the later one. */
+    /** A ticket wins if its last message is this much newer than that of every other ticket. */
     private static final Duration CLEARLY_LATER = Duration.ofHours(12);
 
-    /** 又不亮了 is about what was said before; whoever reports something new says more. */
+    /** The maximum length in characters of a short reply such as 又不亮了. New reports are longer. */
     private static final int SHORT = 7;
 
     private static final Duration A_MOMENT = Duration.ofMinutes(15);
 
-    /** What is registered in one turn is told in one answer. */
+    /** Messages sent within this time count as one turn. */
     private static final Duration ONE_TURN = Duration.ofSeconds(5);
 
-    /** More than these do not fit into one message to choose from. */
+    /** The maximum number of choices that fit in one message. */
     private static final int MOST = 6;
 
     private static final Pattern NUMBER = Pattern.compile("(?<![0-9])([0-9]{4,9})(?![0-9])");
@@ -50,19 +50,19 @@ public final class ReplyMatcher {
     private static final Pattern PLACE = Pattern.compile("([0-9]{1,3}|[一二三四五六七八九十]{1,3})\\s*(?:号楼|栋|幢)");
     private static final String NUMERALS = "一二三四五六七八九";
 
-    /** 除了电梯其他的取消, 两个都取消, 最早那个: these need more than one word to be understood. */
+    /** Matches selections that one keyword cannot resolve: 除了电梯其他的取消, 两个都取消, 最早那个. */
     private static final Pattern SEVERAL = Pattern.compile("除了|都|全部|[两三]个|[两三]件|其他|别的|最早|第[一二三]|别取消");
 
     private ReplyMatcher() {}
 
     /**
-     * What is known when a reply comes.
+     * The conversation state when a reply arrives.
      *
      * @param matters the resident's tickets, latest first
-     * @param asked when the dialog under way asked its question; null: none is under way
-     * @param answersDialog whether the words are a plain answer to that question
-     * @param shown the tickets last shown to them as a list, in order, if nothing was said since; else empty
-     * @param newMatter whether the words clearly speak of something to be registered
+     * @param asked when the open dialog asked its question; null if no dialog is open
+     * @param answersDialog whether the message clearly answers that question
+     * @param shown the ticket numbers last listed, in order; empty if anything was said since
+     * @param newMatter whether the message is clearly a new report
      */
     public record Situation(
             List<RecentTicket> matters,
@@ -76,28 +76,28 @@ public final class ReplyMatcher {
             shown = List.copyOf(shown);
         }
 
-        /** The same, if only some of the tickets can be meant. */
+        /** Returns a copy restricted to the given tickets. */
         Situation about(List<RecentTicket> some) {
             return new Situation(some, asked, answersDialog, shown, newMatter, now);
         }
     }
 
-    /** Where a reply belongs. */
+    /** The result of matching a reply. */
     public sealed interface Decision {
 
-        /** To this matter. */
+        /** The reply refers to this ticket. */
         record To(ReplyIntent kind, RecentTicket matter) implements Decision {}
 
-        /** To one of these; the resident is asked which. */
+        /** The reply refers to one of these tickets. The resident is asked which. */
         record Which(ReplyIntent kind, List<RecentTicket> matters) implements Decision {}
 
-        /** To the dialog under way, or to none: the words stand for themselves. */
+        /** The reply matches no ticket. It goes to the open dialog or is handled as a new message. */
         record Pass() implements Decision {}
     }
 
     private static final Decision PASS = new Decision.Pass();
 
-    /** Decides about words of some kind. */
+    /** Matches a text reply with the given intent. */
     public static Decision decide(String words, ReplyIntent kind, Situation situation) {
         Optional<RecentTicket> numbered = numbered(words, situation);
         if (numbered.isPresent() && !isJustNumber(words)) {
@@ -131,7 +131,7 @@ public final class ReplyMatcher {
         };
     }
 
-    /** Decides about a picture without words. */
+    /** Matches a picture sent without text. */
     public static Decision decidePicture(Situation situation) {
         return situation.asked() == null ? fresh(ReplyIntent.PICTURE, situation, FRESH, RecentTicket::isOpen) : PASS;
     }
@@ -146,7 +146,7 @@ public final class ReplyMatcher {
         return since.isEmpty() ? PASS : new Decision.Which(ReplyIntent.MARK, since);
     }
 
-    /** Of which a mark was asked for after the dialog's question; none unless it is a mark. */
+    /** Returns the tickets whose survey was sent after the dialog's question. Returns none unless the reply is a rating. */
     private static List<RecentTicket> surveyedSince(ReplyIntent kind, Situation situation) {
         Instant asked = Objects.requireNonNullElse(situation.asked(), Instant.MIN);
         List<RecentTicket> surveyed = kind == ReplyIntent.MARK ? surveyed(situation) : List.of();
@@ -196,12 +196,12 @@ public final class ReplyMatcher {
                         .findFirst();
     }
 
-    /** Somebody who asks how it goes, with nothing to tell which: the list answers that better than a guess. */
+    /** Matches a progress inquiry against the open tickets. If it is ambiguous, a list is better than a guess. */
     private static Decision urge(String words, Situation situation) {
         return among(ReplyIntent.URGE, words, situation, RecentTicket::isOpen);
     }
 
-    /** It is not done: of what we said to be done, or of what is still open. */
+    /** Matches a "not fixed" reply against open and recently ended tickets. */
     private static Decision reported(ReplyIntent kind, String words, Situation situation) {
         Instant since = situation.now().minus(REMEMBERED);
         return among(
@@ -211,7 +211,7 @@ public final class ReplyMatcher {
                 ticket -> ticket.isOpen() || ticket.toldAt().isAfter(since));
     }
 
-    /** 灯又不亮了 names what it is about: if that was reported before it is the same matter, else a new one. */
+    /** Matches a reply that names its subject, such as 灯又不亮了. Without an earlier ticket on that subject, it is a new report. */
     private static Decision pastMatter(ReplyIntent kind, String words, Situation situation) {
         Instant since = situation.now().minus(REMEMBERED);
         List<RecentTicket> same = situation.matters().stream()
@@ -236,13 +236,13 @@ public final class ReplyMatcher {
                 situation);
     }
 
-    /** Who was told of one matter a moment ago speaks of that one. */
+    /** Prefers the ticket that the resident was told about a moment ago. */
     private static Decision latest(ReplyIntent kind, List<RecentTicket> candidates, Situation situation) {
         List<RecentTicket> latest = candidates.stream()
                 .filter(ticket -> ticket.toldAt().isAfter(situation.now().minus(A_MOMENT)))
                 .sorted(Comparator.comparing(RecentTicket::toldAt).reversed())
                 .toList();
-        // Both were registered in one answer: more words about them are read by the same people.
+        // Tickets opened in one turn need no choice, because the same people read comments on them.
         boolean clear = latest.size() == 1
                 || latest.size() > 1 && kind == ReplyIntent.WORDS && isOneTurn(latest)
                 || latest.size() > 1
@@ -250,21 +250,24 @@ public final class ReplyMatcher {
         return clear ? new Decision.To(kind, latest.get(0)) : clearly(kind, candidates, RecentTicket::toldAt);
     }
 
-    /** The matter that the words speak of; else the one told of last; asked for if that is not clear. */
+    /** Picks the ticket that the text mentions, else the one last notified about. Asks if that is ambiguous. */
     private static Decision among(ReplyIntent kind, String words, Situation situation, Predicate<RecentTicket> fits) {
         List<RecentTicket> candidates =
                 situation.matters().stream().filter(fits).toList();
         return latest(kind, named(words, candidates), situation);
     }
 
-    /** Those that the words speak of; all, if they speak of none. */
+    /** Returns the candidates that the text mentions, or all if it mentions none. */
     private static List<RecentTicket> named(String words, List<RecentTicket> candidates) {
         List<RecentTicket> named =
                 candidates.stream().filter(ticket -> speaksOf(words, ticket)).toList();
         return named.isEmpty() ? candidates : named;
     }
 
-    /** A wrong one must not be taken back: if a word points at another than the latest, they are asked. */
+    /**
+     * Matches a withdrawal or correction. To avoid changing the wrong ticket, asks if the text suggests one other than the
+     * latest.
+     */
     private static Decision takenBack(ReplyIntent kind, String words, Situation situation) {
         List<RecentTicket> own = named(
                 words,
@@ -325,13 +328,13 @@ public final class ReplyMatcher {
         return words.strip().matches("(?:查一下|查询|查)?(?:编号|工单号|工单|单号)?[:：\\s]*[0-9]{2,9}(?:号)?[。？?]?");
     }
 
-    /** Whether words name a matter: by what it is, or by where. */
+    /** Returns whether the text mentions the ticket's category or building. */
     private static boolean speaksOf(String words, RecentTicket ticket) {
         return ticket.about().stream().anyMatch(words::contains)
                 || placesIn(ticket.place()).stream().anyMatch(placesIn(words)::contains);
     }
 
-    /** The buildings named. */
+    /** Returns the building numbers in the text. */
     private static Set<String> placesIn(String words) {
         Set<String> places = new HashSet<>();
         Matcher place = PLACE.matcher(words);

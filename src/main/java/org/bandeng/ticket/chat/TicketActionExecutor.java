@@ -33,7 +33,7 @@ import org.bandeng.ticket.survey.SurveyService;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/** Carries out what dialogs want done; whatever changes something, in the turn's transaction. */
+/** Executes dialog actions. Actions that write data run in the turn's transaction. */
 @Component
 class TicketActionExecutor implements DialogActionExecutor {
 
@@ -83,7 +83,10 @@ class TicketActionExecutor implements DialogActionExecutor {
                 : context.change(() -> outcome(dialogAction, context));
     }
 
-    /** A search for similar reports would change nothing, either, but a ticket nearly always follows it. */
+    /**
+     * Returns whether the action needs no transaction. The search for similar tickets is left out, because a write nearly
+     * always follows it.
+     */
     private static boolean changesNothing(DialogAction dialogAction) {
         return dialogAction instanceof DialogAction.FindTickets
                 || dialogAction instanceof DialogAction.FindTicket
@@ -174,7 +177,7 @@ class TicketActionExecutor implements DialogActionExecutor {
                         .map(told -> with(facts(opened, context), "ticket.told", String.valueOf(told))));
     }
 
-    /** A notification that waits until the steward writes again has called nobody. */
+    /** Returns whether a staff notification can be delivered now. One that waits for the steward's next message does not count. */
     private Mono<Boolean> reachesStaff(Ticket ticket) {
         return transcript
                 .notificationsToStaff(ticket.id().value())
@@ -182,7 +185,7 @@ class TicketActionExecutor implements DialogActionExecutor {
                 .reduce(false, Boolean::logicalOr);
     }
 
-    /** Whoever looks after the community reports what they see on patrol the same way. */
+    /** Returns the reporting actor. Stewards on patrol use the same dialogs as residents. */
     private Mono<Actor> reporter(MessageContext context) {
         return staff.inWeChat(context.resident().id())
                 .map(member -> Actor.steward(member.id()))
@@ -198,7 +201,7 @@ class TicketActionExecutor implements DialogActionExecutor {
                 context.resident().id(), context.messageId(), ticket.id().value());
     }
 
-    /** What scripts may say of a ticket. */
+    /** Returns the ticket's script variables. */
     Map<String, String> facts(Ticket ticket, MessageContext context) {
         return words.known(seen(ticket, context), context.release().notices());
     }
@@ -211,7 +214,7 @@ class TicketActionExecutor implements DialogActionExecutor {
                         "similar.number",
                         ticket.number().toString(),
                         "similar.line",
-                        // Where, but not at whose door: the room is the neighbour's.
+                        // Omit the room number to protect the neighbour's privacy.
                         words.line(
                                 ticket,
                                 placeOf(ticket, context).map(Place::fullName).orElse(""),
@@ -226,7 +229,7 @@ class TicketActionExecutor implements DialogActionExecutor {
                 .defaultIfEmpty(Map.of());
     }
 
-    /** A ticket that the resident reported or follows. */
+    /** Finds a ticket that the resident reported or follows. */
     Mono<Ticket> own(String number, MessageContext context) {
         return Mono.justOrEmpty(TicketNumber.parse(number))
                 .flatMap(tickets::byNumber)
@@ -235,13 +238,13 @@ class TicketActionExecutor implements DialogActionExecutor {
                         ticket -> tickets.concerns(ticket, context.resident().id()));
     }
 
-    /** The ticket that goes on for one that was merged into it. */
+    /** Follows merges to the surviving ticket. */
     private Mono<Ticket> goingOn(Ticket ticket) {
         TicketId into = ticket.mergedInto();
         return into == null ? Mono.just(ticket) : tickets.find(into).flatMap(this::goingOn);
     }
 
-    /** Notes something in a ticket's history; what the ticket no longer takes still stands in the conversation. */
+    /** Applies an action with a note. If the ticket no longer allows it, the message still stays in the transcript. */
     private Mono<Map<String, String>> noted(String number, TicketAction action, String note, MessageContext context) {
         return own(number, context)
                 .flatMap(ticket -> attach(ticket, context)
@@ -254,7 +257,7 @@ class TicketActionExecutor implements DialogActionExecutor {
                 .defaultIfEmpty(Map.of("reopened", "false"));
     }
 
-    /** Only who reported it takes it back; a neighbour who follows it does not. */
+    /** Withdraws a ticket. Only its reporter may do so, not a follower. */
     private Mono<Map<String, String>> withdraw(DialogAction.Withdraw withdraw, MessageContext context) {
         return own(withdraw.ticket(), context)
                 .filter(ticket -> ticket.resident().equals(context.resident().id()))
@@ -288,7 +291,7 @@ class TicketActionExecutor implements DialogActionExecutor {
         return more;
     }
 
-    /** A home that is no place of the directory is no use. */
+    /** Stores the home address if the place is in the directory. */
     private Mono<Void> bindHome(DialogAction.BindHome bind, MessageContext context) {
         return Mono.justOrEmpty(place(bind.place(), context))
                 .flatMap(place -> residents.livesAt(
@@ -319,7 +322,7 @@ class TicketActionExecutor implements DialogActionExecutor {
         return new Input.Outcome(values, offered);
     }
 
-    /** Who follows a neighbour's ticket is told where, but not at whose door: the room is the neighbour's. */
+    /** Hides the room number if the ticket is a neighbour's. */
     private static Ticket seen(Ticket ticket, MessageContext context) {
         return ticket.resident().equals(context.resident().id())
                 ? ticket

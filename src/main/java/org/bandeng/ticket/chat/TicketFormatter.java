@@ -21,7 +21,7 @@ import org.bandeng.ticket.routing.Routing;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** How tickets are spoken of to those who reported them: where one stands, who has it and until when. */
+/** Formats a ticket's status, responsible office and deadline for residents. */
 @Component
 public class TicketFormatter {
 
@@ -37,7 +37,7 @@ public class TicketFormatter {
         this.clock = clock;
     }
 
-    /** Where it stands: 已派单, or, of one that has ended, how. */
+    /** Returns the status text, such as 已派单, or the resolution of a closed ticket. */
     public static String status(Ticket ticket, NotificationTexts texts) {
         return texts.say("status-" + statusCode(ticket), Map.of());
     }
@@ -49,7 +49,7 @@ public class TicketFormatter {
                 : ticket.status().code();
     }
 
-    /** Where it stands, who has it, and until when: 已派单，等待接单（幸福里物业服务中心，最晚今天17:30）. */
+    /** Returns the status with office and deadline: 已派单，等待接单（幸福里物业服务中心，最晚今天17:30）. */
     public String standing(Ticket ticket, NotificationTexts texts) {
         String until =
                 switch (ticket.status()) {
@@ -63,7 +63,7 @@ public class TicketFormatter {
                 : status(ticket, texts) + texts.say(until, with(facts(ticket), "next", next(ticket, texts)));
     }
 
-    /** To whom it climbs when that time is over; empty: nobody is above. */
+    /** Returns the text that names the next escalation level, or an empty string at the highest level. */
     private String next(Ticket ticket, NotificationTexts texts) {
         return dialogs.release()
                 .config(Routing.class)
@@ -77,12 +77,12 @@ public class TicketFormatter {
         return facts;
     }
 
-    /** A ticket in one line, for who may know its number. */
+    /** Formats a ticket in one line, for readers who may know its number. */
     String line(Ticket ticket, NotificationTexts texts) {
         return "编号 %s %s".formatted(ticket.number(), line(ticket, ticket.placeText(), texts));
     }
 
-    /** A ticket in one line, without its number: that belongs to who reported it. */
+    /** Formats a ticket in one line without its number, which only its reporters may know. */
     String line(Ticket ticket, String place, NotificationTexts texts) {
         String when = day(ticket.openedAt());
         return "%s（%s）：%s"
@@ -95,7 +95,7 @@ public class TicketFormatter {
         return day.format(thisYear ? DAY : DAY_OF_OTHER_YEAR);
     }
 
-    /** As many as fit into one message of WeChat's, in their order. */
+    /** Formats as many tickets as fit in one WeChat message, keeping their order. */
     List<Candidate> listed(List<Ticket> tickets, NotificationTexts texts) {
         List<Candidate> listed = new ArrayList<>();
         int length = 0;
@@ -110,7 +110,7 @@ public class TicketFormatter {
         return listed;
     }
 
-    /** What scripts may know of it. */
+    /** Returns the ticket's script variables. */
     public Map<String, String> known(Ticket ticket, NotificationTexts texts) {
         return Map.of(
                 "ticket.number", ticket.number().toString(),
@@ -121,7 +121,7 @@ public class TicketFormatter {
                 "ticket.line", line(ticket, texts));
     }
 
-    /** What notices may say of it without knowing what happened. */
+    /** Returns the notification variables that do not depend on an event. */
     public Map<String, String> facts(Ticket ticket) {
         Map<String, String> facts = new HashMap<>();
         facts.put("ticket.number", ticket.number().toString());
@@ -132,17 +132,17 @@ public class TicketFormatter {
         return facts;
     }
 
-    /** By when the next thing must have happened, as people say it: 今天17:30, 明天9:00, 11月30日12:00; empty: it has ended. */
+    /** Formats the next deadline: 今天17:30, 明天9:00, 11月30日12:00. Returns an empty string if the ticket is not open. */
     public String due(Ticket ticket) {
         return ticket.status().isOpen() ? moment(ticket.dueAt()) : "";
     }
 
-    /** A moment as templates want it: 2019年10月1日 15:01. */
+    /** Formats a time for template messages: 2019年10月1日 15:01. */
     public String stamp(Instant instant) {
         return instant.atZone(clock.getZone()).format(STAMP);
     }
 
-    /** A moment as people say it. */
+    /** Formats a time relative to today, such as 明天9:00. Returns an empty string for null. */
     public String moment(@Nullable Instant instant) {
         if (instant == null) {
             return "";

@@ -3,9 +3,9 @@ package org.bandeng.ticket.chat;
 import java.util.Optional;
 import org.bandeng.ticket.Ticket;
 
-/** Where residents find the page of a ticket of theirs; whoever shows such pages implements it. */
+/** Provides links to residents' ticket pages. Implemented by the module that serves the pages. */
 public interface TicketLinks {
 
-    /** A link for the resident of the ticket alone; empty if the program does not know its public address. */
+    /** Returns a private link for the reporter, or empty if the application's public URL is unknown. */
     Optional<String> pageOf(Ticket ticket);
 }

@@ -41,17 +41,17 @@ import reactor.core.publisher.Mono;
 @Component
 class TicketMessageHandler implements RequestHandler {
 
-    /** A text of just a number, with or without the word for it, is a ticket number; a longer one may be a telephone's. */
+    /** Matches a bare ticket number with an optional prefix such as 编号. Longer numbers may be phone numbers. */
     private static final Pattern NUMBER =
             Pattern.compile("(?:查一下|查询|查)?(?:编号|工单号|工单|单号)?[:：\\s]*([0-9]{2,9})(?:号)?[。？?]?");
 
-    /** What tapped choices of surveys are called: rate:TICKET:SCORE. */
+    /** The id of a tapped survey choice: rate:TICKET:SCORE. */
     private static final Pattern TAPPED_RATING = Pattern.compile("rate:([0-9]{2,15}):([1-5])");
 
-    /** Whoever says more of the same kind so soon means the same: 二楼的也不亮. */
+    /** Within this time, a message of the same category continues the latest report: 二楼的也不亮. */
     private static final Duration STILL_TELLING = Duration.ofMinutes(10);
 
-    /** 不等了 还是让机器人来吧, but not 别让机器人回我. */
+    /** Matches 不等了 还是让机器人来吧, but not 别让机器人回我. */
     private static final Pattern BACK_TO_BOT = Pattern.compile(
             "^(?:不等了|算了|太慢了)?[，,。\\s]*(?:那|我|就|还是|先){0,3}(?:(?:让|用|找|跟|和|叫|[换转切]回?|回到?)(?:机器人|小板凳)[来说办弄登记聊吧好就行了]{0,5}|不[用要等找]转?人工了)[。！!]?$");
 
@@ -152,7 +152,7 @@ class TicketMessageHandler implements RequestHandler {
         return times.filter(Objects::nonNull).max(Comparator.naturalOrder()).orElse(Instant.MIN);
     }
 
-    /** The tickets that concern the resident, latest first. */
+    /** Returns the tickets that the resident reported or follows, latest first. */
     private Mono<List<RecentTicket>> tickets(MessageContext messageContext) {
         return messageContext.subjects().tickets()
                 ? recentTickets.of(
@@ -205,7 +205,7 @@ class TicketMessageHandler implements RequestHandler {
                 : handover.unlessStaff(messageContext, () -> correlated(messageContext, input, command, all));
     }
 
-    /** A danger without a place is where the resident has just reported something: 电梯坏了, and then 里面有人. */
+    /** Gives an emergency without a place the place of the ticket just reported: 电梯坏了, then 里面有人. */
     private Input.Words atLatest(MessageContext messageContext, Input.Words input, List<RecentTicket> all) {
         MessageAnalysis analysis = input.reading();
         if (analysis.alarm().isEmpty() || analysis.place().named()) {
@@ -249,7 +249,7 @@ class TicketMessageHandler implements RequestHandler {
                 .isPresent();
     }
 
-    /** What the words mean after something that the resident was told. */
+    /** Returns the intent of the message when read as a reply. */
     private static ReplyIntent kind(Input.Words input, Optional<Script> command, FollowingWords following) {
         return command.filter(script -> script.head().events().contains("cancel"))
                 .map(cancel -> ReplyIntent.CANCEL)
@@ -318,7 +318,7 @@ class TicketMessageHandler implements RequestHandler {
     }
 
     private Candidate candidate(RecentTicket recentTicket, NotificationTexts texts) {
-        // A neighbour's door is not told.
+        // A neighbour's room number is never shown.
         String place = recentTicket.own() || !recentTicket.place().isEmpty()
                 ? recentTicket.place()
                 : texts.say("reported-by-neighbour", Map.of());
@@ -332,7 +332,7 @@ class TicketMessageHandler implements RequestHandler {
                                 shortened(recentTicket.words())));
     }
 
-    /** Whoever chooses knows it again by their own words. */
+    /** Shortens the original report, which helps the resident recognize the ticket in a list. */
     private static String shortened(String words) {
         return words.length() <= SHOWN_WORDS ? words : words.substring(0, SHOWN_WORDS) + "…";
     }
@@ -387,7 +387,7 @@ class TicketMessageHandler implements RequestHandler {
         return handover.unlessStaff(messageContext, () -> strayPicture(messageContext));
     }
 
-    /** A picture outside any dialog shows what somebody works on, or else the matter that the resident and the account just spoke of. */
+    /** Handles a picture outside a dialog. It belongs to the ticket the sender is working on, or else to the one just discussed. */
     private Mono<TurnResult> strayPicture(MessageContext messageContext) {
         return assigneeCommandParser
                 .see(messageContext)

@@ -32,14 +32,11 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/**
- * Tells everybody who reported a ticket what matters to them: what others did to it, and what time brought about. What they did
- * themselves they know.
- */
+/** Notifies a ticket's reporters of relevant changes made by other people or by timers. Nobody is notified of their own actions. */
 @Component
 class TicketNotifications implements TicketListener {
 
-    /** With these comes the question for a mark. */
+    /** Notifications that include the rating request. */
     private static final Set<String> ASKING = Set.of("resolved", "explained", "survey-again");
 
     private static final Set<String> RUNG_UP_FOR = Set.of("resolved", "explained", "withdrawn");
@@ -84,7 +81,7 @@ class TicketNotifications implements TicketListener {
                 : told;
     }
 
-    /** Who has said something else meanwhile that nobody has answered goes on waiting for a person. */
+    /** Returns the conversation to the bot, unless the resident has another unanswered request for staff. */
     private Mono<Void> handBackUnlessWaiting(ResidentId resident) {
         return transcript
                 .unanswered(resident)
@@ -95,7 +92,7 @@ class TicketNotifications implements TicketListener {
                         : residents.handBack(resident).then());
     }
 
-    /** Which news it is; empty: none that would matter to them. */
+    /** Returns the notification key, or an empty string if the event needs no notification. */
     private static String notice(Ticket ticket, TicketEvent event) {
         Actor.Kind by = event.actor().kind();
         boolean byRule = by == Actor.Kind.SYSTEM;
@@ -174,13 +171,16 @@ class TicketNotifications implements TicketListener {
                 .defaultIfEmpty(Optional.empty());
     }
 
-    /** Whoever has no WeChat is rung up, and not for every step. */
+    /** Returns whether to notify the resident. Residents without WeChat get a phone call, but only about the outcome. */
     private static boolean isToBeTold(Resident resident, String notice) {
         return !resident.openId().isCaller()
                 || RUNG_UP_FOR.contains(notice) && !resident.openId().isOffice();
     }
 
-    /** Who has answered is not asked again; who has just given the mark that took it up again knows. */
+    /**
+     * Returns the recipients. Survey reminders skip those who have answered. A reopening skips the resident whose rating caused
+     * it.
+     */
     private Flux<ResidentId> reporters(Ticket ticket, TicketEvent event, String notice) {
         return switch (notice) {
             case "survey-again", "unconfirmed" -> surveys.silent(ticket.id());
@@ -200,7 +200,7 @@ class TicketNotifications implements TicketListener {
         boolean first = event.ticket().resident().equals(resident);
         return switch (event.actor().kind()) {
             case RESIDENT -> first;
-            // Which of them is not known; better that another is not told than that somebody is told their own words.
+            // The acting neighbour is unknown. Skip all neighbours rather than notify one of their own action.
             case NEIGHBOUR -> !first;
             default -> false;
         };
@@ -226,7 +226,10 @@ class TicketNotifications implements TicketListener {
                 resident.openId().isCaller());
     }
 
-    /** The survey comes with the news of the resolution: WeChat lets only a few messages through between two of the resident's. */
+    /**
+     * Builds the text. The survey is part of the resolution notification, because WeChat allows only a few messages until the
+     * resident writes again.
+     */
     private String text(String notice, Map<String, String> facts, boolean asks) {
         NotificationTexts texts = dialogs.notices();
         String said = texts.say(notice, facts) + (asks ? "\n" + texts.say("survey", facts) : "");

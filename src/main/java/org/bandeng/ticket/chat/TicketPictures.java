@@ -9,7 +9,7 @@ import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** The pictures in conversations that belong to tickets. */
+/** Queries the conversation pictures attached to tickets. */
 @Repository
 class TicketPictures implements ResolutionPhotos {
 
@@ -19,7 +19,7 @@ class TicketPictures implements ResolutionPhotos {
         this.sql = sql;
     }
 
-    /** Staff sent it to the resident, or somebody who works on tickets sent it from their WeChat. */
+    /** Counts pictures that staff sent to the resident or sent in from their own WeChat. */
     @Override
     public Mono<Boolean> isShown(Ticket ticket) {
         return sql.queryFirst(Boolean.class, """
@@ -31,7 +31,7 @@ class TicketPictures implements ResolutionPhotos {
                               and m.created_at >= (select max(at) from ticket_event where ticket_id = $1 and type = 'accept'))""", ticket.id());
     }
 
-    /** Residents' pictures of a ticket that somebody was not shown yet, the latest first. */
+    /** Returns residents' pictures of a ticket that the recipient has not been sent yet, latest first. */
     Flux<Long> newFor(ResidentId who, TicketId ticket, int limit) {
         return sql.query(Long.class, """
                         select e.id from message m join media e on e.id = m.media_id

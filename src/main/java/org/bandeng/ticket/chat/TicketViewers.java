@@ -10,7 +10,7 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Who of those who work here may know of a ticket. */
+/** Finds the staff who may see a ticket. */
 @Component
 public class TicketViewers {
 
@@ -24,7 +24,7 @@ public class TicketViewers {
         this.tickets = tickets;
     }
 
-    /** Those at a desk in whose part of the community it is, and those without one to whom it was given. */
+    /** Returns the inbox users who can see the ticket and the stewards it was ever assigned to. */
     public Flux<StaffMember> whoMayKnow(Ticket ticket) {
         return Flux.concat(
                 staff.withAccounts().filterWhen(member -> covers(member, ticket)),

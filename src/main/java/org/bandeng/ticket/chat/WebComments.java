@@ -15,11 +15,11 @@ import org.springframework.stereotype.Service;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Mono;
 
-/** What residents say on their own pages: it stands in the same conversation as what they say in the chat. */
+/** Stores residents' comments from web pages in the same transcript as their chat messages. */
 @Service
 public class WebComments {
 
-    /** Characters. */
+    /** The maximum comment length in characters. */
     public static final int MAX_LENGTH = 500;
 
     private final ResidentRepository residents;
@@ -44,17 +44,17 @@ public class WebComments {
         this.transaction = transaction;
     }
 
-    /** What was typed, without blanks around it and no longer than {@link #MAX_LENGTH}; null is nothing. */
+    /** Strips the text and cuts it to {@link #MAX_LENGTH}. Returns an empty string for null. */
     public static String typed(@Nullable String words) {
         String clean = words == null ? "" : words.strip();
         return clean.length() > MAX_LENGTH ? clean.substring(0, MAX_LENGTH) : clean;
     }
 
     /**
-     * Adds words, a picture or both to a ticket.
+     * Adds text, a picture or both to a ticket.
      *
      * @param text may be empty
-     * @param picture our id of it; null: none
+     * @param picture the internal media id, or null
      */
     public Mono<Void> add(ResidentId resident, TicketId ticket, String text, @Nullable Long picture) {
         Mono<Void> words = text.isBlank()

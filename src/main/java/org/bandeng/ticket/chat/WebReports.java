@@ -28,11 +28,11 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Mono;
 
-/** Takes what residents report on their page: understood as if they had said it, but asked nothing. */
+/** Opens tickets from residents' web reports. The text is analysed like a chat message, but no questions are asked. */
 @Component
 public class WebReports {
 
-    /** Who taps twice, or goes back and sends the form again, means one matter. */
+    /** An identical report within this time is a duplicate submission. */
     private static final Duration TWICE = Duration.ofMinutes(10);
 
     private final PublishedDialogs dialogs;
@@ -66,7 +66,7 @@ public class WebReports {
         this.clock = clock;
     }
 
-    /** Whether anybody could tell where it is: by what was typed as the place, by the words, or because they live there. */
+    /** Returns whether the report has a location: in the place field, in the text or as the resident's home. */
     public Mono<Boolean> isSomewhere(Resident resident, String words, String where) {
         return places.directory()
                 .map(directory -> !where.isEmpty()
@@ -75,11 +75,11 @@ public class WebReports {
     }
 
     /**
-     * Registers something; what was sent twice within minutes is one ticket.
+     * Opens a ticket. A duplicate submission within ten minutes returns the existing one.
      *
-     * @param words what is the matter; not empty
-     * @param where in their words; empty: at home
-     * @param picture our id of it; null: none
+     * @param words the problem; not empty
+     * @param where the place as typed; empty to use the place in the text or the resident's home
+     * @param picture the internal media id, or null
      */
     public Mono<Ticket> open(Resident resident, String words, String where, @Nullable Long picture) {
         return places.directory()
@@ -89,7 +89,7 @@ public class WebReports {
                         .thenMany(tickets.of(resident.id(), 1))
                         .next()
                         .filter(last -> isTwice(last, matter))
-                        // Whoever sends it again with another picture means that one.
+                        // A resubmission may carry another picture, so attach it.
                         .flatMap(last -> show(resident, last, picture).thenReturn(last))
                         .switchIfEmpty(Mono.defer(
                                 () -> ticketService.open(matter, Actor.RESIDENT).flatMap(ticket -> keep(
@@ -142,7 +142,7 @@ public class WebReports {
                 urgent);
     }
 
-    /** Whoever is not asked gets the most probable; staff put it right. */
+    /** Returns the script of the most probable category. The resident is not asked; staff correct mistakes. */
     private static Script likely(DialogRelease release, Analysis analysis) {
         List<Script> matters =
                 release.scripts().all().stream().filter(Script::isMatter).toList();

@@ -5,19 +5,19 @@ import java.util.regex.Pattern;
 import org.bandeng.nlu.PersonalData;
 
 /**
- * The words that a ticket is compared by.
+ * The text used to compare tickets.
  *
- * @param words that the resident began with; empty: none
- * @param summary of the ticket
+ * @param words the resident's first message; may be empty
+ * @param summary the ticket's summary
  */
 record ComparedWords(String words, String summary) {
 
-    /** What was chosen first stands at the beginning of a summary: 停水、水小，整栋楼：5号楼没水了. */
+    /** Matches the resident's first choice, which starts the summary: 停水、水小，整栋楼：5号楼没水了. */
     private static final Pattern CHOSEN = Pattern.compile("^([^，：]{1,12})[，：].*", Pattern.DOTALL);
 
     private static final int LONGEST = 300;
 
-    /** What was chosen and what the resident began with, without what tells who it was. */
+    /** Returns the first choice and the first message, without personal data. */
     String text() {
         Matcher chosen = CHOSEN.matcher(summary);
         String said = words.isBlank() ? summary : words;

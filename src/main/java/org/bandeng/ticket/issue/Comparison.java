@@ -2,11 +2,11 @@ package org.bandeng.ticket.issue;
 
 import org.bandeng.nlu.TextVectorizer;
 
-/** How tickets are compared at this moment; the dialogs know. */
+/** The current settings for comparing tickets, provided by the published dialogs. */
 public interface Comparison {
 
     TextVectorizer vectorizer();
 
-    /** Whether one cause of such a matter is felt all over a compound, as of a power cut; else it is at one place. */
+    /** Returns whether such a problem affects a whole compound, like a power cut, rather than one place. */
     boolean spreads(String category, String words);
 }

@@ -27,21 +27,21 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 /**
- * Finds which problem each new ticket is about, one ticket after the other and soon after it was opened. A ticket is compared with
- * those of its kind around its place alone, so that its cost does not grow with the number of all tickets.
+ * Assigns each new ticket to an issue, one at a time, soon after it is opened. Compares only nearby tickets of the same
+ * category, so the cost does not grow with the total number of tickets.
  */
 @Component
 class DuplicateFinder implements TicketListener {
 
     private static final Logger LOG = LoggerFactory.getLogger(DuplicateFinder.class);
 
-    /** What was last reported longer before is another problem of the same kind. */
+    /** Tickets opened further apart than this are not compared. */
     private static final Duration LASTS = Duration.ofDays(60);
 
     private static final int COMPARED = 500;
     private static final int AT_ONCE = 20;
 
-    /** In PostgreSQL, among all instances: two that look for the same group at once would each found one. */
+    /** The PostgreSQL advisory lock key. Without the lock, two instances could each create an issue for the same problem. */
     private static final long LOCK = 0x6261_6e64_656e_6701L;
 
     private static final String CANDIDATES = """
@@ -66,7 +66,7 @@ class DuplicateFinder implements TicketListener {
 
     private record Candidate(long issue, ComparedWords words) {}
 
-    /** What was put right is looked at again. */
+    /** Clears the issue of a corrected ticket so that it is clustered again. */
     @Override
     public Mono<Void> onEvent(Ticket ticket, TicketEvent event) {
         boolean other = event.action() == TicketAction.RECATEGORIZE || event.action() == TicketAction.RELOCATE;
@@ -81,7 +81,7 @@ class DuplicateFinder implements TicketListener {
         });
     }
 
-    /** How many tickets were settled, the latest first: yesterday's problem matters less than today's. */
+    /** Clusters one batch and returns the number of tickets processed. The latest come first, because they matter most. */
     Mono<Long> findSome() {
         return places.directory().flatMap(directory -> fresh().concatMap(ticket -> settleAlone(ticket, directory))
                 .count());
@@ -94,7 +94,7 @@ class DuplicateFinder implements TicketListener {
                 AT_ONCE);
     }
 
-    /** Each by itself: one that cannot be settled must not keep the others waiting. */
+    /** Clusters one ticket in its own transaction, so a failure does not block the others. */
     private Mono<Long> settleAlone(Fresh ticket, PlaceDirectory directory) {
         return transaction
                 .transactional(mine().filter(mine -> mine).flatMap(mine -> settle(ticket, directory)))
@@ -112,7 +112,7 @@ class DuplicateFinder implements TicketListener {
         TextVectorizer vectorizer = comparison.vectorizer();
         return candidates(ticket, directory)
                 .collectList()
-                // Comparing takes milliseconds, during which nobody else could be answered here.
+                // Comparing takes milliseconds and must not block the event loop.
                 .publishOn(Schedulers.boundedElastic())
                 .map(candidates -> issues(ticket, candidates, vectorizer))
                 .flatMap(issues -> write(ticket, issues));
@@ -127,7 +127,10 @@ class DuplicateFinder implements TicketListener {
         return IncrementalClustering.place(vector, members).groups();
     }
 
-    /** Tickets of the same kind around the same place at that time; those of which nobody knows where are among themselves. */
+    /**
+     * Returns tickets of the same category that are close in place and time. Tickets without a place are compared only with
+     * each other.
+     */
     private Flux<Candidate> candidates(Fresh ticket, PlaceDirectory directory) {
         Place place =
                 ticket.place() == null ? null : directory.place(ticket.place()).orElse(null);
@@ -154,7 +157,7 @@ class DuplicateFinder implements TicketListener {
         return sql.queryFirst(Long.class, "select nextval('issue_serial')");
     }
 
-    /** Not if it was put right, or its words forgotten, meanwhile. */
+    /** Stores the issue, unless the ticket was corrected or its text erased in the meantime. */
     private Mono<Boolean> put(Fresh ticket, long issue) {
         return sql.update(
                         """

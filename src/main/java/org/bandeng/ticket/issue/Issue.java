@@ -7,11 +7,11 @@ import org.bandeng.ticket.Ticket;
 /**
  * A problem that several people reported.
  *
- * @param tickets the reports, oldest first; of very many the latest
- * @param count how many there are
- * @param people who reported or follow one of them
- * @param open how many are not done yet
- * @param heat how much it moves people now: each counts 1 on the day of the report, half a week later, a quarter after two weeks
+ * @param tickets the reports, oldest first; only the latest if there are very many
+ * @param count the total number of reports
+ * @param people the number of reporters and followers
+ * @param open the number of open tickets
+ * @param heat the current level of concern: each report or follower counts 1 at first, 1/2 after one week and 1/4 after two
  */
 public record Issue(
         long id, List<Ticket> tickets, long count, long people, long open, Instant from, Instant to, double heat) {

@@ -10,7 +10,7 @@ import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** The problems that several people reported. */
+/** Queries issues: problems that several people reported. */
 @Repository
 public class IssueRepository {
 
@@ -29,7 +29,7 @@ public class IssueRepository {
 
     private record Row(long id, long count, long people, long open, Instant from, Instant to, double heat) {}
 
-    /** The problems of the last two months that more than one resident reported or follows, the hottest first. */
+    /** Returns the issues of the last two months that more than one resident reported or follows, highest heat first. */
     public Flux<Issue> hottest(int limit) {
         return sql.query(Row.class, """
                         with recent as (
@@ -62,7 +62,7 @@ public class IssueRepository {
                         row.id(), reports, row.count(), row.people(), row.open(), row.from(), row.to(), row.heat()));
     }
 
-    /** The other tickets about the same problem as one, oldest first. */
+    /** Returns the other tickets of the same issue, oldest first. */
     public Flux<Ticket> besides(Ticket ticket) {
         return sql.queryFirst(Long.class, "select coalesce(issue_id, 0) from ticket where id = $1", ticket.id())
                 .filter(issue -> issue > 0)

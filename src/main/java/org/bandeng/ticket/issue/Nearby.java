@@ -4,16 +4,15 @@ import java.util.List;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 
-/** Where the same thing can be meant by two who name different places. */
+/** Finds the places where reports may describe the same problem. */
 final class Nearby {
 
     private Nearby() {}
 
     /**
-     * The places at which a report could be about the same thing as one at {@code place}: 3号楼 and its doors for 3号楼2单元, but not
-     * 3号楼1单元.
+     * Returns the ids of the places that overlap {@code place}. For 3号楼2单元 these include 3号楼, but not 3号楼1单元.
      *
-     * @param spreads whether it could be anywhere in the compound
+     * @param spreads whether to include the whole compound
      */
     static List<Long> of(Place place, PlaceDirectory directory, boolean spreads) {
         Place compound = directory.compoundOf(place);

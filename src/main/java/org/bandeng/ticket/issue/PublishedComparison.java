@@ -4,7 +4,7 @@ import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.nlu.TextVectorizer;
 import org.springframework.stereotype.Component;
 
-/** Tickets are compared as the dialogs of the moment have it. */
+/** Compares tickets using the currently published dialogs. */
 @Component
 class PublishedComparison implements Comparison {
 

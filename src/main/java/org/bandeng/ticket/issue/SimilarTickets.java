@@ -21,23 +21,23 @@ import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-/** Neighbours' open tickets about what somebody is just reporting. */
+/** Finds neighbours' open tickets that match a new report. */
 @Repository
 public class SimilarTickets {
 
-    /** A neighbour's report that is older and still open is another story. */
+    /** Older tickets are ignored, even if they are still open. */
     private static final Duration RECENT = Duration.ofDays(30);
 
-    /** More neighbours have not reported one thing in a month without joining one another. */
+    /** The maximum number of tickets compared. More duplicates in one month are unlikely. */
     private static final int LOOKED_AT = 30;
 
-    /** From here on it is worth asking whether it is the same; the place and the kind of thing are the same already. */
+    /** The minimum similarity for suggesting a ticket with the same place and category. */
     private static final double WORTH_ASKING = 0.2;
 
-    /** Elsewhere it must be plainly the same: no current in one building is not the cold radiators of another. */
+    /** The higher minimum similarity for other places. A power cut in one building must not match cold radiators in another. */
     private static final double ONE_CAUSE = 0.45;
 
-    /** Words that are shorter tell nothing. */
+    /** Texts with fewer characters are too short to compare. */
     private static final int TELLING = 4;
 
     private static final Pattern INDOORS =
@@ -55,15 +55,15 @@ public class SimilarTickets {
         this.clock = clock;
     }
 
-    /** @param here whether it is at the very place */
+    /** @param here whether the ticket is at exactly the same place */
     private record Open(TicketNumber number, boolean here, ComparedWords words) {}
 
     private record Near(TicketNumber number, double similarity) {}
 
     /**
-     * The open ticket of somebody else that is most probably about the same.
+     * Finds the most similar open ticket of another resident.
      *
-     * @param words what is reported, after what was chosen first
+     * @param words the resident's first choice, followed by the report
      */
     public Mono<Ticket> find(
             ResidentId resident, String category, Place place, PlaceDirectory directory, String words) {
@@ -95,7 +95,7 @@ public class SimilarTickets {
                 .flatMap(tickets::byNumber);
     }
 
-    /** The plumber who comes to 301 does not look at the toilet of 102. */
+    /** Returns whether either problem is inside a flat. A plumber sent to 301 does not fix the toilet in 102. */
     private static boolean areDifferentFlats(String one, String other) {
         return INDOORS.matcher(one).find() || INDOORS.matcher(other).find();
     }

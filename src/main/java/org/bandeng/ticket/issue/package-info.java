@@ -1,4 +1,4 @@
-/** Many reports, one problem: neighbours' tickets to join, and the hot issues that staff see. */
+/** Groups reports of the same problem. Suggests neighbours' tickets to follow and lists hot issues for staff. */
 @NamedInterface("issue")
 @NullMarked
 package org.bandeng.ticket.issue;

@@ -7,14 +7,14 @@ import org.bandeng.ticket.TicketNumber;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What words mean, learned from a correction.
+ * A training example or place alias learned from a staff correction.
  *
- * @param words a resident's, without names and numbers of people; or, for a place, the name that they call it by
- * @param category what such words are about; empty: the lesson is about a place
- * @param place the place that goes by the name; null: the lesson is about a category
- * @param ticket where it was put right
- * @param staff who put it right
- * @param withdrawnBy who took it back, so that it counts no longer; null: it counts
+ * @param words the resident's text without personal data, or the alias of a place
+ * @param category the correct category; empty for a place alias
+ * @param place the place that the alias refers to; null for a category correction
+ * @param ticket the corrected ticket
+ * @param staff who made the correction
+ * @param withdrawnBy who withdrew the correction; null while it is active
  */
 public record StaffCorrection(
         long id,

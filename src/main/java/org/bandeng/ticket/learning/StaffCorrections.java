@@ -17,14 +17,14 @@ import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** All lessons. */
+/** Stores staff corrections and provides them as training examples. */
 @Repository
 public class StaffCorrections implements LearnedExamplesSource {
 
-    /** Who writes more tells a story, of which a correction says little. */
+    /** Longer texts are cut, because a correction says little about a long story. */
     private static final int LONGEST = 300;
 
-    /** 报修, 你好: of such words nothing is learned. */
+    /** Shorter texts, such as 报修 or 你好, are not learned. */
     private static final int TELLING = 4;
 
     private static final String SELECT = """
@@ -39,14 +39,14 @@ public class StaffCorrections implements LearnedExamplesSource {
         this.clock = clock;
     }
 
-    /** Learns that the words which a ticket began with are about its category; not if they say too little, or spoke of a danger. */
+    /** Stores the ticket's first message as an example of its category. Skips emergencies and very short texts. */
     public Mono<Void> learnCategory(Ticket ticket, StaffId staff) {
         String words = PersonalData.without(ticket.words());
         boolean nothing = ticket.urgent() || words.length() < TELLING;
         return nothing ? Mono.empty() : learn(words, ticket.category(), null, ticket, staff);
     }
 
-    /** Learns a name for a place. */
+    /** Stores an alias for a place. */
     public Mono<Void> learnName(String name, Place place, Ticket ticket, StaffId staff) {
         return learn(name.strip(), null, place.id(), ticket, staff);
     }
@@ -70,7 +70,7 @@ public class StaffCorrections implements LearnedExamplesSource {
                         .with("now", clock.instant()));
     }
 
-    /** Takes a lesson back; false if that was done before, or there is none. */
+    /** Withdraws a correction. Returns false if it does not exist or is already withdrawn. */
     public Mono<Boolean> withdraw(long id, StaffId staff) {
         return sql.update(
                         "update lesson set withdrawn_at = $1, withdrawn_by = $2 where id = $3 and withdrawn_at is null",
@@ -80,12 +80,12 @@ public class StaffCorrections implements LearnedExamplesSource {
                 .map(rows -> rows == 1);
     }
 
-    /** The latest lessons, also those that were withdrawn. */
+    /** Returns the latest corrections, including withdrawn ones. */
     public Flux<StaffCorrection> latest(int limit) {
         return sql.query(StaffCorrection.class, SELECT + "order by l.id desc limit $1", limit);
     }
 
-    /** What counts now, for the understanding. */
+    /** Returns the active corrections as NLU training data. */
     @Override
     public Mono<LearnedExamples> taught() {
         return sql.query(StaffCorrection.class, SELECT + "where l.withdrawn_at is null order by l.id")

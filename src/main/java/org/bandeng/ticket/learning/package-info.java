@@ -1,4 +1,7 @@
-/** What staff put right, as lessons for those who come after: kept with who and when, and withdrawn again. */
+/**
+ * Staff corrections that improve the understanding of later reports. Each is stored with its author and time and can be
+ * withdrawn.
+ */
 @NamedInterface("learning")
 @NullMarked
 package org.bandeng.ticket.learning;

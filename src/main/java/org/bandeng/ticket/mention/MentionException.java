@@ -1,6 +1,6 @@
 package org.bandeng.ticket.mention;
 
-/** A text that calls a colleague with an @ is never sent to a resident. */
+/** Thrown when a text for a resident mentions a colleague with an @. */
 public final class MentionException extends RuntimeException {
     public MentionException() {
         super("A text for residents must not mention colleagues with an @");

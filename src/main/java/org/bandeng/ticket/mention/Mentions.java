@@ -12,7 +12,7 @@ import org.bandeng.ticket.TicketId;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Mono;
 
-/** Who was called to a ticket by name: {@code @王芳} in a note that is for the staff alone. */
+/** Parses and stores mentions of colleagues in private notes, such as {@code @王芳}. */
 @Repository
 public class Mentions {
 
@@ -24,16 +24,16 @@ public class Mentions {
         this.sql = sql;
     }
 
-    /** Whether a text calls anybody, also by a nickname or a misspelt name; an e-mail address does not. */
+    /** Returns whether the text contains a mention, even of a nickname or misspelt name. E-mail addresses do not count. */
     public static boolean isIn(String text) {
         String rest = E_MAIL.matcher(text).replaceAll("");
-        // Chinese input methods write the wide one, too.
+        // Chinese input methods also produce the full-width sign.
         return rest.indexOf('@') >= 0 || rest.indexOf('＠') >= 0;
     }
 
     /**
-     * Those of the staff whom a note calls. Names follow each other without blanks, so the longest that fits is meant: with a 王芳 and
-     * a 王芳芳, {@code @王芳芳请看} calls the second alone. All who have the same name are called.
+     * Returns the staff mentioned in a note. No space ends a name, so the longest match wins: {@code @王芳芳请看} mentions 王芳芳, not
+     * 王芳. All staff with that name are returned.
      */
     public static List<StaffMember> called(String typed, List<StaffMember> staff) {
         String note = typed.replace('＠', '@');
@@ -57,7 +57,7 @@ public class Mentions {
         return called;
     }
 
-    /** Notes that somebody was called to a ticket. */
+    /** Records that a staff member was mentioned on a ticket. */
     public Mono<Void> note(TicketId ticket, StaffId called, Instant at) {
         return sql.execute("""
                         insert into ticket_mention (ticket_id, staff_id, at) values ($1, $2, $3)

@@ -18,24 +18,24 @@ import org.bandeng.ticket.Ticket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who answers for a ticket, as rules, directory and people are at one moment. Pure.
+ * Decides who is responsible for a ticket, from a snapshot of the rules, places and staff. Has no side effects.
  *
- * @param communityOffice who answers for what no place's office answers for
+ * @param communityOffice the fallback when no place's office is responsible
  */
 public record AssignmentPolicy(
         Deadlines deadlines, PlaceDirectory directory, RoleAssignments crew, String communityOffice, Instant now) {
 
-    /** What a ticket is dispatched by. */
+    /** The ticket attributes that routing depends on. */
     public record Matter(String category, @Nullable PlaceId place, boolean urgent) {
         public static Matter of(Ticket ticket) {
             return new Matter(ticket.category(), ticket.place(), ticket.urgent());
         }
     }
 
-    /** Who has it from now on, and why. */
+    /** A new assignment and its reason. */
     public record Given(Assignment promise, ChangeReason cause) {}
 
-    /** The dispatchers of the community have it until it is dispatched. */
+    /** Returns the assignment to the community's dispatchers, which applies until the ticket is dispatched. */
     public Assignment atDispatchers(Matter matter) {
         Routing.Limits limits = routing().rung(Level.COMMUNITY).limits();
         Assignment assignment =
@@ -43,7 +43,7 @@ public record AssignmentPolicy(
         return deadlines.asked(assignment, limits, matter.urgent(), now);
     }
 
-    /** Who gets it by the rules; empty: no rule fits. */
+    /** Returns the assignment under the routing rules, or empty if no rule matches. */
     public Optional<Given> byRule(Matter matter) {
         return route(matter).flatMap(route -> {
             Optional<Assignment> here = at(route.level(), matter, Set.of());
@@ -54,7 +54,7 @@ public record AssignmentPolicy(
         });
     }
 
-    /** The next in line of the same level; empty: there is nobody else. */
+    /** Assigns the next candidate at the same level. Returns empty if there is none. */
     public Optional<Assignment> next(Ticket ticket, Set<StaffId> asked) {
         Matter matter = Matter.of(ticket);
         return at(ticket.level(), matter, asked)
@@ -66,24 +66,27 @@ public record AssignmentPolicy(
                         now));
     }
 
-    /** The first level above where somebody answers; empty: there is none. */
+    /** Assigns the next higher level that has an assignee or office. Returns empty if there is none. */
     public Optional<Assignment> above(Ticket ticket) {
         return above(ticket, Set.of());
     }
 
-    /** The same; who would not do it comes last there. */
+    /** Assigns the next available higher level, preferring staff who have not declined the ticket. */
     public Optional<Assignment> above(Ticket ticket, Set<StaffId> declined) {
         return above(ticket.level(), Matter.of(ticket), declined);
     }
 
-    /** The same level, asked anew; who would not do it comes last. */
+    /** Dispatches the ticket again at its level, preferring staff who have not declined it. */
     public Assignment hereAgain(Ticket ticket, Set<StaffId> declined) {
         Matter matter = Matter.of(ticket);
         return rather(ticket.level(), matter, declined)
                 .orElseGet(() -> above(ticket.level(), matter).orElseGet(() -> atDispatchers(matter)));
     }
 
-    /** Whom somebody decided on: the same level goes on with its time, another one begins anew. Without a person, whoever is there is asked. */
+    /**
+     * Returns a manual assignment. The same level keeps its resolution deadline; another level gets a new one. Without an
+     * assignee, the ticket goes to the level's staff or office.
+     */
     public Assignment byHand(Ticket ticket, @Nullable Level level, @Nullable StaffId assignee) {
         Matter matter = Matter.of(ticket);
         Level which = level == null ? ticket.level() : level;
@@ -100,18 +103,18 @@ public record AssignmentPolicy(
                 now);
     }
 
-    /** They have the same time again: it is overdue and nobody is above. */
+    /** Restarts the deadlines of an overdue ticket at the highest level. */
     public Assignment again(Ticket ticket) {
         return deadlines.again(
                 ticket.assignment(), ticket.status(), limits(ticket.level(), Matter.of(ticket)), ticket.urgent(), now);
     }
 
-    /** Who would have it next if it stalled: the office of the next level. */
+    /** Returns the office of the next escalation level. */
     public Optional<String> officeAbove(Ticket ticket) {
         return routing().above(ticket.level()).map(level -> office(level, Matter.of(ticket)));
     }
 
-    /** Who looks after its place and could be asked, the nearest first. */
+    /** Returns the possible assignees for the ticket's place, nearest first. */
     public List<StaffMember> people(Ticket ticket) {
         return crew.around(place(Matter.of(ticket)), directory);
     }
@@ -132,14 +135,14 @@ public record AssignmentPolicy(
         return Optional.empty();
     }
 
-    /** Somebody else than these if there is anybody. */
+    /** Assigns a level, preferring staff who have not declined. */
     private Optional<Assignment> rather(Level level, Matter matter, Set<StaffId> declined) {
         return at(level, matter, declined)
                 .filter(assignment -> assignment.assignee() != null)
                 .or(() -> at(level, matter, Set.of()));
     }
 
-    /** What a level promises; empty: nobody is there who could. */
+    /** Returns the assignment at a level, or empty if it has neither an available assignee nor an office. */
     private Optional<Assignment> at(Level level, Matter matter, Set<StaffId> asked) {
         Place place = place(matter);
         String role = role(level, matter);

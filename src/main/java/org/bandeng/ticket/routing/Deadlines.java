@@ -13,21 +13,24 @@ import org.bandeng.ticket.TicketStatus;
 import org.bandeng.ticket.routing.Routing.Limits;
 
 /**
- * By when things must be done: in the office's working time, and by the clock for what is urgent.
+ * Calculates deadlines in the office's working time, or in elapsed time for urgent tickets.
  *
- * @param zone where the office is
+ * @param zone the office's time zone
  */
 public record Deadlines(Routing routing, BusinessCalendar calendar, ZoneId zone) {
 
     private static final int ALL = 100;
 
-    /** Somebody is asked: from now on both limits of their level run. */
+    /** Starts the acceptance and resolution deadlines of a new assignment. */
     Assignment asked(Assignment who, Limits limits, boolean urgent, Instant now) {
         Instant accept = by(limits.accept(), urgent, now);
         return who.due(between(now, accept, urgent), accept, by(limits.resolve(), urgent, now));
     }
 
-    /** Somebody else of the same level is asked: they have their own time to accept, the time for the whole goes on. */
+    /**
+     * Starts a new acceptance deadline for another assignee at the same level. Keeps the resolution deadline unless it has
+     * passed.
+     */
     Assignment askedToo(Assignment who, Limits limits, boolean urgent, Instant now) {
         Assignment asked = asked(who, limits, urgent, now);
         Instant whole = who.resolveBy();
@@ -40,13 +43,13 @@ public record Deadlines(Routing routing, BusinessCalendar calendar, ZoneId zone)
                 : asked.due(between(now, whole, urgent), whole, whole);
     }
 
-    /** Somebody has accepted: the time to resolve it is what counts now. */
+    /** Switches to the resolution deadline after acceptance. */
     public Assignment accepted(Assignment assignment, boolean urgent, Instant now) {
         Instant resolve = assignment.resolveBy();
         return resolve == null ? assignment : assignment.due(between(now, resolve, urgent), resolve, resolve);
     }
 
-    /** It waits until then. */
+    /** Sets the deadlines of a ticket that is put on hold. */
     public Assignment waits(Assignment assignment, OnHold.For what, Instant until, Instant now) {
         Instant resolve = assignment.resolveBy();
         Instant told = instant(local(until));
@@ -54,7 +57,7 @@ public record Deadlines(Routing routing, BusinessCalendar calendar, ZoneId zone)
         return assignment.due(between(now, due, true), due, resolve);
     }
 
-    /** The waiting is over; what of it does not count is added to the time there is. */
+    /** Sets the deadlines after a hold. If the hold paused the clock, the resolution deadline is extended accordingly. */
     public Assignment resumed(Assignment assignment, OnHold onHold, boolean urgent, Instant now) {
         Instant resolve = assignment.resolveBy();
         if (resolve == null || !onHold.what().stopsTheClock()) {
@@ -65,19 +68,19 @@ public record Deadlines(Routing routing, BusinessCalendar calendar, ZoneId zone)
         return assignment.due(between(now, later, urgent), later, later);
     }
 
-    /** It is resolved; who reported it is asked, asked once more, and then asked no longer. */
+    /** Schedules the survey reminder and the end of the feedback period. */
     public Assignment resolved(Assignment assignment, Instant now) {
         Routing.After after = routing.after();
         return assignment.due(now.plus(after.remind()), now.plus(after.unconfirmed()), null);
     }
 
-    /** It has ended. */
+    /** Clears the deadlines. Optionally schedules a later check that the problem is still fixed. */
     public Assignment closed(Assignment assignment, boolean checkAgain, Instant now) {
         Duration check = routing.after().check();
         return assignment.due(checkAgain && !check.isZero() ? now.plus(check) : null, null, null);
     }
 
-    /** It is overdue where nobody is above: they have the same time again. */
+    /** Restarts the deadlines of an overdue ticket at the highest level. */
     Assignment again(Assignment assignment, TicketStatus status, Limits limits, boolean urgent, Instant now) {
         Instant resolve = by(limits.resolve(), urgent, now);
         Instant due = status == TicketStatus.OPENED || status == TicketStatus.DISPATCHED
@@ -90,7 +93,7 @@ public record Deadlines(Routing routing, BusinessCalendar calendar, ZoneId zone)
         return instant(time(urgent).deadline(local(now), limit));
     }
 
-    /** When so much of the time between is used up that somebody must be reminded. */
+    /** Returns the reminder time, when the configured percentage of the time until the deadline has passed. */
     private Instant between(Instant now, Instant due, boolean urgent) {
         WorkingTime time = time(urgent);
         Duration whole = time.between(local(now), local(due));
@@ -98,7 +101,7 @@ public record Deadlines(Routing routing, BusinessCalendar calendar, ZoneId zone)
                 local(now), whole.multipliedBy(routing.remindPercent()).dividedBy(ALL)));
     }
 
-    /** An office that is never open would keep nothing: then the clock counts. */
+    /** Returns the working time to count in. Uses elapsed time for urgent tickets and for offices without opening hours. */
     private WorkingTime time(boolean urgent) {
         return new WorkingTime(urgent || !calendar.hasHours() ? BusinessCalendar.always() : calendar);
     }
@@ -107,7 +110,7 @@ public record Deadlines(Routing routing, BusinessCalendar calendar, ZoneId zone)
         return instant.atZone(zone).toLocalDateTime();
     }
 
-    /** To the whole minute, in favour of who must keep it: that is how it is told. */
+    /** Rounds up to a whole minute, in the assignee's favour, because deadlines are shown in minutes. */
     private Instant instant(LocalDateTime local) {
         LocalDateTime minute = local.truncatedTo(ChronoUnit.MINUTES);
         return (minute.equals(local) ? local : minute.plusMinutes(1))

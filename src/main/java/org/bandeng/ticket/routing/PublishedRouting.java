@@ -4,7 +4,7 @@ import org.bandeng.community.BusinessCalendar;
 import org.bandeng.conversation.release.PublishedDialogs;
 import org.springframework.stereotype.Component;
 
-/** The rules in the folder of the dialogs, as they are published now. */
+/** Provides the routing rules of the currently published dialogs. */
 @Component
 class PublishedRouting implements RoutingRules {
 

@@ -13,16 +13,16 @@ import org.bandeng.ticket.Resolution;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules of 派单 ({@code routing.yaml}): what goes to whom, how long each level has, and what happens when it is over.
+ * The dispatch (派单) rules from {@code routing.yaml}: routes, time limits and escalation levels.
  *
- * @param rungs the levels that there are
- * @param urgent how long each level has for what is urgent; counted by the clock, not by the office's hours
- * @param remindPercent how much of a time limit is used up when somebody is reminded, in percent
- * @param routes first that fits decides
- * @param after what follows a resolution
- * @param reasons why something cannot be done, in words for residents
- * @param photo categories that are not resolved without a picture of what was done
- * @param longestWait for how long a ticket may wait for something at most
+ * @param rungs the configured levels
+ * @param urgent each level's limits for urgent tickets, in elapsed time rather than working time
+ * @param remindPercent the percentage of a time limit after which a reminder is sent
+ * @param routes the rules; the first match wins
+ * @param after the feedback settings for resolved tickets
+ * @param reasons standard explanations to residents of why something cannot be done
+ * @param photo the categories that need a photo of the work to be resolved
+ * @param longestWait the maximum length of a hold
  */
 public record Routing(
         Map<Level, Rung> rungs,
@@ -34,7 +34,7 @@ public record Routing(
         Set<String> photo,
         Duration longestWait) {
 
-    /** Without a file: the office of the place has everything, the community's stands above it. */
+    /** The rules used without a file: every ticket goes to the place's office and escalates to the community. */
     public static final Routing DEFAULT = new Routing(
             Map.of(
                     Level.COMPOUND, new Rung("", "", new Limits(Duration.ofHours(2), Duration.ofHours(24))),
@@ -55,30 +55,30 @@ public record Routing(
     }
 
     /**
-     * How long something may take.
+     * Time limits, counted from when a ticket reaches a level.
      *
-     * @param accept from when it is given to a level until somebody there accepts it
-     * @param resolve from when it is given to a level until it is resolved there; not shorter than {@code accept}
+     * @param accept the time to accept it
+     * @param resolve the time to resolve it; not shorter than {@code accept}
      */
     public record Limits(Duration accept, Duration resolve) {}
 
     /**
-     * A level.
+     * The settings of one level.
      *
-     * @param role what people of the directory who are asked there are called, such as 红管家; empty: nobody is asked in person
-     * @param office who answers there; empty: whoever the directory or the settings name
+     * @param role the directory role of its assignees, such as 红管家; empty to assign no person
+     * @param office the responsible office; empty to take it from the directory or the settings
      */
     public record Rung(String role, String office, Limits limits) {}
 
     /**
-     * A rule.
+     * A routing rule.
      *
-     * @param categories for which; empty: for any
-     * @param places in which, by their full names; empty: in any
-     * @param urgent only for what is urgent, or only for what is not; null: for both
-     * @param open only while the office is open, or only while it is not; null: always
-     * @param role who is asked, instead of the level's; empty: the level's
-     * @param limits instead of the level's; null: the level's
+     * @param categories the matching categories; empty for any
+     * @param places the full names of the matching places; empty for any
+     * @param urgent whether the ticket must be urgent or non-urgent; null for both
+     * @param open whether the office must be open or closed; null for both
+     * @param role overrides the level's role unless empty
+     * @param limits overrides the level's limits unless null
      */
     public record Route(
             Set<String> categories,
@@ -102,21 +102,20 @@ public record Routing(
     }
 
     /**
-     * What follows a resolution, in days and hours of the calendar.
+     * The feedback settings. Durations are in elapsed time, not working time.
      *
-     * @param remind when who reported it is asked once more
-     * @param unconfirmed when it ends as {@link Resolution#UNCONFIRMED}
-     * @param share how many must say that it is fixed, in percent: of those who were asked, and in the end of those who
-     *     answered
-     * @param check when it is asked whether it is still fixed; zero: never
+     * @param remind the delay before reporters are asked again
+     * @param unconfirmed the delay before the ticket is closed as {@link Resolution#UNCONFIRMED}
+     * @param share the percentage that must confirm the fix: of those asked, or at the deadline of those who answered
+     * @param check the delay before asking whether the problem is still fixed; zero for never
      */
     public record After(Duration remind, Duration unconfirmed, int share, Duration check) {}
 
     /**
-     * The rule for something.
+     * Finds the first matching rule.
      *
-     * @param around the full names of its place and of those around it
-     * @return empty: no rule fits, a dispatcher decides
+     * @param around the full names of the place and its enclosing places
+     * @return empty if no rule matches, so a dispatcher must decide
      */
     Optional<Route> route(String category, List<String> around, boolean isUrgent, boolean isOpen) {
         return routes.stream()
@@ -124,7 +123,7 @@ public record Routing(
                 .findFirst();
     }
 
-    /** The next level up; empty: there is none. */
+    /** Returns the next higher configured level, or empty if there is none. */
     public Optional<Level> above(Level level) {
         return Stream.of(Level.values())
                 .filter(higher -> higher.compareTo(level) > 0 && rungs.containsKey(higher))

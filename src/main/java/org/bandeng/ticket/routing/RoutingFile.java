@@ -24,7 +24,7 @@ public final class RoutingFile {
 
     private static final int MOST_REASONS = 9;
 
-    /** Room for a number and an end of line each within 400 characters. */
+    /** Leaves room within 400 characters for each reason's number and line break. */
     private static final int LONGEST_REASONS = 360;
 
     private static final List<String> LEVELS =
@@ -32,7 +32,10 @@ public final class RoutingFile {
     private static final Pattern SPAN = Pattern.compile("([0-9]{1,4})(m|h|d)");
     private static final Duration LONGEST = Duration.ofDays(366);
 
-    /** In working time: with an hour a day it is still over within {@link org.bandeng.community.WorkingTime}'s horizon. */
+    /**
+     * The longest limit in working time. It ends within {@link org.bandeng.community.WorkingTime}'s horizon even at one working
+     * hour a day.
+     */
     private static final Duration LONGEST_WORKING = Duration.ofHours(200);
 
     private final Collection<String> categories;
@@ -46,7 +49,7 @@ public final class RoutingFile {
      * Reads the rules.
      *
      * @param categories the names of the scripts that open tickets
-     * @param problems what is wrong in it is added here
+     * @param problems collects the errors found
      */
     public static Routing read(String name, String text, Collection<String> categories, List<Problem> problems) {
         YamlFile file = new YamlFile(name);
@@ -155,7 +158,7 @@ public final class RoutingFile {
                 limits);
     }
 
-    /** They are chosen by one digit, out of one message. */
+    /** Reads the reasons. They must fit in one message and be selectable by one digit. */
     private static List<String> reasons(YamlMap top) {
         List<String> reasons = top.texts("reasons");
         int characters = reasons.stream().mapToInt(String::length).sum();
@@ -168,7 +171,7 @@ public final class RoutingFile {
         return reasons;
     }
 
-    /** Categories, each of a script that opens tickets. */
+    /** Reads categories and checks that each names a script that opens tickets. */
     private List<String> known(YamlMap map, String key) {
         List<String> wanted = map.texts(key);
         wanted.stream()

@@ -2,7 +2,7 @@ package org.bandeng.ticket.routing;
 
 import org.bandeng.community.BusinessCalendar;
 
-/** The rules that hold now; whoever keeps the files implements it. */
+/** Provides the current routing rules and business calendar. */
 public interface RoutingRules {
 
     Routing routing();

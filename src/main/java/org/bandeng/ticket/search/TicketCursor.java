@@ -8,10 +8,10 @@ import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketId;
 
 /**
- * Where a list goes on: after the last ticket that was shown.
+ * A paging cursor that points after the last ticket shown.
  *
- * @param first whether that was one for which somebody must go at once
- * @param at its time in the order of the list: of the latest change, or when it was due
+ * @param first whether that ticket is urgent and open
+ * @param at its sort time: the last change or the deadline
  */
 public record TicketCursor(boolean first, Instant at, TicketId id) {
 
@@ -25,14 +25,14 @@ public record TicketCursor(boolean first, Instant at, TicketId id) {
         return new TicketCursor(last.urgent() && last.status().isOpen(), at, last.id());
     }
 
-    /** As it stands in an address. */
+    /** Formats the cursor for a URL. */
     @Override
     public String toString() {
         long micros = at.getEpochSecond() * MICROS + at.getNano() / NANOS;
         return "%d-%d-%d".formatted(first ? 1 : 0, micros, id.value());
     }
 
-    /** The cursor in an address; empty if it is none. */
+    /** Parses a cursor from a URL. Returns empty if it is malformed. */
     public static Optional<TicketCursor> parse(String text) {
         Matcher written = WRITTEN.matcher(text);
         if (!written.matches()) {

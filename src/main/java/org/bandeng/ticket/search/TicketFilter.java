@@ -10,20 +10,19 @@ import org.bandeng.ticket.TicketVisibility;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which tickets a list shows; null and empty mean any.
+ * The criteria of a ticket list. Null and empty values match everything.
  *
- * @param view which part of them
- * @param visibility what who looks sees at all
- * @param assignee who has it
- * @param places where it is
- * @param mark the worst mark that it got
- * @param from opened at that time or later
- * @param until opened before that time
- * @param text words that all stand in the number, the place or the summary, with blanks between them
- * @param mask hides what the reader may not see; a search finds nothing by hidden words
- * @param byReporter whether the text may also be the name of who reported it without WeChat, or 居民 and the number of who did
- * @param byDeadline whether those that are due first stand first; else those for which somebody must go at once, and of the
- *     others the latest change
+ * @param view the predefined subset
+ * @param visibility the tickets that the user may see
+ * @param assignee the current assignee
+ * @param places the area
+ * @param mark a rating that the ticket received
+ * @param from the earliest opening time, inclusive
+ * @param until the latest opening time, exclusive
+ * @param text space-separated words that must all occur in the number, place or summary
+ * @param mask hides text that the user may not see; hidden text never matches a search
+ * @param byReporter whether the text may also be the name of a reporter without WeChat, or 居民 plus a reporter's id
+ * @param byDeadline whether to sort by deadline; otherwise urgent tickets come first, then the most recently changed
  */
 public record TicketFilter(
         View view,
@@ -42,24 +41,24 @@ public record TicketFilter(
         boolean byReporter,
         boolean byDeadline) {
 
-    /** A part of all tickets. */
+    /** A predefined subset of tickets. */
     public enum View {
-        /** Whatever there is. */
+        /** All tickets. */
         ALL,
-        /** Those that somebody still has to do something about. */
+        /** Open tickets. */
         OPEN,
-        /** Those of them that nobody in particular has: 待派单. */
+        /** 待派单: open tickets without an assignee. */
         UNASSIGNED,
-        /** Those of them of which most of the time is used up: 即将超时. */
+        /** 即将超时: open tickets close to their deadline. */
         SOON,
-        /** Those of them that are overdue: 已超时. */
+        /** 已超时: open tickets that have missed a deadline. */
         OVERDUE,
-        /** Those of them whose resident waits for a word of a person: 待回复. */
+        /** 待回复: open tickets whose resident is waiting for a staff reply. */
         TO_ANSWER,
-        /** Those, open or not, to which who looks was called by a colleague: 提到我的. */
+        /** 提到我的: tickets in any status on which a colleague mentioned the user. */
         MENTIONED;
 
-        /** The name in addresses and message keys. */
+        /** Returns the name used in URLs and message keys. */
         public String code() {
             return name().toLowerCase(java.util.Locale.ROOT).replace('_', '-');
         }
@@ -69,12 +68,12 @@ public record TicketFilter(
         }
     }
 
-    /** Begins with a part of what somebody sees. */
+    /** Starts a filter for a view of the tickets that a user may see. */
     public static Builder in(View view, TicketVisibility visibility) {
         return new Builder(view, visibility);
     }
 
-    /** Adds what is asked for. */
+    /** Builds a filter from optional criteria. */
     public static final class Builder {
 
         private final View view;
@@ -145,7 +144,7 @@ public record TicketFilter(
             return this;
         }
 
-        /** Finds by who reported it, too: for who may talk to residents. */
+        /** Sets the function that hides text the user may not see. */
         public Builder mask(UnaryOperator<String> wanted) {
             mask = wanted;
             return this;
@@ -156,7 +155,7 @@ public record TicketFilter(
             return this;
         }
 
-        /** Those that are due first stand first; what is not due any more is left out. */
+        /** Sorts by deadline, earliest first, and leaves out tickets that are no longer open. */
         public Builder byDeadline(boolean wanted) {
             byDeadline = wanted || view.isAboutTime();
             return this;

@@ -25,14 +25,14 @@ import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Lists of tickets, a page at a time: each page begins where the one before ended, so that the thousandth is as fast as the first. */
+/** Queries ticket lists. Uses keyset paging, so later pages are as fast as the first. */
 @Repository
 public class TicketQueries {
 
     private static final String ORDER = " order by (urgent and open) desc, updated_at desc, id desc ";
     private static final String FIRST_DUE_FIRST = " order by due_at, id ";
 
-    /** As pages call residents who have no name. */
+    /** Matches the display name of a resident who has no name. */
     private static final Pattern RESIDENT = Pattern.compile("居民\\s*([1-9][0-9]{0,17})");
 
     private static final int SHORTEST_NAME = 2;
@@ -50,7 +50,7 @@ public class TicketQueries {
     /**
      * A page of a list.
      *
-     * @param next where the next page begins; null: this is the last
+     * @param next the cursor of the next page; null on the last page
      */
     public record Page(List<Ticket> tickets, @Nullable TicketCursor next) {
         public Page {
@@ -59,9 +59,9 @@ public class TicketQueries {
     }
 
     /**
-     * Tickets that fit: first those for which somebody must go at once.
+     * Returns a page of matching tickets in the filter's order.
      *
-     * @param after where the page begins; null: at the beginning
+     * @param after the cursor; null for the first page
      */
     public Mono<Page> page(TicketFilter filter, @Nullable TicketCursor after, int size) {
         return rows(filter, after, size + 1).collectList().map(rows -> {
@@ -75,12 +75,15 @@ public class TicketQueries {
         });
     }
 
-    /** All tickets that fit, at most so many, in the order of the list. */
+    /** Returns up to {@code limit} matching tickets in the filter's order. */
     public Flux<Ticket> all(TicketFilter filter, int limit) {
         return rows(filter, null, limit).filter(ticket -> isFoundOpenly(ticket, filter));
     }
 
-    /** Otherwise a viewer could find out a masked number digit by digit. */
+    /**
+     * Returns whether the search still matches after masking. Without this check, a viewer could guess a masked number digit by
+     * digit.
+     */
     private static boolean isFoundOpenly(Ticket ticket, TicketFilter filter) {
         if (filter.text().isBlank() || filter.byReporter()) {
             return true;
@@ -107,7 +110,7 @@ public class TicketQueries {
                 .flatMapMany(people -> rows(filter, people, after, limit));
     }
 
-    /** Those who are called so, or have that number (居民 17): looked up first, so that the lists need no join. */
+    /** Finds residents by name, phone number or id (居民 17). Runs first, so the list query needs no join. */
     private Mono<List<Long>> reporters(String text) {
         String words = text.strip();
         Matcher number = RESIDENT.matcher(words);
@@ -148,10 +151,10 @@ public class TicketQueries {
     }
 
     /**
-     * What others ask for: tickets opened in a span of time.
+     * An external query for the tickets opened in a period.
      *
-     * @param categories only of these
-     * @param open only those that are still open, or only those that are not; null: both
+     * @param categories the categories to include
+     * @param open true for open tickets, false for the others, null for both
      */
     public record Opened(
             Set<String> categories,
@@ -165,7 +168,10 @@ public class TicketQueries {
         }
     }
 
-    /** Tickets opened in a span of time and not taken back, latest first. An urgent one counts from the start of its day, as it is published. */
+    /**
+     * Returns the tickets opened in a period and not withdrawn, latest first. An urgent ticket counts as opened at the start of
+     * its day, which is its published time.
+     */
     public Flux<Ticket> opened(Opened query) {
         String status = query.open() == null ? "" : query.open() ? " and open" : " and not open";
         return sql.query(
@@ -184,7 +190,7 @@ public class TicketQueries {
                         .with("limit", query.limit()));
     }
 
-    /** Only what is asked for stands in the statement: each list has an index of its own. */
+    /** Builds SQL conditions only for the criteria that are set, so each list can use its own index. */
     private List<String> conditions(TicketFilter filter, People people, SqlParameters values) {
         List<String> conditions = new ArrayList<>();
         boolean whatever = filter.view() == TicketFilter.View.ALL || filter.view() == TicketFilter.View.MENTIONED;
@@ -258,7 +264,7 @@ public class TicketQueries {
         }
     }
 
-    /** Whatever somebody has themselves they see, wherever it is. */
+    /** Restricts the query to the user's scope plus the tickets assigned to them. */
     private static void seenBy(TicketVisibility visibility, List<String> conditions, SqlParameters values) {
         if (visibility.scope().isEverywhere()) {
             return;
@@ -271,7 +277,10 @@ public class TicketQueries {
         }
     }
 
-    /** The index finds tickets with all pairs of signs of the words; whether they stand side by side is looked at then. */
+    /**
+     * Adds the text search. The index finds tickets with all character pairs of the words; LIKE then checks for the whole
+     * words.
+     */
     private static void containing(String text, People people, List<String> conditions, SqlParameters values) {
         List<String> words = List.of(text.strip().split("\\s+")).stream()
                 .filter(word -> !word.isEmpty())
@@ -320,15 +329,15 @@ public class TicketQueries {
         return pairs;
     }
 
-    /** The residents and the staff whom a search names. */
+    /** The residents and staff who match the search text. */
     private record People(List<Long> reporters, List<Long> assignees) {}
 
     /**
-     * What lists show beside a ticket.
+     * Extra columns of a ticket list.
      *
-     * @param reporter the name on the contact card; empty: none
-     * @param lateSince the first deadline that it missed; null: none
-     * @param resolvedAt null: it is not resolved
+     * @param reporter the name on the contact card; may be empty
+     * @param lateSince the first missed deadline, or null
+     * @param resolvedAt null if the ticket is not resolved
      */
     public record Details(
             TicketId id,

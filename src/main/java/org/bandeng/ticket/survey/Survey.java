@@ -5,10 +5,10 @@ import org.bandeng.ticket.TicketNumber;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One question for satisfaction.
+ * A satisfaction survey sent to one resident.
  *
- * @param score 1 to 5; null: not answered
- * @param comment the resident's free words; null: none
+ * @param score 1 to 5; null if unanswered
+ * @param comment the resident's free text, or null
  */
 public record Survey(
         long id,

@@ -25,11 +25,11 @@ import org.springframework.stereotype.Service;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Asks after each resolution and takes the marks. */
+/** Creates surveys after each resolution and records the ratings. */
 @Service
 public class SurveyService implements TicketListener, ResolutionFeedback {
 
-    /** The highest mark that counts as discontent: the ticket is taken up again. */
+    /** The highest rating that counts as dissatisfied and can reopen the ticket. */
     public static final int LOW = 2;
 
     private static final String SELECT = """
@@ -41,7 +41,7 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
     private final ObjectProvider<TicketService> ticketService;
     private final Clock clock;
 
-    /** @param ticketService looked up late, because the desk in turn tells this listener */
+    /** @param ticketService resolved lazily, because that service depends on this listener */
     SurveyService(Sql sql, TicketRepository tickets, ObjectProvider<TicketService> ticketService, Clock clock) {
         this.sql = sql;
         this.tickets = tickets;
@@ -49,12 +49,12 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
         this.clock = clock;
     }
 
-    /** Of a danger, nobody may be half content. */
+    /** Returns the highest rating that counts as dissatisfied. For emergencies this includes the neutral rating. */
     private static int low(Ticket ticket) {
         return ticket.urgent() ? LOW + 1 : LOW;
     }
 
-    /** Everybody who reported a resolved ticket is asked; the question itself is a notice like others. */
+    /** Creates a survey for each reporter of a resolved ticket. The question is sent as an ordinary notification. */
     @Override
     public Mono<Void> onEvent(Ticket ticket, TicketEvent event) {
         if (event.action() == TicketAction.REOPEN) {
@@ -72,7 +72,7 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
                         order by resident_id""", ticket.id(), event.at());
     }
 
-    /** What is worked on again nobody is asked about; they are when it is resolved again. */
+    /** Deletes the unanswered surveys of a reopened ticket. The next resolution creates new ones. */
     private Mono<Void> withdraw(Ticket ticket) {
         return sql.execute("delete from survey where ticket_id = $1 and score is null", ticket.id());
     }
@@ -86,7 +86,7 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
                           and asked_at = (select max(asked_at) from survey where ticket_id = $2)""", low(ticket), ticket.id());
     }
 
-    /** The unanswered survey of the resident's ticket. */
+    /** Finds the resident's unanswered survey for a ticket. */
     public Mono<Survey> open(ResidentId resident, TicketNumber ticket) {
         return sql.queryFirst(
                 Survey.class,
@@ -95,12 +95,12 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
                 ticket);
     }
 
-    /** Who was asked about the last resolution and has not answered. */
+    /** Returns the residents who have not answered the latest survey. */
     public Flux<ResidentId> silent(TicketId ticket) {
         return lastAsked(ticket, "score is null");
     }
 
-    /** Whose low mark was the last one; empty: nobody gave one. */
+    /** Returns the resident who gave the latest low rating, or empty if there is none. */
     public Mono<ResidentId> lastDiscontent(TicketId ticket) {
         return sql.queryFirst(ResidentId.class, """
                         select resident_id from survey where ticket_id = $1 and score <= $2
@@ -114,7 +114,7 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
                         order by id""".formatted(which), ticket);
     }
 
-    /** The last marks of some tickets, by number; tickets without a mark are not in it. */
+    /** Returns the latest rating of each ticket. Unrated tickets are left out. */
     public Mono<Map<TicketNumber, Integer>> marks(Collection<TicketNumber> tickets) {
 
         return sql.query(Score.class, """
@@ -130,10 +130,10 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
     }
 
     /**
-     * Takes a mark. When enough of those who were asked are content the ticket is closed; when they can no longer be, it is taken
-     * up again, one level up.
+     * Records a rating. Closes the ticket once enough reporters are satisfied. Reopens it one level higher once that is no
+     * longer possible.
      *
-     * @return what the mark led to; empty if there is no open survey of that resident for the ticket
+     * @return the result; empty if the resident has no open survey for the ticket
      */
     public Mono<Rated> rate(ResidentId resident, TicketNumber ticket, int score) {
         return sql.update("""
@@ -147,9 +147,9 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
     }
 
     /**
-     * Takes the mark that somebody without WeChat gave to a member of the staff who rang them up.
+     * Records a rating that a resident without WeChat gave to staff by phone.
      *
-     * @return as {@link #rate}; empty also if it was that member of the staff who resolved the ticket
+     * @return see {@link #rate}; also empty if this staff member resolved the ticket
      */
     public Mono<Rated> rateFor(TicketNumber ticket, int score, StaffId staff) {
         return sql.update("""
@@ -164,14 +164,14 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
     }
 
     /**
-     * What a mark led to.
+     * The result of a rating.
      *
-     * @param low whether it shows discontent
-     * @param reopened whether the ticket was taken up again
+     * @param low whether it counts as dissatisfied
+     * @param reopened whether the ticket was reopened
      */
     public record Rated(boolean low, boolean reopened) {}
 
-    /** Adds free words to the last mark that the resident gave the ticket. */
+    /** Adds a comment to the resident's latest rating of the ticket. */
     public Mono<Void> remark(ResidentId resident, TicketNumber ticket, String words) {
         return sql.execute("""
                         update survey set comment = $1 where id = (
@@ -180,10 +180,10 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
                             order by s.answered_at desc limit 1)""", words, ticket, resident);
     }
 
-    /** The ticket may have moved on since it was asked about; then the mark alone is kept. */
+    /** Applies a rating to the ticket. If its status no longer allows that, the rating is only stored in the survey. */
     private Mono<Rated> moveOn(Ticket ticket, Actor who, int score) {
         boolean low = score <= low(ticket);
-        // Somebody who answers after nobody had does confirm it.
+        // A late positive rating confirms an unconfirmed ticket.
         Resolution end = !low && ticket.outcome() == Resolution.UNCONFIRMED ? Resolution.FIXED : null;
         TicketCommand rate =
                 TicketCommand.of(TicketAction.RATE, who, String.valueOf(score)).as(end);

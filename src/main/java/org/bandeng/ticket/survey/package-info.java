@@ -1,4 +1,4 @@
-/** Whether residents are content with what was done: asked after each resolution, kept with the ticket. */
+/** Satisfaction surveys, sent after each resolution and stored with the ticket. */
 @NamedInterface("survey")
 @NullMarked
 package org.bandeng.ticket.survey;

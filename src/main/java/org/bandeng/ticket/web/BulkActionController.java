@@ -38,7 +38,7 @@ import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** The same done to several tickets: first shown for each whether it can be, then done to those that nobody changed meanwhile. */
+/** Applies one action to several tickets. Shows a preview first, then changes the tickets that nobody has modified since. */
 @Controller
 class BulkActionController {
 
@@ -47,7 +47,7 @@ class BulkActionController {
     private static final int MOST = 100;
     private static final int LONGEST = 300;
 
-    /** A ticket as it was shown: number and version. */
+    /** Matches a previewed ticket: NUMBER:VERSION. */
     private static final Pattern SHOWN = Pattern.compile("([0-9]{2,15}):([0-9]{1,9})");
 
     private final TicketRepository tickets;
@@ -69,7 +69,7 @@ class BulkActionController {
         this.staff = staff;
     }
 
-    /** What can be done to several. */
+    /** The available bulk actions. */
     enum Deed {
         DISPATCH(TicketAction.DISPATCH),
         NOTE(TicketAction.NOTE),
@@ -88,10 +88,10 @@ class BulkActionController {
     }
 
     /**
-     * What is wanted.
+     * A submitted bulk action.
      *
-     * @param assignee to whom; of {@link Deed#DISPATCH}
-     * @param words the reason, the progress or the tag
+     * @param assignee the new assignee, for {@link Deed#DISPATCH}
+     * @param words the reason, progress note or tag
      */
     record Wanted(Deed deed, @Nullable StaffId assignee, Labels.Priority priority, String words) {
 
@@ -125,12 +125,12 @@ class BulkActionController {
     }
 
     /**
-     * One ticket, before or after.
+     * A ticket in the preview or result.
      *
-     * @param why it is not done: impossible, changed; empty: it is
+     * @param why the failure code, such as impossible or changed; empty on success
      */
     record Row(Ticket ticket, String why) {
-        /** Whether somebody works on it already. */
+        /** Returns whether somebody is already working on the ticket. */
         public boolean isTaken() {
             return ticket.status() == TicketStatus.ACCEPTED
                     || ticket.status() == TicketStatus.IN_PROGRESS
@@ -157,7 +157,7 @@ class BulkActionController {
         });
     }
 
-    /** Whoever works here no longer is given nothing. */
+    /** Removes the assignee from the form if they no longer work here. */
     private Mono<MultiValueMap<String, String>> withoutWhoLeft(MultiValueMap<String, String> form) {
         String assignee = Optional.ofNullable(form.getFirst("assignee")).orElse("");
         return assignee.matches("[0-9]{1,18}")
@@ -209,7 +209,7 @@ class BulkActionController {
         });
     }
 
-    /** What became of one; empty if they do not see it. */
+    /** Changes one ticket and returns its result. Returns empty if the user may not see it. */
     private Mono<Row> one(String shown, Wanted wanted, StaffUser user) {
         Matcher parts = SHOWN.matcher(shown);
         if (!parts.matches()) {

@@ -33,7 +33,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.server.ResponseStatusException;
 import reactor.core.publisher.Mono;
 
-/** Puts the category or the place of a ticket right, and shows what was learned from that. */
+/** Corrects a ticket's category, place or summary, and lists the learned corrections. */
 @Controller
 class CorrectionController {
 
@@ -70,14 +70,14 @@ class CorrectionController {
         this.places = places;
     }
 
-    /** What the forms send: the version that the person saw, and what is right. */
+    /** The submitted correction and the ticket version that the user saw. */
     record Right(
             int version,
             @Nullable String category,
             @Nullable String place,
             @Nullable String name) {}
 
-    /** A lesson, for people. */
+    /** A correction formatted for display. */
     record Learned(StaffCorrection lesson, String meaning, String who, String time, String withdrawnBy) {}
 
     @PostMapping("/inbox/tickets/{number}/category")
@@ -123,7 +123,7 @@ class CorrectionController {
                 .defaultIfEmpty("redirect:/inbox");
     }
 
-    /** A place that the directory does not know stays in the ticket's compound, so that it still has an office. */
+    /** Resolves a typed place. An unknown place falls back to the ticket's compound, so the ticket still has an office. */
     private Mono<Optional<PlaceId>> placeOf(String text, Ticket ticket) {
         return corrections
                 .placeSaid(text)
@@ -173,7 +173,7 @@ class CorrectionController {
                 .onErrorReturn(IllegalTicketActionException.class, back(number, "impossible"));
     }
 
-    /** Places to choose from, while somebody types. */
+    /** Returns place suggestions for autocompletion. */
     @GetMapping("/inbox/places")
     Mono<String> places(
             @RequestParam(defaultValue = "") String place, @RequestParam(defaultValue = "") String scope, Model model) {

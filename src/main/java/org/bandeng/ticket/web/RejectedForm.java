@@ -5,20 +5,20 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.server.WebSession;
 
 /**
- * What somebody typed into a form that was refused: it stands there again when the page says why.
+ * The text of a rejected form, kept so that the page can show it again with the error.
  *
- * @param action the form
+ * @param action identifies the form
  */
 record RejectedForm(String number, String action, String note) implements Serializable {
 
     private static final String ATTRIBUTE = "typed";
 
-    /** Keeps it for the next page. */
+    /** Stores the form in the session for the next page. */
     void keep(WebSession session) {
         session.getAttributes().put(ATTRIBUTE, this);
     }
 
-    /** What is kept for a ticket's page, once; null: nothing. */
+    /** Removes the stored form from the session. Returns it if it belongs to this ticket, else null. */
     static @Nullable RejectedForm taken(WebSession session, String number) {
         return session.getAttributes().remove(ATTRIBUTE) instanceof RejectedForm rejectedForm
                         && rejectedForm.number.equals(number)

@@ -27,13 +27,13 @@ import org.springframework.web.bind.annotation.GetMapping;
 import reactor.core.publisher.Mono;
 
 /**
- * The rules that hold now, for who must not read files: when the office works, what goes to whom and how long it may take, and
- * for how long what is kept.
+ * Shows the current opening hours, routing rules, time limits and retention periods, so staff need not read the configuration
+ * files.
  */
 @Controller
 class RoutingController {
 
-    /** How far the calendar is shown. */
+    /** The number of days ahead that the calendar shows. */
     private static final int DAYS_SHOWN = 120;
 
     private final PublishedDialogs dialogs;
@@ -51,16 +51,16 @@ class RoutingController {
         this.times = times;
     }
 
-    /** A day with other hours than its day of the week has. */
+    /** A day whose opening hours differ from the usual ones for its weekday. */
     record Day(LocalDate date, String weekday, String hours) {}
 
-    /** How long somebody has. */
+    /** The time limits of one level. */
     record Limit(String name, String who, String accept, String resolve) {}
 
-    /** A rule of dispatch, in the order in which they are tried. */
+    /** A routing rule. Rules are listed in evaluation order. */
     record Rule(String what, String where, String when, String level, String role, String accept, String resolve) {}
 
-    /** Something that is kept; days of 0: as long as there is somebody whose it is, or for ever. */
+    /** A retention period. Zero days means that the data is kept while its owner exists, or forever. */
     record Kept(String name, long days, String oldest) {}
 
     @GetMapping("/inbox/rules")
@@ -83,7 +83,7 @@ class RoutingController {
                 calendar.unusualDays(today, today.plusDays(DAYS_SHOWN)).stream()
                         .map(day -> day(day, calendar))
                         .toList());
-        // The State Council tells the next year's holidays in November.
+        // The State Council announces next year's holidays in November.
         int year = today.plusDays(ChronoUnit.WEEKS.getDuration().toDays() * 6).getYear();
         model.addAttribute("unknownYear", calendar.knows(year) ? "" : String.valueOf(year));
     }
@@ -166,7 +166,7 @@ class RoutingController {
         return say("level." + level.code(), language);
     }
 
-    /** In the largest unit that leaves nothing over. */
+    /** Formats a duration in the largest unit that divides it evenly. */
     private String span(Duration time, Locale language) {
         if (time.toMinutesPart() > 0) {
             return say("rules.minutes", language, String.valueOf(time.toMinutes()));

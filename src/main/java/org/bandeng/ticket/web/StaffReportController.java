@@ -27,14 +27,14 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseBody;
 import reactor.core.publisher.Mono;
 
-/** Staff report something: for somebody who rang up, or of what they saw themselves. */
+/** Lets staff open tickets for callers or for problems they noticed themselves. */
 @Controller
 class StaffReportController {
 
     private static final int LONGEST_NAME = 20;
     private static final int LONGEST_WORDS = 500;
 
-    /** Seven digits within a town, fifteen with a country's code; written with blanks, hyphens or brackets. */
+    /** Matches seven (local) to fifteen (international) digits, with optional spaces, hyphens or brackets. */
     private static final Pattern TELEPHONE = Pattern.compile("[+(（]?(?:[0-9][- ()（）]*){7,15}");
 
     private final TicketService ticketService;
@@ -62,7 +62,7 @@ class StaffReportController {
         this.access = access;
     }
 
-    /** The form of a report. */
+    /** The submitted report form. */
     record Report(
             @Nullable String name,
             @Nullable String phone,
@@ -80,7 +80,7 @@ class StaffReportController {
             return text(words, LONGEST_WORDS);
         }
 
-        /** Empty for a mention, too: residents are told where their matter is. */
+        /** Returns the place text. Returns an empty string if it contains a mention, because residents see this text. */
         String where() {
             String typed = text(place, LONGEST_WORDS);
             return Mentions.isIn(typed) ? "" : typed;
@@ -90,7 +90,7 @@ class StaffReportController {
             return text(name, LONGEST_NAME);
         }
 
-        /** Whether nobody could be rung up by what was typed. */
+        /** Returns whether a phone number was entered but is invalid. */
         boolean isWrongNumber() {
             String typed = text(phone, LONGEST_NAME);
             return !typed.isEmpty() && !TELEPHONE.matcher(typed).matches();
@@ -123,7 +123,7 @@ class StaffReportController {
                 .map(place -> new Suggestion(corrections.categoryOf(words), place));
     }
 
-    /** What was typed stays on the page when something is missing. */
+    /** Opens a ticket. If validation fails, shows the form again with the entered values. */
     @PostMapping("/inbox/report")
     Mono<String> open(@AuthenticationPrincipal StaffUser user, @ModelAttribute("report") Report report, Model model) {
         String category = report.category() == null ? "" : report.category();
@@ -138,11 +138,11 @@ class StaffReportController {
                         .flatMap(reporter ->
                                 ticketService.open(matter(report, title, reporter, place), Actor.staff(user.id()))))))
                 .map(ticket -> "redirect:/inbox/tickets/" + ticket.number())
-                // Nobody may open what they could not see afterwards.
+                // Staff may not open a ticket outside their scope.
                 .switchIfEmpty(Mono.fromSupplier(() -> again(user, "elsewhere", model)));
     }
 
-    /** What a resident told a person becomes a ticket of theirs. */
+    /** Opens a ticket on behalf of a resident who reported the problem to staff. */
     @PostMapping("/inbox/residents/{id}/tickets")
     Mono<String> openFor(
             @AuthenticationPrincipal StaffUser user, @PathVariable long id, @ModelAttribute("report") Report report) {
@@ -160,7 +160,7 @@ class StaffReportController {
                 .defaultIfEmpty("redirect:/inbox/residents/%d?problem=elsewhere".formatted(id));
     }
 
-    /** Where it is, as far as the directory knows; empty if they could not see there. */
+    /** Looks up the place in the directory. The Mono is empty if the place is outside the user's scope. */
     private Mono<Optional<Place>> place(StaffUser user, Report report) {
         return corrections
                 .placeSaid(report.where())
@@ -190,7 +190,7 @@ class StaffReportController {
                 report.urgent() != null);
     }
 
-    /** Who rang up, or, if nobody did, the member of the staff. */
+    /** Returns the caller, or the staff member if no caller was entered. */
     private Mono<ResidentId> reporter(StaffUser user, Report report) {
         boolean rang = !report.caller().isEmpty() || !report.digits().isEmpty();
         return rang

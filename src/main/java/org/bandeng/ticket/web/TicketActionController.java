@@ -54,11 +54,11 @@ import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.server.WebSession;
 import reactor.core.publisher.Mono;
 
-/** What staff do to a ticket, a form each. */
+/** Handles the action forms on the ticket page. */
 @Controller
 class TicketActionController {
 
-    /** What can be done by hand, in the order of the page. */
+    /** The manual actions, in page order. */
     static final List<TicketAction> BY_HAND = List.of(
             TicketAction.ACCEPT,
             TicketAction.START,
@@ -72,11 +72,11 @@ class TicketActionController {
             TicketAction.REOPEN,
             TicketAction.WITHDRAW);
 
-    /** What who works on tickets does to their own alone; who hands tickets out does it to all. */
+    /** Actions that handlers may perform only on their own tickets. Dispatchers may perform them on any ticket. */
     private static final Set<TicketAction> OWN =
             Set.of(TicketAction.DISPATCH, TicketAction.DECLINE, TicketAction.WITHDRAW);
 
-    /** What must not be done without a word that somebody gets to read. */
+    /** Actions that require a note. */
     private static final Set<TicketAction> NEEDS_NOTE = Set.of(
             TicketAction.RESOLVE,
             TicketAction.NOTE,
@@ -122,15 +122,15 @@ class TicketActionController {
     }
 
     /**
-     * What a form sends.
+     * A submitted action form.
      *
-     * @param version the version that the person saw
-     * @param level whose it is to be; empty: as it is
-     * @param outcome how it ends
-     * @param reason why it cannot be done, of those that the rules name
-     * @param waiting what it waits for
-     * @param until the day until which it waits
-     * @param picture of what was done; null: none
+     * @param version the ticket version that the user saw
+     * @param level the new level; empty to keep it
+     * @param outcome the resolution code
+     * @param reason one of the configured reasons why the problem cannot be fixed
+     * @param waiting the reason for the hold
+     * @param until the last day of the hold
+     * @param picture a photo of the work, or null
      */
     record Wanted(
             int version,
@@ -203,7 +203,10 @@ class TicketActionController {
                 .onErrorReturn(IllegalTicketActionException.class, back(number, "impossible"));
     }
 
-    /** A note cannot conflict with another change. Whoever resolves a ticket that nobody has accepted takes it in the same step. */
+    /**
+     * Applies the command. Notes skip the version check, because they cannot conflict. Resolving an unaccepted ticket accepts
+     * it first.
+     */
     private Mono<Ticket> change(StaffUser user, String number, Wanted wanted, TicketCommand command) {
         if (command.action() != TicketAction.RESOLVE) {
             return command.action() == TicketAction.NOTE
@@ -224,7 +227,7 @@ class TicketActionController {
                 .as(transaction::transactional);
     }
 
-    /** Tells the reporters how it goes. It has an address of its own, so that no field can turn a note into it. */
+    /** Sends a progress update to the reporters. It has its own URL, so no form field can make a private note public. */
     @PostMapping("/inbox/tickets/{number}/progress")
     Mono<String> progress(@PathVariable String number, Form form) {
         return ticketActions
@@ -237,7 +240,7 @@ class TicketActionController {
                 .onErrorReturn(IllegalTicketActionException.class, back(number, "impossible"));
     }
 
-    /** The picture of what was done belongs to the ticket, and the resident sees it. */
+    /** Attaches the uploaded photo to the ticket and sends it to the resident. */
     private Mono<Void> show(StaffUser user, String number, Wanted wanted) {
         FilePart chosen = wanted.picture();
         return chosen == null || !wanted.hasPicture()
@@ -248,7 +251,7 @@ class TicketActionController {
                                 ticket.resident(), user.id(), kept, ticket.id().value())));
     }
 
-    /** Whether somebody may do that to that ticket, as far as their role goes. */
+    /** Returns whether the user's role permits the action on this ticket. */
     static boolean isFor(StaffUser user, TicketAction action, Ticket ticket) {
         boolean own = user.id().equals(ticket.assignee());
         return user.isDispatcher() || user.isHandler() && (own || !OWN.contains(action));
@@ -256,7 +259,7 @@ class TicketActionController {
 
     private static final class NothingNewException extends RuntimeException {}
 
-    /** Whoever is asked already is not asked again: that would only give them more time. */
+    /** Returns whether a dispatch repeats the current assignment, which would only extend the deadline. */
     private static boolean isTheSame(Ticket ticket, TicketAction action, Wanted wanted) {
         StaffId assignee = wanted.assignee() == null ? null : new StaffId(wanted.assignee());
         Level level = level(wanted);
@@ -272,7 +275,7 @@ class TicketActionController {
                 .switchIfEmpty(Mono.error(() -> new ResponseStatusException(HttpStatus.FORBIDDEN)));
     }
 
-    /** Whoever has taken a ticket and hands it over says why. */
+    /** Returns whether the reason required for reassigning an accepted ticket is missing. */
     private Mono<Boolean> needsReason(TicketAction action, Wanted wanted, String number) {
         return action == TicketAction.DISPATCH && wanted.words().isEmpty()
                 ? tickets.byNumber(number(number))
@@ -316,7 +319,7 @@ class TicketActionController {
                 .orElseThrow(() -> new ResponseStatusException(HttpStatus.BAD_REQUEST));
     }
 
-    /** The end of that day's work; not in the past, and not later than the rules allow. */
+    /** Returns the end of work on the chosen day. Fails if that is in the past or beyond the longest allowed hold. */
     private Instant until(Wanted wanted) {
         Instant until = OnHold.evening(LocalDate.parse(String.valueOf(wanted.until())), clock.getZone());
         Instant now = Instant.now(clock);
@@ -334,7 +337,7 @@ class TicketActionController {
                 .orElse(null);
     }
 
-    /** Who takes a ticket has it; who dispatches it may say who has it. 0: no change. */
+    /** Returns the accepting user or the assignee chosen for a dispatch. Returns id 0 if there is neither. */
     private Mono<StaffId> assignee(TicketAction action, StaffUser user, Wanted wanted) {
         if (action == TicketAction.ACCEPT) {
             return Mono.just(user.id());

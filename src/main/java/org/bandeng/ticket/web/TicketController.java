@@ -50,7 +50,7 @@ import org.springframework.web.server.WebSession;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** One ticket: what it is, its history, what can be done, and the conversation beside it. */
+/** Shows a ticket with its history, available actions and conversation. */
 @Controller
 class TicketController {
 
@@ -122,10 +122,10 @@ class TicketController {
     }
 
     /**
-     * One line of the history.
+     * A row of the history.
      *
-     * @param to who has it from then on; empty: that stays
-     * @param until when its waiting ends; empty: it does not wait
+     * @param to the new assignee or office; empty if unchanged
+     * @param until the end of the hold; empty for other events
      */
     record Step(TicketEvent event, String who, String time, String to, String until) {}
 
@@ -153,7 +153,7 @@ class TicketController {
                 });
     }
 
-    /** The changing part of the page. */
+    /** Renders the part of the page that is refreshed. */
     @GetMapping("/inbox/tickets/{number}/panel")
     Mono<String> panel(@AuthenticationPrincipal StaffUser user, @PathVariable String number, Model model) {
         return ticket(number).flatMap(ticket -> fill(user, ticket, model)).thenReturn("ticket/panel :: content");
@@ -229,17 +229,17 @@ class TicketController {
     }
 
     /**
-     * What stands around a ticket.
+     * Related data shown with a ticket.
      *
-     * @param tasks of other parties, and call-backs
-     * @param related tickets that belong together with it
-     * @param recurrence the how-manieth of its kind at its place within three months
-     * @param caller who reported it without WeChat; null: they have it
+     * @param tasks subtasks and follow-up calls
+     * @param related linked and merged tickets
+     * @param recurrence the number of tickets of this category and place within three months, including this one
+     * @param caller the reporter's phone contact; null if they use WeChat
      */
     record Around(
             List<TicketTask> tasks, List<Ticket> related, long recurrence, PhoneContacts.@Nullable Caller caller) {
 
-        /** Whether anybody still has to ring the resident up. */
+        /** Returns whether a follow-up call is pending. */
         public boolean callsBack() {
             return tasks.stream().anyMatch(task -> task.isOpen() && task.kind() == TicketTask.Kind.CALL_BACK);
         }
@@ -278,7 +278,7 @@ class TicketController {
         return actor.staff() == null ? "" : names.getOrDefault(actor.staff(), "");
     }
 
-    /** The telephone number of who reported it without WeChat: whole for who has the ticket or hands tickets out. */
+    /** Returns the phone number of a reporter without WeChat. It is masked for everybody except the assignee and dispatchers. */
     private static String phone(StaffUser user, Ticket ticket, Around around) {
         if (around.caller() == null) {
             return "";
@@ -287,7 +287,7 @@ class TicketController {
         return rings ? around.caller().phone() : around.caller().masked();
     }
 
-    /** Whether somebody must go at once, and nobody in particular has been told so in WeChat. */
+    /** Returns whether an urgent ticket is unaccepted and has no assignee with WeChat. */
     private static boolean isUnheard(Ticket ticket, List<StaffMember> people) {
         boolean waits = ticket.urgent()
                 && (ticket.status() == TicketStatus.OPENED || ticket.status() == TicketStatus.DISPATCHED);
@@ -307,7 +307,7 @@ class TicketController {
                 .toList();
     }
 
-    /** The ticket that it was to be merged into. */
+    /** Finds the proposed merge target, if the user may see it. */
     private Mono<Optional<Ticket>> other(StaffUser user, String number) {
         return access.seesTicket(user, number)
                 .filter(sees -> sees)

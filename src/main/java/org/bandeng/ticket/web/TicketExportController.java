@@ -45,11 +45,11 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-/** The list of tickets as a file, with the filters of the page. */
+/** Exports the filtered ticket list as CSV or XLSX. */
 @Controller
 class TicketExportController {
 
-    /** Excel has room for a million; nobody reads more than this. */
+    /** The maximum number of rows. Excel allows a million, but nobody needs that many. */
     private static final int MOST = 200_000;
 
     private static final int AT_ONCE = 500;
@@ -105,7 +105,7 @@ class TicketExportController {
     ResponseEntity<Flux<DataBuffer>> csv(
             @AuthenticationPrincipal StaffUser user, @ModelAttribute ListFilter filter, Locale locale) {
         Flux<String> lines = Flux.concat(
-                // Excel takes a file without this sign for another encoding.
+                // Excel needs the byte order mark to recognize UTF-8.
                 Mono.just("\uFEFF" + line(header(locale))),
                 rows(user, filter, locale)
                         .map(row -> line(
@@ -141,7 +141,7 @@ class TicketExportController {
         return COLUMNS.stream().map(column -> word("export." + column, locale)).toList();
     }
 
-    /** Cells are texts, numbers and times. */
+    /** Returns the rows. Each cell is a text, number or time. */
     private Flux<List<Object>> rows(StaffUser user, ListFilter filter, Locale locale) {
         return staff.all().collectMap(StaffMember::id, StaffMember::name).flatMapMany(names -> places.directory()
                 .flatMapMany(directory -> access.visibilityOf(user)
@@ -229,7 +229,7 @@ class TicketExportController {
         return String.valueOf(words.getMessage(key, null, key, locale));
     }
 
-    /** A line of a file for spreadsheets; nothing in it is taken for a formula. */
+    /** Formats a CSV line. Escapes cells that a spreadsheet would read as formulas. */
     static String line(List<String> cells) {
         return CSVFormat.RFC4180.format(cells.stream().map(Formulas::escaped).toArray()) + "\r\n";
     }
@@ -249,7 +249,7 @@ class TicketExportController {
         }
     }
 
-    /** Each cell by its type, so that numbers and times can be sorted; a text is never taken for a formula. */
+    /** Writes typed cells, so numbers and times sort correctly. Text is never read as a formula. */
     private static void fill(Worksheet sheet, int row, List<?> cells) {
         for (int column = 0; column < cells.size(); column++) {
             Object cell = cells.get(column);

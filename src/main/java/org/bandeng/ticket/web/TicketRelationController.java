@@ -30,7 +30,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.server.ResponseStatusException;
 import reactor.core.publisher.Mono;
 
-/** What a ticket has to do with others and with other parties: merge, split, link, tasks, labels, the mark of who has no WeChat. */
+/** Handles the forms for merging, splitting, linking, tasks, labels and ratings given by phone. */
 @Controller
 class TicketRelationController {
 
@@ -64,7 +64,7 @@ class TicketRelationController {
         this.transaction = transaction;
     }
 
-    /** What the forms send; each only a few of these. */
+    /** The submitted fields. Each form uses only a few. */
     record Wanted(
             @Nullable Integer version,
             @Nullable String other,
@@ -76,7 +76,7 @@ class TicketRelationController {
             @Nullable Integer score,
             @Nullable String sure) {
 
-        /** The version that the person saw; none, where it does not matter. */
+        /** Returns the ticket version that the user saw, or 0 if the form sends none. */
         int seen() {
             return version == null ? 0 : version;
         }
@@ -104,7 +104,7 @@ class TicketRelationController {
                 .transform(answer -> orProblem(number, answer));
     }
 
-    /** Whether two are of one kind and at one place; else it is asked whether they really are about the same. */
+    /** Returns whether both tickets have the same category and place. If not, the user must confirm the merge. */
     private Mono<Boolean> isAlike(TicketNumber one, TicketNumber other) {
         return Mono.zip(tickets.byNumber(one), tickets.byNumber(other))
                 .map(both -> both.getT1().category().equals(both.getT2().category())
@@ -112,7 +112,7 @@ class TicketRelationController {
                 .defaultIfEmpty(true);
     }
 
-    /** The other ticket, if they see it. */
+    /** Returns the other ticket's number if the user may see that ticket. */
     private Mono<TicketNumber> other(StaffUser user, Wanted wanted) {
         return Mono.justOrEmpty(wanted.otherNumber()).filterWhen(other -> access.seesTicket(user, other.toString()));
     }
@@ -126,7 +126,7 @@ class TicketRelationController {
                 .transform(answer -> orProblem(number, answer));
     }
 
-    /** The second matter is at the same place, of the same resident. */
+    /** Splits off a second ticket with the same place and resident. */
     @PostMapping("/inbox/tickets/{number}/split")
     Mono<String> split(
             @AuthenticationPrincipal StaffUser user, @PathVariable String number, @ModelAttribute Wanted wanted) {
@@ -201,7 +201,10 @@ class TicketRelationController {
                 .transform(answer -> orProblem(number, answer));
     }
 
-    /** What somebody without WeChat says when they are rung up; not written down by who did the work. */
+    /**
+     * Records the rating that a resident without WeChat gave by phone. The staff member who resolved the ticket may not enter
+     * it.
+     */
     @PostMapping("/inbox/tickets/{number}/rating")
     Mono<String> rate(
             @AuthenticationPrincipal StaffUser user, @PathVariable String number, @ModelAttribute Wanted wanted) {

@@ -28,13 +28,13 @@ import org.springframework.web.server.ResponseStatusException;
 import reactor.core.publisher.Mono;
 
 /**
- * Takes back what somebody has just done to a ticket, as long as nothing happened to it since. Nothing is wiped out: that it was
- * taken back stands in the history, and whoever was told the one is told the other. What cannot be taken back is not offered.
+ * Undoes a user's last action if the ticket has not changed since. The undo is a new history event and sends its own
+ * notifications; nothing is deleted. Only reversible actions are offered.
  */
 @Controller
 class UndoController {
 
-    /** Later than that it is no slip of the hand any more. */
+    /** How long an action can be undone. */
     private static final Duration OFFERED = Duration.ofMinutes(10);
 
     private static final Set<TicketAction> UNDONE = EnumSet.of(
@@ -65,7 +65,7 @@ class UndoController {
         this.service = service;
     }
 
-    /** What somebody can take back, with how it was before; empty: nothing. */
+    /** Returns the action that the user can undo, or empty if there is none. */
     Optional<TicketAction> offered(StaffUser user, List<TicketEvent> history) {
         return last(user, history).map(TicketEvent::action);
     }

@@ -1,4 +1,4 @@
-/** The page of a ticket and its forms. It is a module of its own: it shows the conversation, which itself uses tickets. */
+/** The ticket page and its forms. This is a separate module, because it shows the conversation, which itself uses tickets. */
 @ApplicationModule(
         allowedDependencies = {
             "community",

@@ -19,7 +19,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-/** How the official account stands: its menu, its templates, its calls, what WeChat told about it. */
+/** Shows the official account's status: its menu, templates, API calls and events. */
 @Controller
 class OfficialAccountController {
 
@@ -92,7 +92,7 @@ class OfficialAccountController {
                 });
     }
 
-    /** Somebody has put right what was wrong: everything is tried again. */
+    /** Unblocks all APIs and retries waiting messages after a problem has been fixed. */
     @PostMapping("/inbox/wechat/reopen")
     Mono<String> reopen() {
         return gate.reopen().then(outbox.tryNow()).thenReturn("redirect:/inbox/wechat?said=reopened");

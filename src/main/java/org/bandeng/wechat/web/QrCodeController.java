@@ -22,7 +22,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-/** The QR codes of all buildings and units, to make and to print. */
+/** Creates and prints the QR codes of buildings and units. */
 @Controller
 class QrCodeController {
 
@@ -49,7 +49,11 @@ class QrCodeController {
      */
     record Compound(Place place, int made, int all, List<Coded> coded) {}
 
-    /** @param code what the code contains; empty: there is none yet */
+    /**
+     * A place and its QR code.
+     *
+     * @param code the encoded URL; empty if there is no code yet
+     */
     record Coded(Place place, String code) {}
 
     /** A sheet to print. */
@@ -91,10 +95,10 @@ class QrCodeController {
     }
 
     /**
-     * The posters, to print.
+     * Shows printable posters.
      *
-     * @param within a compound, a building or a unit; 0: everywhere
-     * @param size a4: one a page, a6: four a page
+     * @param within the id of a compound, building or unit; 0 for all places
+     * @param size a4 for one per page, a6 for four per page
      */
     @GetMapping("/inbox/qr/posters")
     Mono<String> posters(

@@ -39,7 +39,9 @@ public class BandengApplication {
         try {
             SpringApplication.run(
                     BandengApplication.class,
-                    Commands.in(args).map(command -> with(args, command)).orElse(args));
+                    Commands.parse(args)
+                            .map(command -> commandArguments(args, command))
+                            .orElse(args));
         } catch (RuntimeException e) {
             for (Throwable cause = e; cause != null; cause = cause.getCause()) {
                 if (WRONG_CONFIGURATION.contains(cause.getClass())) {
@@ -48,11 +50,11 @@ public class BandengApplication {
             }
             throw e;
         }
-        giveMemoryBack();
+        shrinkHeap();
     }
 
     /** Shrinks the heap, because startup needs far more memory than normal operation. The JVM would not release it later. */
-    private static void giveMemoryBack() {
+    private static void shrinkHeap() {
         HotSpotDiagnosticMXBean java = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
         // The percentage of the heap that the JVM keeps free; the default is 40 to 70.
         java.setVMOption("MinHeapFreeRatio", "10");
@@ -61,7 +63,7 @@ public class BandengApplication {
     }
 
     /** Builds the arguments for a command. It uses a random port, because a server may be running with the same arguments. */
-    private static String[] with(String[] args, String command) {
+    private static String[] commandArguments(String[] args, String command) {
         return Stream.concat(
                         Arrays.stream(args)
                                 .filter(argument -> argument.startsWith("-"))

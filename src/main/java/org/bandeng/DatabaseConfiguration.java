@@ -22,7 +22,7 @@ class DatabaseConfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(DatabaseConfiguration.class);
 
-    private static final Duration BETWEEN_TRIES = Duration.ofMillis(500);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(500);
 
     /** Each attempt may take up to {@code spring.r2dbc.pool.max-create-connection-time}: two minutes in total. */
     private static final int TRIES = 25;
@@ -54,8 +54,8 @@ class DatabaseConfiguration {
                 if (bean instanceof ConnectionPool pool) {
                     // This blocks only the startup thread. No requests are served yet.
                     pool.warmup()
-                            .retryWhen(Retry.fixedDelay(TRIES, BETWEEN_TRIES)
-                                    .filter(DatabaseConfiguration::isSlow)
+                            .retryWhen(Retry.fixedDelay(TRIES, RETRY_DELAY)
+                                    .filter(DatabaseConfiguration::isTimeout)
                                     .doBeforeRetry(retry -> LOG.info(
                                             "Still connecting to PostgreSQL: {}",
                                             retry.failure().toString()))
@@ -67,7 +67,7 @@ class DatabaseConfiguration {
         };
     }
 
-    private static boolean isSlow(Throwable problem) {
+    private static boolean isTimeout(Throwable problem) {
         return problem instanceof R2dbcTimeoutException || problem instanceof TimeoutException;
     }
 }

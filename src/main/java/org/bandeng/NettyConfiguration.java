@@ -12,14 +12,14 @@ class NettyConfiguration {
     /** The server is already drained, so the default quiet period of two seconds is unnecessary. */
     private static final Duration QUIET = Duration.ofMillis(100);
 
-    private static final Duration LONGEST = Duration.ofSeconds(5);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
 
     @Bean
     ReactorResourceFactory reactorResourceFactory() {
         ReactorResourceFactory factory = new ReactorResourceFactory();
         factory.setUseGlobalResources(false);
         factory.setShutdownQuietPeriod(QUIET);
-        factory.setShutdownTimeout(LONGEST);
+        factory.setShutdownTimeout(SHUTDOWN_TIMEOUT);
         return factory;
     }
 }

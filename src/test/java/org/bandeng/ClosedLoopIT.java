@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.bandeng.community.LinkCodes;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
-import org.bandeng.community.importer.DirectoryImport;
+import org.bandeng.community.importer.DirectoryImportService;
 import org.bandeng.live.ChangeFeed;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.House;
@@ -59,8 +59,8 @@ class ClosedLoopIT {
                 House.temporary(),
                 List.of(MutableClock.Time.class),
                 House.arguments("--bandeng.wechat.compatible=true"));
-        program.bean(DirectoryImport.class)
-                .take(List.of(new DirectoryImport.NamedFile("people.csv", """
+        program.bean(DirectoryImportService.class)
+                .importFiles(List.of(new DirectoryImportService.NamedFile("people.csv", """
                         name,role,scope,rank,duty
                         陈秀英,红管家,幸福里3号楼,1,
                         孙志强,红管家,幸福里3号楼,2,
@@ -106,7 +106,7 @@ class ClosedLoopIT {
     private TestResident bound(String name) {
         TestResident person = TestResident.of(program);
         long id = (long) program.value("select id from staff where name = '" + name + "'");
-        String code = program.bean(LinkCodes.class).invite(new StaffId(id)).block();
+        String code = program.bean(LinkCodes.class).issue(new StaffId(id)).block();
         assertThat(person.says("绑定 " + code.toLowerCase())).contains(name + "，欢迎您");
         assertThat(person.says("绑定 " + code)).as("a code is good once").contains("已经绑定过了");
         return person;

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bandeng.community.LinkCodes;
 import org.bandeng.community.StaffId;
-import org.bandeng.community.importer.DirectoryImport;
+import org.bandeng.community.importer.DirectoryImportService;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.House;
@@ -70,8 +70,8 @@ public abstract class TownStories {
                         "--bandeng.robot.secret=SEC0",
                         "--bandeng.conversation.most-at-once=1000",
                         "--bandeng.dialogs.path=" + dialogs));
-        started.bean(DirectoryImport.class)
-                .take(List.of(new DirectoryImport.NamedFile("people.csv", """
+        started.bean(DirectoryImportService.class)
+                .importFiles(List.of(new DirectoryImportService.NamedFile("people.csv", """
                 name,role,scope,rank,duty
                 陈秀英,红管家,幸福里5号楼,1,
                 赵师傅,物业维修,幸福里,1,
@@ -107,7 +107,7 @@ public abstract class TownStories {
         TestResident person = TestResident.of(program);
         assertThat(person.says("绑定 "
                         + program.bean(LinkCodes.class)
-                                .invite(new StaffId(Long.parseLong(staffId(name))))
+                                .issue(new StaffId(Long.parseLong(staffId(name))))
                                 .block()))
                 .contains(name + "，欢迎您");
         return person;

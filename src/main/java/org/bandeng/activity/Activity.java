@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param slots what residents sign up for; of a duty list the weekdays
  * @param capacities of each slot; 0: no limit
  * @param topicId the topic that decided it, such as the upkeep rule of a duty list
- * @param noiseHours when works may be loud, as {@link BusinessCalendar#ofDuty} reads it; empty: not said
+ * @param noiseHours when works may be loud, as {@link BusinessCalendar#parseDutyHours} reads it; empty: not said
  * @param contractorId who hears complaints about works
  * @param supervisorId the volunteer who inspects works every week
  * @param progress what staff have noted since, a line each
@@ -88,7 +88,7 @@ public record Activity(
     /** Whether works must be quiet at that time. */
     public boolean mustBeQuiet(LocalDateTime time) {
         return !noiseHours.isEmpty()
-                && BusinessCalendar.ofDuty(noiseHours)
+                && BusinessCalendar.parseDutyHours(noiseHours)
                         .filter(hours -> !hours.isOpen(time))
                         .isPresent();
     }

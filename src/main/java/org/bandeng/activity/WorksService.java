@@ -85,10 +85,10 @@ public class WorksService implements TicketListener, JobHandler {
     public Mono<Void> link(Activity works, Ticket ticket) {
         boolean quiet = works.mustBeQuiet(LocalDateTime.ofInstant(ticket.openedAt(), clock.getZone()));
         Notice complaint = notices.notice("works-complaint", works)
-                .with("text", PersonalData.anonymous(ticket.words().isEmpty() ? ticket.title() : ticket.words()))
+                .with("text", PersonalData.anonymize(ticket.words().isEmpty() ? ticket.title() : ticket.words()))
                 .with("ticket.number", ticket.number())
                 .with("note", quiet ? works.noiseHours() : "")
-                .inConfidence();
+                .asConfidential();
         return activities.link(works.id(), ticket.number()).flatMap(linked -> notifications
                 .sendToStaff(works.contractorId(), complaint)
                 .filter(told -> !told)

@@ -18,7 +18,7 @@ public final class SharedCharacters {
      * Returns the index of the text that shares a character with the message that no other text has. Returns empty if no text
      * or several texts do.
      */
-    public static OptionalInt only(String words, List<String> texts) {
+    public static OptionalInt uniqueMatch(String words, List<String> texts) {
         List<Integer> telling = words.codePoints()
                 .filter(Character::isIdeographic)
                 .filter(character -> COMMON.indexOf(character) < 0)

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bandeng.yaml.Nearest;
+import org.bandeng.yaml.ClosestName;
 import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.YamlFile;
 import org.bandeng.yaml.YamlMap;
@@ -51,12 +51,12 @@ public record BusinessCalendar(Map<DayOfWeek, List<Hours>> week, Set<LocalDate> 
 
         @Override
         public String toString() {
-            return spoken(from) + "–" + spoken(to);
+            return formatTime(from) + "–" + formatTime(to);
         }
     }
 
     /** Returns a calendar that is always open, the default for a community without one. */
-    public static BusinessCalendar always() {
+    public static BusinessCalendar alwaysOpen() {
         Map<DayOfWeek, List<Hours>> week = new HashMap<>();
         for (DayOfWeek day : DayOfWeek.values()) {
             week.put(day, List.of(new Hours(LocalTime.MIN, LocalTime.MAX)));
@@ -82,7 +82,7 @@ public record BusinessCalendar(Map<DayOfWeek, List<Hours>> week, Set<LocalDate> 
     }
 
     /** Returns when the closed office opens next; empty if it does not open within 30 days. */
-    public Optional<LocalDateTime> opensNext(LocalDateTime now) {
+    public Optional<LocalDateTime> nextOpening(LocalDateTime now) {
         for (int ahead = 0; ahead <= DAYS_AHEAD; ahead++) {
             LocalDate day = now.toLocalDate().plusDays(ahead);
             Optional<LocalDateTime> opens = hoursOn(day).stream()
@@ -97,9 +97,9 @@ public record BusinessCalendar(Map<DayOfWeek, List<Hours>> week, Set<LocalDate> 
     }
 
     /** Formats the next opening time: 明天9:00, 10月8日9:00. Returns an empty string if there is none within 30 days. */
-    public String opensNextInWords(LocalDateTime now) {
-        return opensNext(now)
-                .map(opens -> day(opens, now) + spoken(opens.toLocalTime()))
+    public String formatNextOpening(LocalDateTime now) {
+        return nextOpening(now)
+                .map(opens -> day(opens, now) + formatTime(opens.toLocalTime()))
                 .orElse("");
     }
 
@@ -108,12 +108,12 @@ public record BusinessCalendar(Map<DayOfWeek, List<Hours>> week, Set<LocalDate> 
         return days == 0 ? "今天" : days == 1 ? "明天" : "%d月%d日".formatted(opens.getMonthValue(), opens.getDayOfMonth());
     }
 
-    private static String spoken(LocalTime time) {
+    private static String formatTime(LocalTime time) {
         return time.getHour() + (time.getMinute() < 10 ? ":0" : ":") + time.getMinute();
     }
 
     /** Formats the hours of an ordinary week: 周一至周五 9:00–12:00、14:00–17:30. */
-    public String inWords() {
+    public String formatWeeklyHours() {
         List<String> parts = new ArrayList<>();
         int from = 0;
         for (int day = 1; day <= DAYS.size(); day++) {
@@ -138,7 +138,7 @@ public record BusinessCalendar(Map<DayOfWeek, List<Hours>> week, Set<LocalDate> 
     }
 
     /** Whether the public holidays of a year are known. */
-    public boolean knows(int year) {
+    public boolean hasHolidaysFor(int year) {
         return holidays.stream().anyMatch(day -> day.getYear() == year);
     }
 
@@ -180,12 +180,12 @@ public record BusinessCalendar(Map<DayOfWeek, List<Hours>> week, Set<LocalDate> 
     private static Map<DayOfWeek, List<Hours>> week(YamlMap days) {
         Map<DayOfWeek, List<Hours>> week = new TreeMap<>();
         for (String key : days.names()) {
-            List<DayOfWeek> which = span(key);
+            List<DayOfWeek> which = parseDayRange(key);
             if (which.isEmpty()) {
                 days.problemAt(
                         key,
                         "\"%s\" is no day; did you mean \"%s\"? (mon to sun, or a span such as mon-fri)"
-                                .formatted(key, Nearest.to(key, DAYS)));
+                                .formatted(key, ClosestName.to(key, DAYS)));
             }
             List<Hours> hours = new ArrayList<>();
             days.texts(key).forEach(each -> hours(each)
@@ -208,14 +208,14 @@ public record BusinessCalendar(Map<DayOfWeek, List<Hours>> week, Set<LocalDate> 
      *
      * @return an always-open calendar for blank text; empty for invalid text
      */
-    public static Optional<BusinessCalendar> ofDuty(String text) {
+    public static Optional<BusinessCalendar> parseDutyHours(String text) {
         if (text.isBlank()) {
-            return Optional.of(always());
+            return Optional.of(alwaysOpen());
         }
         Map<DayOfWeek, List<Hours>> week = new TreeMap<>();
-        for (String part : inLatin(text).split(";", -1)) {
+        for (String part : normalizeDutyHours(text).split(";", -1)) {
             String[] words = part.strip().split("\\s+", -1);
-            List<DayOfWeek> days = span(words[0]);
+            List<DayOfWeek> days = parseDayRange(words[0]);
             List<Hours> hours = Stream.of(words)
                     .skip(1)
                     .map(BusinessCalendar::hours)
@@ -231,7 +231,7 @@ public record BusinessCalendar(Map<DayOfWeek, List<Hours>> week, Set<LocalDate> 
     }
 
     /** Converts 周一至周五 8:00-12:00；周六 9:00-12:00 to mon-fri 8:00-12:00; sat 9:00-12:00. */
-    private static String inLatin(String text) {
+    private static String normalizeDutyHours(String text) {
         String latin = text.replace('；', ';').replaceAll("[至到—~～]", "-");
         for (int day = 0; day < DAYS.size(); day++) {
             latin = latin.replaceAll("(?:周|星期|礼拜)" + NUMERALS.get(day), DAYS.get(day));
@@ -239,7 +239,7 @@ public record BusinessCalendar(Map<DayOfWeek, List<Hours>> week, Set<LocalDate> 
         return latin;
     }
 
-    private static List<DayOfWeek> span(String key) {
+    private static List<DayOfWeek> parseDayRange(String key) {
         String[] ends = key.split("-", -1);
         int from = DAYS.indexOf(ends[0]);
         int to = DAYS.indexOf(ends[ends.length - 1]);

@@ -31,7 +31,7 @@ public final class Encryption {
     }
 
     /** Loads or creates the key. Must complete before any encryption or decryption. */
-    public Mono<Void> ready() {
+    public Mono<Void> initialize() {
         return secrets.key(name, KEY_BYTES + SALT_BYTES)
                 .publishOn(Schedulers.boundedElastic())
                 .doOnNext(key -> hashKey = hmac(key, "search"))
@@ -39,17 +39,17 @@ public final class Encryption {
                 .then();
     }
 
-    public ByteBuffer encrypted(String words) {
-        return ByteBuffer.wrap(secret().encrypt(words.getBytes(StandardCharsets.UTF_8)));
+    public ByteBuffer encrypt(String words) {
+        return ByteBuffer.wrap(requireEncryptor().encrypt(words.getBytes(StandardCharsets.UTF_8)));
     }
 
-    public String decrypted(ByteBuffer kept) {
+    public String decrypt(ByteBuffer kept) {
         byte[] bytes = new byte[kept.remaining()];
         kept.get(bytes);
-        return new String(secret().decrypt(bytes), StandardCharsets.UTF_8);
+        return new String(requireEncryptor().decrypt(bytes), StandardCharsets.UTF_8);
     }
 
-    private BytesEncryptor secret() {
+    private BytesEncryptor requireEncryptor() {
         BytesEncryptor secret = encryptor.get();
         if (secret == null) {
             throw new IllegalStateException("The key \"%s\" is not there yet".formatted(name));

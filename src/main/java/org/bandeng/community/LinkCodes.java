@@ -17,30 +17,30 @@ import reactor.core.publisher.Mono;
 public class LinkCodes {
 
     /** How long a code is valid. */
-    public static final Duration LIFE = Duration.ofDays(7);
+    public static final Duration VALIDITY = Duration.ofDays(7);
 
     /** Omits characters that are easily confused when read out. */
-    private static final String SIGNS = "ABCDEFGHJKMNPQRSTUVWXYZ23456789";
+    private static final String ALPHABET = "ABCDEFGHJKMNPQRSTUVWXYZ23456789";
 
     private static final int LENGTH = 8;
 
     private final Sql sql;
-    private final AreaRoles areaRoles;
+    private final AreaRoleRepository areaRoles;
     private final Clock clock;
 
-    LinkCodes(Sql sql, AreaRoles areaRoles, Clock clock) {
+    LinkCodes(Sql sql, AreaRoleRepository areaRoles, Clock clock) {
         this.sql = sql;
         this.areaRoles = areaRoles;
         this.clock = clock;
     }
 
     /** Issues a code such as K7FM-9Q2T and invalidates the staff member's previous code. */
-    public Mono<String> invite(StaffId staff) {
+    public Mono<String> issue(StaffId staff) {
         String code = randomCode();
         return sql.update(
                         "update staff set invitation = $1, invited_until = $2 where id = $3 and left_at is null",
                         hash(code),
-                        clock.instant().plus(LIFE),
+                        clock.instant().plus(VALIDITY),
                         staff)
                 .filter(rows -> rows == 1)
                 .map(rows -> code.substring(0, LENGTH / 2) + "-" + code.substring(LENGTH / 2));
@@ -51,13 +51,13 @@ public class LinkCodes {
      *
      * @return the staff member; empty if the code is invalid or the WeChat is linked to another member
      */
-    public Mono<StaffMember> accept(ResidentId resident, String code) {
+    public Mono<StaffMember> redeem(ResidentId resident, String code) {
         return sql.queryFirst(StaffMember.class, """
                         update staff set resident_id = $1, invitation = null, invited_until = null
                         where invitation = $2 and invited_until > $3 and left_at is null
                           and not exists (select 1 from staff other where other.resident_id = $1 and other.id <> staff.id)
                         returning""" + StaffRepository.COLUMNS, resident, hash(code), clock.instant())
-                .doOnNext(bound -> areaRoles.changed());
+                .doOnNext(bound -> areaRoles.invalidateCache());
     }
 
     private static String hash(String code) {
@@ -72,6 +72,6 @@ public class LinkCodes {
 
     /** Generates eight random capitals and digits that are easy to read out. */
     public String randomCode() {
-        return RandomCodes.of(SIGNS, LENGTH);
+        return RandomCodes.of(ALPHABET, LENGTH);
     }
 }

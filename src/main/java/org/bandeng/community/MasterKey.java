@@ -41,11 +41,11 @@ class MasterKey {
             @Value("${bandeng.previous-master-key:}") String former,
             @Value("${bandeng.data-dir}") Path dataDirectory) {
         this.file = dataDirectory.toAbsolutePath().normalize().resolve("master-key");
-        this.current = Encryptors.stronger(setting.isBlank() ? ofFile() : setting.strip(), SALT);
+        this.current = Encryptors.stronger(setting.isBlank() ? readOrCreateKeyFile() : setting.strip(), SALT);
         this.previous = former.isBlank() ? Optional.empty() : Optional.of(Encryptors.stronger(former.strip(), SALT));
     }
 
-    private String ofFile() {
+    private String readOrCreateKeyFile() {
         try {
             if (!Files.exists(file)) {
                 create();
@@ -87,8 +87,8 @@ class MasterKey {
      */
     byte[] decrypt(String encrypted) {
         byte[] bytes = HexFormat.of().parseHex(encrypted);
-        return opened(current, bytes)
-                .or(() -> previous.flatMap(key -> opened(key, bytes)))
+        return tryDecrypt(current, bytes)
+                .or(() -> previous.flatMap(key -> tryDecrypt(key, bytes)))
                 .orElseThrow(() -> new CannotStartException(
                         "The master key is not the one that this database was used with.",
                         "Copy \"%s\" from the machine or the backup that has it, or set bandeng.master-key."
@@ -97,10 +97,10 @@ class MasterKey {
 
     /** Returns whether the value was encrypted with the current key. */
     boolean isCurrent(String encrypted) {
-        return opened(current, HexFormat.of().parseHex(encrypted)).isPresent();
+        return tryDecrypt(current, HexFormat.of().parseHex(encrypted)).isPresent();
     }
 
-    private static Optional<byte[]> opened(BytesEncryptor key, byte[] bytes) {
+    private static Optional<byte[]> tryDecrypt(BytesEncryptor key, byte[] bytes) {
         try {
             return Optional.of(key.decrypt(bytes));
         } catch (IllegalStateException | IllegalArgumentException wrongKey) {

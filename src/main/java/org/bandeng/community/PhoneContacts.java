@@ -18,7 +18,7 @@ import reactor.core.publisher.Mono;
 public class PhoneContacts {
 
     /** The retention period. These residents cannot request erasure themselves. */
-    public static final Duration KEPT = Duration.ofDays(365);
+    public static final Duration RETENTION = Duration.ofDays(365);
 
     private final Clock clock;
     private final Encryption encryption;
@@ -31,10 +31,10 @@ public class PhoneContacts {
     }
 
     /** Loads or creates the key. Must complete before contacts are added or read. */
-    public Mono<Void> ready() {
+    public Mono<Void> initialize() {
         // Earlier releases stored no hashes.
         return encryption
-                .ready()
+                .initialize()
                 .thenMany(sql.query(
                         ResidentId.class, "select id from resident where phone is not null and phone_hash is null"))
                 .concatMap(id -> contact(id).flatMap(known -> update(id, known.name, known.phone)))
@@ -56,9 +56,9 @@ public class PhoneContacts {
                         returning id""",
                 OpenId.ofCaller(UUID.randomUUID()),
                 name,
-                phone.isEmpty() ? null : encryption.encrypted(phone),
+                phone.isEmpty() ? null : encryption.encrypt(phone),
                 hash(phone),
-                clock.instant().plus(KEPT)));
+                clock.instant().plus(RETENTION)));
     }
 
     /**
@@ -66,7 +66,7 @@ public class PhoneContacts {
      *
      * @param phone the unmasked number; empty if unknown
      */
-    public record Caller(String name, String phone) {
+    public record ContactDetails(String name, String phone) {
 
         /** Masks the number for staff who do not need to call: 138****5678. */
         public String masked() {
@@ -77,24 +77,24 @@ public class PhoneContacts {
     }
 
     /** Finds a resident who has no WeChat. */
-    public Mono<Caller> find(ResidentId resident) {
+    public Mono<ContactDetails> find(ResidentId resident) {
         return read(resident, "caller-");
     }
 
     /** Returns the name and the telephone number of any resident. Both may be empty. */
-    public Mono<Caller> contact(ResidentId resident) {
+    public Mono<ContactDetails> contact(ResidentId resident) {
         return read(resident, "");
     }
 
     private record Row(String name, @Nullable ByteBuffer phone) {}
 
-    private Mono<Caller> read(ResidentId resident, String prefix) {
+    private Mono<ContactDetails> read(ResidentId resident, String prefix) {
         return sql.queryFirst(
                         Row.class,
                         "select name, phone from resident where id = $1 and starts_with(open_id, $2)",
                         resident,
                         prefix)
-                .map(row -> new Caller(row.name, row.phone == null ? "" : encryption.decrypted(row.phone)));
+                .map(row -> new ContactDetails(row.name, row.phone == null ? "" : encryption.decrypt(row.phone)));
     }
 
     /** Updates a resident's name and phone number. Ignores erased residents and offices. */
@@ -103,7 +103,7 @@ public class PhoneContacts {
                 "update resident set name = $2, phone = $3, phone_hash = nullif($4, '') where id = $1 and erased_at is null and not starts_with(open_id, $5)",
                 resident,
                 name,
-                phone.isEmpty() ? null : encryption.encrypted(phone),
+                phone.isEmpty() ? null : encryption.encrypt(phone),
                 hash(phone),
                 OpenId.OFFICE);
     }

@@ -30,7 +30,7 @@ public record Place(
     }
 
     /** Returns a copy with different aliases. */
-    public Place with(List<String> otherAliases) {
+    public Place withAliases(List<String> otherAliases) {
         return new Place(id, parent, kind, name, fullName, otherAliases, position, grid, office);
     }
 

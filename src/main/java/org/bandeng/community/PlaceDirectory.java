@@ -49,7 +49,7 @@ public final class PlaceDirectory {
     }
 
     /** Returns a place and its enclosing places, smallest first. */
-    public List<Place> around(Place place) {
+    public List<Place> selfAndAncestors(Place place) {
         List<Place> around = new ArrayList<>();
         Optional<Place> at = Optional.of(place);
         while (at.isPresent()) {
@@ -67,7 +67,7 @@ public final class PlaceDirectory {
         return places.values().stream().filter(place -> place.kind() == kind).toList();
     }
 
-    public List<Place> inside(Place parent) {
+    public List<Place> childrenOf(Place parent) {
         return places.values().stream()
                 .filter(place -> parent.id().equals(place.parent()))
                 .toList();
@@ -103,7 +103,7 @@ public final class PlaceDirectory {
     public boolean contains(@Nullable PlaceId area, @Nullable PlaceId id) {
         return area == null
                 || Optional.ofNullable(id).flatMap(this::place).stream()
-                        .flatMap(place -> around(place).stream())
+                        .flatMap(place -> selfAndAncestors(place).stream())
                         .anyMatch(each -> each.id().equals(area));
     }
 
@@ -115,7 +115,7 @@ public final class PlaceDirectory {
     /** Returns the building that is or contains the place; null if the place is outdoors or unknown. */
     public @Nullable PlaceId buildingOf(@Nullable PlaceId id) {
         return Optional.ofNullable(id).flatMap(this::place).stream()
-                .flatMap(place -> around(place).stream())
+                .flatMap(place -> selfAndAncestors(place).stream())
                 .filter(each -> each.kind() == Place.Kind.BUILDING)
                 .map(Place::id)
                 .findFirst()

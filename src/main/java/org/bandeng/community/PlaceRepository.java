@@ -27,7 +27,7 @@ public class PlaceRepository {
     private static final String ALL = "all";
 
     private final Sql sql;
-    private final ReadThroughCache<String, PlaceDirectory> copy = new ReadThroughCache<>(MAX_AGE, key -> load());
+    private final ReadThroughCache<String, PlaceDirectory> cache = new ReadThroughCache<>(MAX_AGE, key -> load());
 
     PlaceRepository(Sql sql) {
         this.sql = sql;
@@ -35,22 +35,22 @@ public class PlaceRepository {
 
     /** Returns all places. The result is at most a minute old. */
     public Mono<PlaceDirectory> directory() {
-        return copy.get(ALL);
+        return cache.get(ALL);
     }
 
     /** Loads all places, bypassing the cache. */
-    public Mono<PlaceDirectory> fresh() {
+    public Mono<PlaceDirectory> loadUncached() {
         return load();
     }
 
     /** Invalidates the cache. */
-    public void changed() {
-        copy.invalidate(ALL);
+    public void invalidateCache() {
+        cache.invalidate(ALL);
     }
 
     /** Inserts or updates the places in the rows. Other places remain unchanged. */
     public Mono<Void> save(List<DirectoryFile.Row> rows) {
-        return Flux.fromIterable(rows).concatMap(this::save).then().doFinally(end -> changed());
+        return Flux.fromIterable(rows).concatMap(this::save).then().doFinally(end -> invalidateCache());
     }
 
     private Mono<Long> save(DirectoryFile.Row row) {
@@ -114,8 +114,8 @@ public class PlaceRepository {
     }
 
     /** Returns all places as file rows, without values inherited from enclosing places. */
-    public Mono<List<DirectoryFile.Row>> rows() {
-        return load().zipWith(own().collectMap(Stored::id)).map(both -> both.getT1().places().stream()
+    public Mono<List<DirectoryFile.Row>> exportRows() {
+        return load().zipWith(loadStoredPlaces().collectMap(StoredPlace::id)).map(both -> both.getT1().places().stream()
                 .filter(place -> both.getT2().containsKey(place.id().value()))
                 .map(place -> row(
                         place,
@@ -124,8 +124,8 @@ public class PlaceRepository {
                 .toList());
     }
 
-    private static DirectoryFile.Row row(Place place, PlaceDirectory directory, Stored own) {
-        List<Place> path = new ArrayList<>(directory.around(place));
+    private static DirectoryFile.Row row(Place place, PlaceDirectory directory, StoredPlace own) {
+        List<Place> path = new ArrayList<>(directory.selfAndAncestors(place));
         Collections.reverse(path);
         List<String> grid = own.grid == null
                 ? List.of()
@@ -157,26 +157,26 @@ public class PlaceRepository {
     }
 
     private Mono<PlaceDirectory> load(List<Grid> grids) {
-        return own().collectList().map(rows -> directory(rows, grids));
+        return loadStoredPlaces().collectList().map(rows -> directory(rows, grids));
     }
 
-    private Flux<Stored> own() {
+    private Flux<StoredPlace> loadStoredPlaces() {
         return sql.query(
-                Stored.class,
+                StoredPlace.class,
                 "select id, parent_id, kind, name, aliases, office, longitude, latitude, grid_id from place order by id");
     }
 
-    private static PlaceDirectory directory(List<Stored> rows, List<Grid> grids) {
-        Map<Long, Stored> byId = new HashMap<>();
+    private static PlaceDirectory directory(List<StoredPlace> rows, List<Grid> grids) {
+        Map<Long, StoredPlace> byId = new HashMap<>();
         rows.forEach(row -> byId.put(row.id, row));
         return new PlaceDirectory(rows.stream().map(row -> place(row, byId)).toList(), grids);
     }
 
-    private static Place place(Stored row, Map<Long, Stored> byId) {
+    private static Place place(StoredPlace row, Map<Long, StoredPlace> byId) {
         List<String> names = new ArrayList<>();
         String office = "";
         Long grid = null;
-        for (Stored at = row; at != null; at = at.parent == null ? null : byId.get(at.parent)) {
+        for (StoredPlace at = row; at != null; at = at.parent == null ? null : byId.get(at.parent)) {
             names.add(0, at.name);
             grid = grid == null ? at.grid : grid;
             office = office.isEmpty() ? Objects.requireNonNullElse(at.office, "") : office;
@@ -193,7 +193,7 @@ public class PlaceRepository {
                 office);
     }
 
-    private record Stored(
+    private record StoredPlace(
             long id,
             @Nullable Long parent,
             Place.Kind kind,

@@ -26,7 +26,7 @@ public class ResidentRepository {
      * Upserts the resident and locks the row until the transaction ends. Affects no row if a later turn has already run. An
      * action that only a follower can perform cancels a scheduled erasure.
      */
-    public static final String TAKE_TURN = """
+    public static final String LOCK_FOR_TURN = """
             insert into resident (open_id, account, followed, turn_fence, last_message_at)
             values (:openId, :account, :follows, :fence, :now)
             on conflict (open_id) do update
@@ -50,10 +50,10 @@ public class ResidentRepository {
      * @param fence the turn's fencing token
      * @return empty if a later turn has already run; this turn must then do nothing
      */
-    public Mono<Resident> takeTurn(OpenId openId, String account, long fence) {
+    public Mono<Resident> lockForTurn(OpenId openId, String account, long fence) {
         return sql.queryFirst(
                 Resident.class,
-                TAKE_TURN + " returning" + COLUMNS,
+                LOCK_FOR_TURN + " returning" + COLUMNS,
                 new SqlParameters()
                         .with("openId", openId)
                         .with("account", account)
@@ -67,7 +67,7 @@ public class ResidentRepository {
     }
 
     /** Finds a resident by openid; empty if they never sent a message or followed. */
-    public Mono<Resident> named(OpenId openId) {
+    public Mono<Resident> findByOpenId(OpenId openId) {
         return sql.queryFirst(Resident.class, "select" + COLUMNS + "from resident where open_id = $1", openId);
     }
 
@@ -102,17 +102,17 @@ public class ResidentRepository {
     }
 
     /** Stores the resident's home address. */
-    public Mono<Void> livesAt(ResidentId id, PlaceId home, String room) {
+    public Mono<Void> updateHome(ResidentId id, PlaceId home, String room) {
         return sql.execute("update resident set home_id = $1, home_room = $2 where id = $3", home, room, id);
     }
 
     /** Schedules the erasure of the resident's data. It is cancelled if the resident returns earlier. */
-    public Mono<Void> eraseFrom(ResidentId id, Instant when) {
+    public Mono<Void> scheduleErasure(ResidentId id, Instant when) {
         return sql.execute("update resident set erase_at = $1 where id = $2 and erased_at is null", when, id);
     }
 
     /** Records that the resident has unfollowed the account and cannot receive messages. */
-    public Mono<Void> unfollowed(ResidentId id) {
+    public Mono<Void> markUnfollowed(ResidentId id) {
         return sql.execute("update resident set followed = false where id = $1", id);
     }
 

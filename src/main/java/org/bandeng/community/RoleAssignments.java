@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class RoleAssignments {
 
     /** A snapshot without any roles. */
-    public static final RoleAssignments NOBODY = new RoleAssignments(List.of());
+    public static final RoleAssignments EMPTY = new RoleAssignments(List.of());
 
     /** The area types, smallest first. */
     private static final List<Enum<?>> SIZES = List.of(
@@ -39,11 +39,12 @@ public final class RoleAssignments {
      *
      * @param place null if unknown; only community-wide roles match then
      */
-    public List<StaffMember> asked(String role, @Nullable Place place, PlaceDirectory directory, LocalDateTime now) {
-        return posts(role)
+    public List<StaffMember> onDutyFor(
+            String role, @Nullable Place place, PlaceDirectory directory, LocalDateTime now) {
+        return roles(role)
                 .filter(areaRole ->
-                        areaRole.holder().canBeTold() && areaRole.duty().isOpen(now))
-                .map(areaRole -> reach(areaRole, place, directory).map(size -> Map.entry(size, areaRole)))
+                        areaRole.holder().isReachable() && areaRole.duty().isOpen(now))
+                .map(areaRole -> areaSize(areaRole, place, directory).map(size -> Map.entry(size, areaRole)))
                 .flatMap(Optional::stream)
                 .sorted(Comparator.comparing(Map.Entry<Integer, AreaRole>::getKey)
                         .thenComparing(each -> each.getValue().rank())
@@ -54,11 +55,11 @@ public final class RoleAssignments {
     }
 
     /** Returns all reachable staff whose roles cover a place, smallest area first. */
-    public List<StaffMember> around(@Nullable Place place, PlaceDirectory directory) {
+    public List<StaffMember> staffCovering(@Nullable Place place, PlaceDirectory directory) {
         return byRole.values().stream()
                 .flatMap(List::stream)
-                .filter(areaRole -> areaRole.holder().canBeTold())
-                .map(areaRole -> reach(areaRole, place, directory).map(size -> Map.entry(size, areaRole)))
+                .filter(areaRole -> areaRole.holder().isReachable())
+                .map(areaRole -> areaSize(areaRole, place, directory).map(size -> Map.entry(size, areaRole)))
                 .flatMap(Optional::stream)
                 .sorted(Comparator.comparing(Map.Entry<Integer, AreaRole>::getKey)
                         .thenComparing(each -> each.getValue().rank()))
@@ -68,7 +69,7 @@ public final class RoleAssignments {
     }
 
     /** Returns all area roles, ordered by holder. */
-    public List<AreaRole> posts() {
+    public List<AreaRole> roles() {
         return byRole.values().stream()
                 .flatMap(List::stream)
                 .sorted(Comparator.comparing(areaRole -> areaRole.holder().id().value()))
@@ -76,10 +77,10 @@ public final class RoleAssignments {
     }
 
     /** Returns the places of a kind that no holder of the role covers, even through a larger area. */
-    public List<Place> without(String role, Place.Kind kind, PlaceDirectory directory) {
+    public List<Place> uncoveredPlaces(String role, Place.Kind kind, PlaceDirectory directory) {
         return directory.ofKind(kind).stream()
-                .filter(place -> posts(role)
-                        .noneMatch(areaRole -> reach(areaRole, place, directory).isPresent()))
+                .filter(place -> roles(role).noneMatch(areaRole -> areaSize(areaRole, place, directory)
+                        .isPresent()))
                 .toList();
     }
 
@@ -91,12 +92,12 @@ public final class RoleAssignments {
                 .toList();
     }
 
-    private Stream<AreaRole> posts(String role) {
+    private Stream<AreaRole> roles(String role) {
         return byRole.getOrDefault(role, List.of()).stream();
     }
 
     /** Returns the size rank of the role's area; empty if the place is outside it. */
-    private static Optional<Integer> reach(AreaRole areaRole, @Nullable Place place, PlaceDirectory directory) {
+    private static Optional<Integer> areaSize(AreaRole areaRole, @Nullable Place place, PlaceDirectory directory) {
         if (areaRole.place() == null && areaRole.grid() == null) {
             return Optional.of(SIZES.size());
         }

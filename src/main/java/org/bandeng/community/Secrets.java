@@ -35,12 +35,12 @@ public class Secrets {
                             name,
                             ENCRYPTED + master.encrypt(fresh))
                     .then(sql.queryFirst(String.class, "select value from secret where name = $1", name))
-                    .flatMap(value -> opened(name, value));
+                    .flatMap(value -> decryptAndUpgrade(name, value));
         });
     }
 
     /** Decodes a stored key. Re-encrypts it with the current master key if it was unencrypted or used the previous one. */
-    private Mono<byte[]> opened(String name, String value) {
+    private Mono<byte[]> decryptAndUpgrade(String name, String value) {
         boolean encrypted = value.startsWith(ENCRYPTED);
         String text = encrypted ? value.substring(ENCRYPTED.length()) : value;
         byte[] key = encrypted ? master.decrypt(text) : HexFormat.of().parseHex(text);

@@ -42,7 +42,7 @@ public record StaffMember(
     }
 
     /** Returns whether the member can be notified, through WeChat or an account. */
-    public boolean canBeTold() {
+    public boolean isReachable() {
         return weChat != null || !username.isEmpty();
     }
 }

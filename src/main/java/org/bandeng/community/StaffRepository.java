@@ -38,8 +38,8 @@ public class StaffRepository {
      * Loads the encryption key and encrypts TOTP keys that an earlier release stored in plain text. Must complete before TOTP
      * keys are read or changed.
      */
-    public Mono<Void> ready() {
-        return totpKeys.ready()
+    public Mono<Void> initialize() {
+        return totpKeys.initialize()
                 .thenMany(sql.query(
                         PlainKey.class,
                         "select id, totp_key from staff where octet_length(totp_key) = $1",
@@ -56,11 +56,11 @@ public class StaffRepository {
     }
 
     private ByteBuffer encrypted(byte[] totpKey) {
-        return totpKeys.encrypted(HexFormat.of().formatHex(totpKey));
+        return totpKeys.encrypt(HexFormat.of().formatHex(totpKey));
     }
 
     /** A staff member with their password hash and authentication state. */
-    public record Account(StaffMember member, String passwordHash, Standing standing) {}
+    public record Account(StaffMember member, String passwordHash, AuthState standing) {}
 
     /**
      * An account's authentication state. Its sessions end when this changes.
@@ -68,9 +68,9 @@ public class StaffRepository {
      * @param credentials a version that increases with each change of password, second factor or role
      * @param secondFactor whether a second factor is set up
      */
-    public record Standing(StaffMember.Role role, long credentials, boolean secondFactor) {}
+    public record AuthState(StaffMember.Role role, long credentials, boolean secondFactor) {}
 
-    public Mono<Account> named(String username) {
+    public Mono<Account> findByUsername(String username) {
         return sql.queryFirst(
                 Account.class, "select" + COLUMNS + "from staff where username = $1 and left_at is null", username);
     }
@@ -85,12 +85,12 @@ public class StaffRepository {
     }
 
     /** Returns all active staff. */
-    public Flux<StaffMember> present() {
+    public Flux<StaffMember> findActive() {
         return sql.query(StaffMember.class, "select" + COLUMNS + "from staff where left_at is null order by id");
     }
 
     /** Deactivates a staff member, who can then neither log in nor receive assignments. */
-    public Mono<Void> left(StaffId id) {
+    public Mono<Void> deactivate(StaffId id) {
         return sql.execute("""
                         update staff set left_at = $1, resident_id = null, invitation = null, invited_until = null
                         where id = $2 and left_at is null""", clock.instant(), id);
@@ -103,14 +103,14 @@ public class StaffRepository {
     }
 
     /** Reactivates a staff member, who must link their WeChat again. */
-    public Mono<Void> returned(StaffId id) {
+    public Mono<Void> reactivate(StaffId id) {
         return sql.execute("""
                         update staff set left_at = null, credentials_version = credentials_version + 1
                         where id = $1 and left_at is not null""", id);
     }
 
     /** Returns whether the staff member exists and has not left. */
-    public Mono<Boolean> isHere(StaffId id) {
+    public Mono<Boolean> isActive(StaffId id) {
         return sql.queryFirst(
                 Boolean.class, "select exists (select 1 from staff where id = $1 and left_at is null)", id);
     }
@@ -118,7 +118,7 @@ public class StaffRepository {
     /** Returns a staff member's TOTP key; empty if they have none. */
     public Mono<byte[]> totpKey(StaffId id) {
         return sql.queryFirst(ByteBuffer.class, "select totp_key from staff where id = $1 and totp_key is not null", id)
-                .map(kept -> HexFormat.of().parseHex(totpKeys.decrypted(kept)));
+                .map(kept -> HexFormat.of().parseHex(totpKeys.decrypt(kept)));
     }
 
     /** Returns the ids of staff who have a second factor. */
@@ -142,8 +142,8 @@ public class StaffRepository {
     }
 
     /** Returns a staff member's authentication state; empty if the member is not active. */
-    public Mono<Standing> standing(StaffId id) {
-        return sql.queryFirst(Standing.class, "select" + COLUMNS + "from staff where id = $1 and left_at is null", id);
+    public Mono<AuthState> findAuthState(StaffId id) {
+        return sql.queryFirst(AuthState.class, "select" + COLUMNS + "from staff where id = $1 and left_at is null", id);
     }
 
     /** Returns the active staff who have an account. */
@@ -154,20 +154,20 @@ public class StaffRepository {
     }
 
     /** Returns the active staff, except stewards, who have linked their WeChat. */
-    public Flux<StaffMember> atDeskAndInWeChat() {
+    public Flux<StaffMember> findOfficeStaffWithWeChat() {
         return sql.query(StaffMember.class, "select" + COLUMNS + """
                         from staff where role <> 'steward' and resident_id is not null and left_at is null order by id""");
     }
 
     /** Finds active staff with this name who have an account or a linked WeChat. */
-    public Flux<StaffMember> named(String name, int limit) {
+    public Flux<StaffMember> findByName(String name, int limit) {
         return sql.query(StaffMember.class, "select" + COLUMNS + """
                         from staff where name = $1 and left_at is null and (username is not null or resident_id is not null)
                         order by id limit $2""", name, limit);
     }
 
     /** Finds the active staff member linked to a resident's WeChat; empty if there is none. */
-    public Mono<StaffMember> inWeChat(ResidentId resident) {
+    public Mono<StaffMember> findByResident(ResidentId resident) {
         return sql.queryFirst(
                 StaffMember.class,
                 "select" + COLUMNS + "from staff where resident_id = $1 and left_at is null",

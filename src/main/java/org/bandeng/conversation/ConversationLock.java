@@ -18,7 +18,7 @@ public interface ConversationLock {
     Mono<Turn> acquire(OpenId openId, String messageKey);
 
     /** Reads a conversation without locking it. During a turn, returns the state from before that turn. */
-    Mono<StoredConversation> look(OpenId openId);
+    Mono<StoredConversation> peek(OpenId openId);
 
     /** Renews the lease during a long turn. Completes when the lease is lost. */
     Mono<Void> renew(Acquired turn);

@@ -36,7 +36,7 @@ public record ConversationProperties(
 
     /** Returns whether broadcasts may be sent at this time. */
     @Override
-    public boolean isDay(LocalTime now) {
+    public boolean allowsBroadcastAt(LocalTime now) {
         return !now.isBefore(tellFrom) && now.isBefore(tellUntil);
     }
 }

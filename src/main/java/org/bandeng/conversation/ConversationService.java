@@ -30,10 +30,10 @@ public class ConversationService {
     private static final Logger LOG = LoggerFactory.getLogger(ConversationService.class);
 
     /** The timeout for storing a deferred call. Together with the reply timeout it stays below WeChat's limit of five seconds. */
-    private static final Duration KEEPING = Duration.ofMillis(300);
+    private static final Duration DEFER_TIMEOUT = Duration.ofMillis(300);
 
     /** A turn is aborted after this time to free its connections. A normal turn takes a few milliseconds. */
-    private static final Duration LONGEST_TURN = Duration.ofSeconds(20);
+    private static final Duration TURN_TIMEOUT = Duration.ofSeconds(20);
 
     private final ConversationLock conversationLock;
     private final InboundMessageWriter inboundMessageWriter;
@@ -99,38 +99,38 @@ public class ConversationService {
      * @return the reply to the call; {@link Reply#NONE} if there is none or it is not ready
      */
     public Mono<Reply> receive(InboundMessage inboundMessage, Duration patience, DeferredProcessing mail) {
-        AtomicReference<Call> call = new AtomicReference<>(Call.WAITS);
+        AtomicReference<CallState> call = new AtomicReference<>(CallState.WAITS);
         Instant begin = Instant.now();
         Mono<Reply> work = conversationLock
                 .acquire(inboundMessage.openId(), inboundMessage.key())
                 .flatMap(turn -> turn instanceof ConversationLock.AlreadyHandled alreadyHandled
                         ? claim(alreadyHandled.reply())
-                        : take(inboundMessage, (ConversationLock.Acquired) turn))
-                .onErrorResume(ConversationService::isRedisAway, away -> takeWithoutState(inboundMessage, away)
+                        : process(inboundMessage, (ConversationLock.Acquired) turn))
+                .onErrorResume(ConversationService::isRedisDown, away -> processWithoutState(inboundMessage, away)
                         .flatMap(this::claim))
-                .doOnSuccess(taken -> metrics.taken(Duration.between(begin, Instant.now())))
-                .doOnError(problem -> metrics.failed())
-                .onErrorResume(problem -> notSaved(inboundMessage, problem))
-                .flatMap(reply -> call.compareAndSet(Call.WAITS, Call.ANSWERED)
+                .doOnSuccess(taken -> metrics.recordSuccess(Duration.between(begin, Instant.now())))
+                .doOnError(problem -> metrics.recordFailure())
+                .onErrorResume(problem -> handleFailure(inboundMessage, problem))
+                .flatMap(reply -> call.compareAndSet(CallState.WAITS, CallState.ANSWERED)
                         ? Mono.just(reply)
                         : pushNow(inboundMessage, reply)
-                                .flatMap(pushed -> mail.taken().thenReturn(pushed)))
+                                .flatMap(pushed -> mail.markProcessed().thenReturn(pushed)))
                 .cache();
         return work.timeout(
                 patience,
-                Mono.defer(() -> call.compareAndSet(Call.WAITS, Call.OVER)
-                        ? mail.keep()
-                                .timeout(KEEPING)
+                Mono.defer(() -> call.compareAndSet(CallState.WAITS, CallState.OVER)
+                        ? mail.store()
+                                .timeout(DEFER_TIMEOUT)
                                 .then(showTyping(inboundMessage))
                                 .thenReturn(Reply.NONE)
-                                .onErrorResume(problem -> follows(inboundMessage)
-                                        ? Mono.just(unsaved("system-slow"))
+                                .onErrorResume(problem -> opensMessagingWindow(inboundMessage)
+                                        ? Mono.just(unsavedReply("system-slow"))
                                         : Mono.error(problem))
                         : work));
     }
 
     /** The state of the webhook call: waiting, answered with the reply, or timed out. */
-    private enum Call {
+    private enum CallState {
         WAITS,
         ANSWERED,
         OVER
@@ -142,19 +142,19 @@ public class ConversationService {
      * @param waits the id of the message that the question replied to; nothing happens if a newer message has arrived
      * @param last true to pause the dialog, false to remind the resident
      */
-    Mono<Void> silence(Resident resident, long waits, boolean last) {
+    Mono<Void> handleSilence(Resident resident, long waits, boolean last) {
         String key = "silence|%d|%b".formatted(waits, last);
         return conversationLock
                 .acquire(resident.openId(), key)
                 .ofType(ConversationLock.Acquired.class)
-                .flatMap(turn -> takeSilence(resident, turn, waits, last))
+                .flatMap(turn -> processSilence(resident, turn, waits, last))
                 .then();
     }
 
-    private Mono<Void> takeSilence(Resident resident, ConversationLock.Acquired turn, long waits, boolean last) {
-        Mono<Taken> work = places.directory()
+    private Mono<Void> processSilence(Resident resident, ConversationLock.Acquired turn, long waits, boolean last) {
+        Mono<Processed> work = places.directory()
                 .flatMap(directory -> transaction.transactional(residents
-                        .takeTurn(turn.openId(), resident.account(), turn.fence())
+                        .lockForTurn(turn.openId(), resident.account(), turn.fence())
                         .filter(present -> !present.isErased() && turn.state().waits() == waits)
                         .flatMap(present -> {
                             HomeAddress homeAddress = HomeAddress.at(present.home(), present.homeRoom(), directory)
@@ -170,7 +170,7 @@ public class ConversationService {
                                     InboundMessageWriter.Subjects.NONE,
                                     inputInterpreter,
                                     true);
-                            return messageRouter.silence(context, last).flatMap(result -> write(context, result));
+                            return messageRouter.routeSilence(context, last).flatMap(result -> write(context, result));
                         })));
         return work.flatMap(taken -> conversationLock.commit(turn, resident.id(), taken.after, Reply.NONE))
                 .switchIfEmpty(Mono.defer(() -> conversationLock.release(turn)))
@@ -186,8 +186,8 @@ public class ConversationService {
     }
 
     /** Stores a body whose sender cannot be identified, for staff to inspect. Never fails. */
-    public Mono<Void> keepUnreadable(String raw) {
-        return transcript.keepUnreadable(null, raw).onErrorResume(problem -> {
+    public Mono<Void> storeUnreadable(String raw) {
+        return transcript.storeUnreadable(null, raw).onErrorResume(problem -> {
             LOG.error("An unreadable body could not be kept", problem);
             return Mono.empty();
         });
@@ -214,20 +214,20 @@ public class ConversationService {
         }
         return reply.isEmpty()
                 ? Mono.just(reply)
-                : relay.tellUnrecorded(inboundMessage.openId(), reply.text()).thenReturn(reply);
+                : relay.sendUnrecorded(inboundMessage.openId(), reply.text()).thenReturn(reply);
     }
 
-    private Mono<Reply> take(InboundMessage inboundMessage, ConversationLock.Acquired turn) {
-        Mono<Taken> work = places.directory()
-                .flatMap(directory -> recognized(inboundMessage, turn, directory)
-                        .flatMap(recognized -> ordinary(recognized, turn, directory)
+    private Mono<Reply> process(InboundMessage inboundMessage, ConversationLock.Acquired turn) {
+        Mono<Processed> work = places.directory()
+                .flatMap(directory -> recognize(inboundMessage, turn, directory)
+                        .flatMap(recognized -> processWithoutTransaction(recognized, turn, directory)
                                 .switchIfEmpty(Mono.defer(() -> transaction.transactional(
-                                        inTransaction(recognized, turn.fence(), turn.state(), directory))))))
-                .timeout(LONGEST_TURN);
+                                        processInTransaction(recognized, turn.fence(), turn.state(), directory))))))
+                .timeout(TURN_TIMEOUT);
         return Mono.firstWithSignal(work, conversationLock.renew(turn).then(Mono.never()))
                 .flatMap(taken -> conversationLock
                         .commit(turn, taken.resident.id(), taken.after, taken.reply)
-                        .onErrorResume(ConversationService::isRedisAway, away -> Mono.empty())
+                        .onErrorResume(ConversationService::isRedisDown, away -> Mono.empty())
                         .then(taken.again ? claim(taken.reply) : Mono.just(taken.reply)))
                 .onErrorResume(problem -> conversationLock
                         .release(turn)
@@ -235,22 +235,22 @@ public class ConversationService {
                         .then(Mono.error(problem)));
     }
 
-    private Mono<Recognized> recognized(
+    private Mono<Recognized> recognize(
             InboundMessage inboundMessage, ConversationLock.Acquired turn, PlaceDirectory directory) {
-        return isHurried(inboundMessage, turn)
+        return isRateLimited(inboundMessage, turn)
                 ? Mono.just(new Recognized(
                         inboundMessage, FallbackClassifier.Opinion.NONE, turn.pace() - properties.mostAtOnce()))
-                : recognized(inboundMessage).flatMap(each -> fallbackClassification
-                        .of(each.with(each.content().toRead()), turn.state(), directory)
+                : recognize(inboundMessage).flatMap(each -> fallbackClassification
+                        .classify(each.with(each.content().forAnalysis()), turn.state(), directory)
                         .map(opinion -> new Recognized(each, opinion, 0)));
     }
 
     /** Transcribes a voice message if WeChat sent no text and speech-to-text is available. */
-    private Mono<InboundMessage> recognized(InboundMessage inboundMessage) {
+    private Mono<InboundMessage> recognize(InboundMessage inboundMessage) {
         if (inboundMessage.content() instanceof InboundMessage.Content.Voice voice
                 && voice.recognition().isBlank()) {
             return speechToText
-                    .of(voice.mediaId())
+                    .transcribe(voice.mediaId())
                     .map(words -> inboundMessage.with(new InboundMessage.Content.Voice(voice.mediaId(), words)))
                     .defaultIfEmpty(inboundMessage);
         }
@@ -266,41 +266,43 @@ public class ConversationService {
     private record Recognized(InboundMessage incoming, FallbackClassifier.Opinion opinion, int tooMany) {}
 
     /** Returns whether the resident exceeds the rate limit. Emergencies are exempt. */
-    private boolean isHurried(InboundMessage inboundMessage, ConversationLock.Acquired turn) {
-        String words = inboundMessage.content().toRead() instanceof InboundMessage.Content.Text text ? text.text() : "";
+    private boolean isRateLimited(InboundMessage inboundMessage, ConversationLock.Acquired turn) {
+        String words =
+                inboundMessage.content().forAnalysis() instanceof InboundMessage.Content.Text text ? text.text() : "";
         return turn.pace() > properties.mostAtOnce()
-                && follows(inboundMessage)
+                && opensMessagingWindow(inboundMessage)
                 && turn.state().talk().stack().stream()
                         .noneMatch(state -> state.answers().containsKey("alarm"))
-                && dialogs.release().understanding().alarm(words, 0).isEmpty();
+                && dialogs.release().understanding().detectEmergency(words, 0).isEmpty();
     }
 
     /** Warns about the rate limit once. Further messages are only stored for staff to read. */
-    private Mono<Taken> slowDown(MessageContext context, int tooMany) {
+    private Mono<Processed> slowDown(MessageContext context, int tooMany) {
         return write(
                 context,
                 tooMany == 1
-                        ? TurnResult.of(dialogs.notices().say("too-fast", Map.of()), context.before())
+                        ? TurnResult.of(dialogs.notices().render("too-fast", Map.of()), context.before())
                         : TurnResult.silent(context.before()));
     }
 
     /** Answers a text that changes only the conversation. Returns empty if the message needs a transaction. */
-    private Mono<Taken> ordinary(Recognized recognized, ConversationLock.Acquired turn, PlaceDirectory directory) {
+    private Mono<Processed> processWithoutTransaction(
+            Recognized recognized, ConversationLock.Acquired turn, PlaceDirectory directory) {
         InboundMessage inboundMessage = recognized.incoming();
         if (!(inboundMessage.content() instanceof InboundMessage.Content.Text)
-                || !follows(inboundMessage)
+                || !opensMessagingWindow(inboundMessage)
                 || recognized.tooMany() > 0) {
             return Mono.empty();
         }
         return turns.lookUp(inboundMessage.openId())
                 .map(arrival -> contextOf(arrival, turn.state(), recognized, directory, false))
-                .flatMap(context -> messageRouter.route(context).flatMap(result -> turns.storeOrdinary(
+                .flatMap(context -> messageRouter.route(context).flatMap(result -> turns.storeBatched(
                                 context,
                                 result,
-                                pendingQuestions.after(context, result.after()),
+                                pendingQuestions.changeAfter(context, result.after()),
                                 inboundMessage,
                                 turn.fence())
-                        .map(id -> taken(context, result, id))))
+                        .map(id -> processed(context, result, id))))
                 .onErrorResume(MessageContext.TransactionMissingException.class, missing -> Mono.empty())
                 .onErrorResume(problem -> {
                     // Another message in the batch may have caused the error, and this one may already be stored. The
@@ -310,12 +312,12 @@ public class ConversationService {
                 });
     }
 
-    private static Taken taken(MessageContext context, TurnResult result, long reply) {
-        return new Taken(
+    private static Processed processed(MessageContext context, TurnResult result, long reply) {
+        return new Processed(
                 context.resident(), result.after(), reply == 0 ? Reply.NONE : new Reply(result.reply(), reply), false);
     }
 
-    private Mono<Taken> inTransaction(
+    private Mono<Processed> processInTransaction(
             Recognized recognized, long fence, StoredConversation before, PlaceDirectory directory) {
         InboundMessage inboundMessage = recognized.incoming();
         return inboundMessageWriter
@@ -324,7 +326,7 @@ public class ConversationService {
                 .flatMap(arrival -> arrival.messageId() == null
                         ? transcript
                                 .replyTo(inboundMessage.key())
-                                .map(reply -> new Taken(arrival.resident(), before, reply, true))
+                                .map(reply -> new Processed(arrival.resident(), before, reply, true))
                         : answer(recognized, contextOf(arrival, before, recognized, directory, true)));
     }
 
@@ -343,7 +345,7 @@ public class ConversationService {
         return new MessageContext(
                 resident,
                 before,
-                recognized.incoming().content().toRead(),
+                recognized.incoming().content().forAnalysis(),
                 message,
                 arrival.media(),
                 arrival.subjects(),
@@ -351,45 +353,45 @@ public class ConversationService {
                 inTransaction);
     }
 
-    private static boolean follows(InboundMessage inboundMessage) {
+    private static boolean opensMessagingWindow(InboundMessage inboundMessage) {
         return inboundMessage.interaction() != MessagingWindow.NONE;
     }
 
-    private Mono<Taken> answer(Recognized recognized, MessageContext context) {
+    private Mono<Processed> answer(Recognized recognized, MessageContext context) {
         return recognized.tooMany == 0 ? answer(context) : slowDown(context, recognized.tooMany);
     }
 
-    private Mono<Taken> answer(MessageContext context) {
+    private Mono<Processed> answer(MessageContext context) {
         Mono<TurnResult> outcome = context.content() instanceof InboundMessage.Content.Unreadable unreadable
                 ? transcript
-                        .keepUnreadable(context.messageId(), unreadable.raw())
-                        .thenReturn(TurnResult.of(dialogs.notices().say("unreadable", Map.of()), context.before()))
+                        .storeUnreadable(context.messageId(), unreadable.raw())
+                        .thenReturn(TurnResult.of(dialogs.notices().render("unreadable", Map.of()), context.before()))
                 : messageRouter.route(context);
         return outcome.flatMap(result -> write(context, result));
     }
 
-    private Mono<Taken> write(MessageContext context, TurnResult turnResult) {
-        PendingQuestions.Change question = pendingQuestions.after(context, turnResult.after());
+    private Mono<Processed> write(MessageContext context, TurnResult turnResult) {
+        PendingQuestions.Change question = pendingQuestions.changeAfter(context, turnResult.after());
         // An unreadable message cannot get a passive reply. The call gets "success" and the reply is pushed.
         boolean push = context.content() instanceof InboundMessage.Content.Unreadable || context.messageId() == 0;
         if (!push || turnResult.reply().isEmpty()) {
-            return turns.store(context, turnResult, question).map(id -> taken(context, turnResult, id));
+            return turns.store(context, turnResult, question).map(id -> processed(context, turnResult, id));
         }
         OutgoingMessage reply = OutgoingMessage.reply(
                 context.resident().id(), turnResult.reply(), turnResult.choices(), context.messageId(), Duration.ZERO);
         return outbox.put(reply)
                 .then(turns.store(context, turnResult.withoutReply(), question))
-                .thenReturn(taken(context, turnResult, 0));
+                .thenReturn(processed(context, turnResult, 0));
     }
 
     /** Stores the message and hands it to staff while Redis is down. An unfinished dialog may be lost, but the message is not. */
-    private Mono<Reply> takeWithoutState(InboundMessage inboundMessage, Throwable away) {
+    private Mono<Reply> processWithoutState(InboundMessage inboundMessage, Throwable away) {
         LOG.warn("Redis does not answer; the message goes to the staff", away);
         return transaction.transactional(inboundMessageWriter
                 .write(inboundMessage, ResidentRepository.NEXT_FENCE)
                 .flatMap(arrival -> arrival.messageId() == null
                         ? transcript.replyTo(inboundMessage.key())
-                        : follows(inboundMessage)
+                        : opensMessagingWindow(inboundMessage)
                                 ? giveToStaff(arrival.resident(), arrival.messageId())
                                 : answerWithoutState(arrival, inboundMessage)));
     }
@@ -413,19 +415,19 @@ public class ConversationService {
     }
 
     private String busy() {
-        return dialogs.notices().say("busy", Map.of());
+        return dialogs.notices().render("busy", Map.of());
     }
 
     /** Asks a waiting resident to resend the message. For other events it passes the error on, so that WeChat retries. */
-    private Mono<Reply> notSaved(InboundMessage inboundMessage, Throwable problem) {
-        if (!follows(inboundMessage)) {
+    private Mono<Reply> handleFailure(InboundMessage inboundMessage, Throwable problem) {
+        if (!opensMessagingWindow(inboundMessage)) {
             return Mono.error(problem);
         }
         LOG.error("A message could not be taken; the resident was asked to send it again", problem);
-        return Mono.just(unsaved("not-saved"));
+        return Mono.just(unsavedReply("not-saved"));
     }
 
-    private static boolean isRedisAway(Throwable problem) {
+    private static boolean isRedisDown(Throwable problem) {
         return problem instanceof org.springframework.data.redis.RedisConnectionFailureException
                 || problem instanceof org.springframework.data.redis.RedisSystemException
                 || problem instanceof org.springframework.dao.QueryTimeoutException;
@@ -436,10 +438,10 @@ public class ConversationService {
      *
      * @param again whether the message had already been answered
      */
-    private record Taken(Resident resident, StoredConversation after, Reply reply, boolean again) {}
+    private record Processed(Resident resident, StoredConversation after, Reply reply, boolean again) {}
 
     /** Creates a reply without using the database. */
-    private Reply unsaved(String notice) {
-        return new Reply(dialogs.notices().say(notice, Map.of()), null);
+    private Reply unsavedReply(String notice) {
+        return new Reply(dialogs.notices().render(notice, Map.of()), null);
     }
 }

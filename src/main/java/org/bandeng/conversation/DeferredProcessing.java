@@ -9,20 +9,20 @@ import reactor.core.publisher.Mono;
 public interface DeferredProcessing {
 
     /** Stores the call. WeChat gets "success" only after that. */
-    Mono<Void> keep();
+    Mono<Void> store();
 
     /** Deletes the stored call after processing. Never fails. */
-    Mono<Void> taken();
+    Mono<Void> markProcessed();
 
     /** Does nothing; for calls that are already stored. */
-    DeferredProcessing KEPT = new DeferredProcessing() {
+    DeferredProcessing ALREADY_STORED = new DeferredProcessing() {
         @Override
-        public Mono<Void> keep() {
+        public Mono<Void> store() {
             return Mono.empty();
         }
 
         @Override
-        public Mono<Void> taken() {
+        public Mono<Void> markProcessed() {
             return Mono.empty();
         }
     };

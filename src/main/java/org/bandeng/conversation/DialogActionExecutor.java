@@ -8,5 +8,5 @@ import reactor.core.publisher.Mono;
 public interface DialogActionExecutor {
 
     /** Executes an action and returns the values that the script may then use. Changes join the turn's transaction. */
-    Mono<Input.Outcome> carryOut(DialogAction action, MessageContext context);
+    Mono<Input.Outcome> execute(DialogAction action, MessageContext context);
 }

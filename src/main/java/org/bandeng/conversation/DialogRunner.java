@@ -11,10 +11,10 @@ import org.bandeng.community.CommunityProperties;
 import org.bandeng.conversation.history.DialogTurn;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.DialogAction;
+import org.bandeng.dialog.DialogEngine;
 import org.bandeng.dialog.DialogFrame;
-import org.bandeng.dialog.Engine;
+import org.bandeng.dialog.EngineResult;
 import org.bandeng.dialog.Input;
-import org.bandeng.dialog.Result;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Variables;
 import org.jspecify.annotations.Nullable;
@@ -36,27 +36,28 @@ public class DialogRunner {
     }
 
     /** Runs the script for an event. */
-    public Mono<TurnResult> on(String event, MessageContext context) {
-        return take(context, Input.Event.of(event));
+    public Mono<TurnResult> runEvent(String event, MessageContext context) {
+        return runTurn(context, Input.Event.of(event));
     }
 
     /** Runs one turn. */
-    public Mono<TurnResult> take(MessageContext context, Input input) {
-        Run run = new Run(context, context.facts(community.name()), Instant.now(clock));
-        return go(run, run.turn(input)).map(run::outcome);
+    public Mono<TurnResult> runTurn(MessageContext context, Input input) {
+        Run run = new Run(context, context.variables(community.name()), Instant.now(clock));
+        return executeActions(run, run.turn(input)).map(run::outcome);
     }
 
     /** Replies with a text from outside the dialogs, then repeats the pending question. */
     public Mono<TurnResult> say(MessageContext context, String text) {
-        Run run = new Run(context, context.facts(community.name()), Instant.now(clock));
-        return go(run, run.repeat(text)).map(run::outcome).map(TurnResult::unrecorded);
+        Run run = new Run(context, context.variables(community.name()), Instant.now(clock));
+        return executeActions(run, run.repeat(text)).map(run::outcome).map(TurnResult::unrecorded);
     }
 
-    private Mono<Result> go(Run run, Result result) {
+    private Mono<EngineResult> executeActions(Run run, EngineResult result) {
         DialogAction action = result.effect();
         return action == null
                 ? Mono.just(result)
-                : actions.carryOut(action, run.context).flatMap(outcome -> go(run, run.next(action, outcome)));
+                : actions.execute(action, run.context)
+                        .flatMap(outcome -> executeActions(run, run.next(action, outcome)));
     }
 
     /** Collects the inputs, actions and replies of one turn. */
@@ -68,11 +69,11 @@ public class DialogRunner {
         private final List<Input> inputs = new ArrayList<>();
         private final List<DialogAction> done = new ArrayList<>();
         private final List<String> replies = new ArrayList<>();
-        private final List<Result.Note> notes = new ArrayList<>();
+        private final List<EngineResult.Note> notes = new ArrayList<>();
         private final Set<String> ran = new LinkedHashSet<>();
         private List<String> shown = List.of();
         private String question = "";
-        private @Nullable Result latest;
+        private @Nullable EngineResult latest;
         private StoredConversation.@Nullable Emergency emergency;
 
         Run(MessageContext context, Variables variables, Instant now) {
@@ -81,19 +82,19 @@ public class DialogRunner {
             this.variables = variables;
         }
 
-        Result repeat(String text) {
+        EngineResult repeat(String text) {
             replies.add(text);
-            return take(Engine.repeat(context.release().scripts(), context.talk(), variables));
+            return collect(DialogEngine.repeat(context.release().scripts(), context.talk(), variables));
         }
 
-        Result turn(Input input) {
+        EngineResult turn(Input input) {
             inputs.add(input);
-            Result before = latest;
-            return take(Engine.turn(
+            EngineResult before = latest;
+            return collect(DialogEngine.turn(
                     context.release().scripts(), before == null ? context.talk() : before.state(), input, variables));
         }
 
-        private Result take(Result result) {
+        private EngineResult collect(EngineResult result) {
             latest = result;
             replies.addAll(result.replies());
             notes.addAll(result.notes());
@@ -101,7 +102,7 @@ public class DialogRunner {
             return result;
         }
 
-        Result next(DialogAction action, Input.Outcome outcome) {
+        EngineResult next(DialogAction action, Input.Outcome outcome) {
             done.add(action);
             if (action instanceof DialogAction.OpenTicket open && open.urgent()) {
                 emergency = new StoredConversation.Emergency(
@@ -124,16 +125,17 @@ public class DialogRunner {
                     : "";
         }
 
-        TurnResult outcome(Result last) {
+        TurnResult outcome(EngineResult last) {
             List<String> said = new ArrayList<>(announcements());
             said.addAll(replies);
-            StoredConversation after = context.before().in(last.state(), waits(), now, shown, question);
+            StoredConversation after =
+                    context.before().afterTurn(last.state(), pendingMessageId(), now, shown, question);
             return new TurnResult(
-                    said, last.choices(), emergency == null ? after : after.during(emergency), record(last));
+                    said, last.choices(), emergency == null ? after : after.withEmergency(emergency), record(last));
         }
 
         /** Returns the id of the message that the pending question replies to. A reminder does not change it. */
-        private long waits() {
+        private long pendingMessageId() {
             return context.messageId() == 0 ? context.before().waits() : context.messageId();
         }
 
@@ -147,7 +149,7 @@ public class DialogRunner {
                     .filter(dialog -> !before.contains(dialog))
                     .flatMap(dialog -> context.release()
                             .announcements()
-                            .on(
+                            .activeFor(
                                     dialog,
                                     context.release()
                                             .scripts()
@@ -159,7 +161,7 @@ public class DialogRunner {
                     .toList();
         }
 
-        private DialogTurn record(Result last) {
+        private DialogTurn record(EngineResult last) {
             return DialogTurn.of(
                     context, new DialogTurn.Run(inputs, variables, done, notes, List.copyOf(ran), last.state()));
         }

@@ -11,7 +11,7 @@ final class Emoticons {
     private Emoticons() {}
 
     /** Replaces thumb codes with thumb emojis, which count as ratings, and other emoticons with a neutral symbol. */
-    static String decoded(String text) {
+    static String decode(String text) {
         return CODE.matcher(text).replaceAll(code -> switch (code.group()) {
             case "/:strong" -> "👍";
             case "/:weak", "/:MMWeak" -> "👎";

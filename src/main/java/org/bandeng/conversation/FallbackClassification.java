@@ -10,8 +10,8 @@ import org.bandeng.conversation.FallbackClassifier.Opinion;
 import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.dialog.ConversationState;
+import org.bandeng.dialog.DialogEngine;
 import org.bandeng.dialog.DialogFrame;
-import org.bandeng.dialog.Engine;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Question;
 import org.bandeng.nlu.Intent;
@@ -26,38 +26,38 @@ import reactor.core.publisher.Mono;
 class FallbackClassification {
 
     /** A shorter message is an answer or a greeting. */
-    private static final int WORTH_ASKING = 4;
+    private static final int MIN_LENGTH = 4;
 
     /** From this probability on, the local result needs no fallback. */
     private static final double SURE = 0.5;
 
     private final PublishedDialogs dialogs;
     private final ResidentRepository residents;
-    private final @Nullable FallbackClassifier outside;
+    private final @Nullable FallbackClassifier classifier;
 
     FallbackClassification(
             PublishedDialogs dialogs, ResidentRepository residents, ObjectProvider<FallbackClassifier> outside) {
         this.dialogs = dialogs;
         this.residents = residents;
-        this.outside = outside.getIfAvailable();
+        this.classifier = outside.getIfAvailable();
     }
 
     /** Classifies a message. Returns {@link Opinion#NONE} if the fallback classifier was not asked or had no answer. */
-    Mono<Opinion> of(InboundMessage message, StoredConversation before, PlaceDirectory directory) {
-        FallbackClassifier asked = outside;
+    Mono<Opinion> classify(InboundMessage message, StoredConversation before, PlaceDirectory directory) {
+        FallbackClassifier asked = classifier;
         String words = words(message.content());
-        if (asked == null || words.length() < WORTH_ASKING || !isUnclear(words, before.talk(), directory)) {
+        if (asked == null || words.length() < MIN_LENGTH || !isUnclear(words, before.talk(), directory)) {
             return Mono.just(Opinion.NONE);
         }
         DialogRelease release = dialogs.release();
         boolean inDialog = before.talk().top() != null;
         Inquiry inquiry = new Inquiry(
-                PersonalData.anonymous(words),
+                PersonalData.anonymize(words),
                 question(before.talk().top(), release),
                 EnumSet.allOf(Intent.class),
-                inDialog ? Map.of() : release.matters());
+                inDialog ? Map.of() : release.categoryDescriptions());
         return residents
-                .named(message.openId())
+                .findByOpenId(message.openId())
                 .filter(resident -> resident.withStaffSince() != null)
                 .map(answeredByStaff -> Opinion.NONE)
                 .switchIfEmpty(Mono.defer(() -> asked.classify(inquiry).defaultIfEmpty(Opinion.NONE)));
@@ -66,7 +66,7 @@ class FallbackClassification {
     /** Emergencies never go to the fallback classifier. They cannot wait, and it must not overrule them. */
     private boolean isUnclear(String words, ConversationState talk, PlaceDirectory directory) {
         DialogRelease release = dialogs.release();
-        if (!release.understanding().alarm(words, 0).isEmpty()
+        if (!release.understanding().detectEmergency(words, 0).isEmpty()
                 || release.scripts().startedBy(words).isPresent()) {
             return false;
         }
@@ -79,7 +79,7 @@ class FallbackClassification {
         }
         Input.Words input =
                 new InputInterpreter(release, directory, null, LocalDateTime.MIN).interpret(words, "", talk);
-        return unsure && !Engine.answers(release.scripts(), talk, input);
+        return unsure && !DialogEngine.answersPendingQuestion(release.scripts(), talk, input);
     }
 
     private static String question(@Nullable DialogFrame top, DialogRelease release) {

@@ -47,20 +47,20 @@ public record HomeAddress(Place place, String name, PlaceDirectory directory) {
      * one of the candidates contains their home.
      */
     static PlaceMatch match(String words, PlaceReading reading, @Nullable HomeAddress homeAddress) {
-        PlaceMatch match = atHomeOrNot(words, reading, homeAddress);
+        PlaceMatch match = matchUsingHome(words, reading, homeAddress);
         return OUTDOORS.matcher(words).find() ? match.outdoors() : match;
     }
 
-    private static PlaceMatch atHomeOrNot(String words, PlaceReading reading, @Nullable HomeAddress homeAddress) {
+    private static PlaceMatch matchUsingHome(String words, PlaceReading reading, @Nullable HomeAddress homeAddress) {
         if (homeAddress == null) {
             return match(reading);
         }
         return AT_HOME.matcher(words).find() || !reading.places().isEmpty()
-                ? homeAddress.in(words, reading)
+                ? homeAddress.resolve(words, reading)
                 : match(reading);
     }
 
-    private PlaceMatch in(String words, PlaceReading reading) {
+    private PlaceMatch resolve(String words, PlaceReading reading) {
         boolean nothing = reading.places().isEmpty() && !reading.named();
         boolean half = reading.places().size() > 1
                 || (reading.places().size() == 1 && reading.places().get(0).kind() == Place.Kind.BUILDING);

@@ -33,14 +33,14 @@ public record InboundMessage(
          * Returns the content to analyze, shortened to {@value LONGEST} characters. That is enough to describe a problem and
          * limits the processing time. Staff see the full text.
          */
-        default Content toRead() {
+        default Content forAnalysis() {
             return this;
         }
 
         /** The maximum number of characters that are analyzed. */
         int LONGEST = 1_000;
 
-        private static String toRead(String text) {
+        private static String forAnalysis(String text) {
             int end = LONGEST / 5;
             // The important parts are at the beginning or the end.
             return text.length() <= LONGEST
@@ -55,8 +55,8 @@ public record InboundMessage(
          */
         record Text(String text, String choice) implements Content {
             @Override
-            public Content toRead() {
-                return new Text(Emoticons.decoded(Content.toRead(text)), choice);
+            public Content forAnalysis() {
+                return new Text(Emoticons.decode(Content.forAnalysis(text)), choice);
             }
         }
 
@@ -74,8 +74,8 @@ public record InboundMessage(
          */
         record Voice(String mediaId, String recognition) implements Content {
             @Override
-            public Content toRead() {
-                return new Voice(mediaId, Content.toRead(recognition));
+            public Content forAnalysis() {
+                return new Voice(mediaId, Content.forAnalysis(recognition));
             }
         }
 
@@ -92,8 +92,8 @@ public record InboundMessage(
         /** A position; latitude and longitude in degrees, GCJ-02 as WeChat gives it. */
         record Position(double latitude, double longitude, String label) implements Content {
             @Override
-            public Content toRead() {
-                return new Position(latitude, longitude, Content.toRead(label));
+            public Content forAnalysis() {
+                return new Position(latitude, longitude, Content.forAnalysis(label));
             }
         }
 

@@ -24,7 +24,7 @@ class InboundMessageWriter {
                 or exists (select 1 from ticket_follower where resident_id = sender.id) as tickets,
             (select coalesce(max(question_until), 'epoch') from message where resident_id = sender.id and question_until is not null) as question_until""";
 
-    private static final String ARRIVE = """
+    private static final String INSERT_MESSAGE = """
             with sender as (%s returning *),
             medium as (
                 insert into media (resident_id, kind, media_id, status, due_at, created_at)
@@ -37,7 +37,7 @@ class InboundMessageWriter {
             select %s, (select id from written) as message_id, (select id from medium) as media,
                 exists (select 1 from delivery where resident_id = sender.id and %s) as held, %s
             from sender""".formatted(
-                    ResidentRepository.TAKE_TURN,
+                    ResidentRepository.LOCK_FOR_TURN,
                     MessageQuota.OPEN_WINDOW.formatted(
                             "select id, :interaction, :until, :remaining from sender where :remaining > 0"),
                     ResidentRepository.COLUMNS,
@@ -89,8 +89,8 @@ class InboundMessageWriter {
         Instant now = Instant.now(clock);
         MessagingWindow messagingWindow = message.interaction();
         return sql.queryFirst(
-                        Held.class,
-                        ARRIVE,
+                        InsertResult.class,
+                        INSERT_MESSAGE,
                         new SqlParameters()
                                 .with("openId", message.openId())
                                 .with("account", message.account())
@@ -101,7 +101,7 @@ class InboundMessageWriter {
                                 .with("mediaId", mediaId(message.content()))
                                 .with("content", TranscriptFormat.of(message.content()))
                                 .with("key", message.key())
-                                .with("interaction", messagingWindow.stored())
+                                .with("interaction", messagingWindow.code())
                                 .with("until", message.windowEnds(now))
                                 .with("remaining", messagingWindow.messages()))
                 .flatMap(written -> written.held && messagingWindow != MessagingWindow.NONE
@@ -114,7 +114,7 @@ class InboundMessageWriter {
      *
      * @param held whether outgoing messages are held for the resident
      */
-    private record Held(Arrival arrival, boolean held) {}
+    private record InsertResult(Arrival arrival, boolean held) {}
 
     /** Returns WeChat's id of a picture, voice or video; empty for other content. */
     private static String mediaId(Content content) {

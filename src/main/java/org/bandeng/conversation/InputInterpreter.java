@@ -15,8 +15,8 @@ import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.ConversationState;
-import org.bandeng.dialog.Corrections;
-import org.bandeng.dialog.Engine;
+import org.bandeng.dialog.CorrectionParser;
+import org.bandeng.dialog.DialogEngine;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.MessageAnalysis;
 import org.bandeng.dialog.PlaceMatch;
@@ -46,11 +46,12 @@ public record InputInterpreter(
         boolean reported) {
 
     /** The possible intents of a resident who has reported nothing. */
-    private static final Set<Intent> AT_FIRST =
+    private static final Set<Intent> INTENTS_BEFORE_REPORT =
             EnumSet.of(Intent.REPORT, Intent.QUESTION, Intent.PERSON, Intent.ADDRESS, Intent.THANKS, Intent.CHATTER);
 
     /** The possible intents of a resident during their first report. */
-    private static final Set<Intent> WHILE_REPORTING = EnumSet.complementOf(EnumSet.of(Intent.PROGRESS, Intent.UNDONE));
+    private static final Set<Intent> INTENTS_WHILE_REPORTING =
+            EnumSet.complementOf(EnumSet.of(Intent.PROGRESS, Intent.UNDONE));
 
     /** Intents that rarely accompany an emergency. */
     private static final Set<Intent> CALM =
@@ -68,7 +69,7 @@ public record InputInterpreter(
     private static final double SURE = 0.9;
 
     /** The probability assigned to a fallback result. It is trusted, but less than a clear local result. */
-    private static final double AS_SAID_OUTSIDE = 0.7;
+    private static final double FALLBACK_PROBABILITY = 0.7;
 
     private static final double CLEAR_ALARM = 0.65;
 
@@ -79,13 +80,14 @@ public record InputInterpreter(
     }
 
     /** Returns a copy that knows whether the resident has reported anything. */
-    InputInterpreter with(boolean hasReported) {
+    InputInterpreter withReported(boolean hasReported) {
         return new InputInterpreter(release, directory, home, now, opinion, hasReported);
     }
 
     /** Predicts the intent of a text among those possible in this situation. */
     public Prediction<Intent> intent(String text, boolean inDialog) {
-        Set<Intent> possible = reported ? EnumSet.allOf(Intent.class) : inDialog ? WHILE_REPORTING : AT_FIRST;
+        Set<Intent> possible =
+                reported ? EnumSet.allOf(Intent.class) : inDialog ? INTENTS_WHILE_REPORTING : INTENTS_BEFORE_REPORT;
         // A ticket number says nothing about the intent.
         String rest = TICKET.matcher(text).replaceAll("");
         Prediction<Intent> own = release.understanding().intent(rest.isBlank() ? text : rest, possible);
@@ -95,14 +97,14 @@ public record InputInterpreter(
             boolean fits =
                     any.kind() == Intent.PROGRESS && REPORTED.matcher(text).find()
                             || any.kind() == Intent.CANCEL
-                                    && !release.soundsLikeMatter(text)
-                                    && !AnswerPatterns.namesTrouble(text);
+                                    && !release.soundsLikeReport(text)
+                                    && !AnswerPatterns.describesProblem(text);
             if (fits && any.probability() >= SURE) {
                 return any;
             }
         }
         return opinion.intent() != null && own.probability() < PROBABLE && possible.contains(opinion.intent())
-                ? new Prediction<>(opinion.intent(), AS_SAID_OUTSIDE)
+                ? new Prediction<>(opinion.intent(), FALLBACK_PROBABILITY)
                 : own;
     }
 
@@ -120,35 +122,37 @@ public record InputInterpreter(
                 ? new Input.Words(
                         interpreted.text(),
                         interpreted.tapped(),
-                        interpreted.reading().at(interpreted.reading().place().outdoors()))
+                        interpreted
+                                .reading()
+                                .withPlace(interpreted.reading().place().outdoors()))
                 : interpreted;
     }
 
     private Input.Words asWords(String said, String tapped, ConversationState talk) {
-        String text = Markup.removed(said);
-        Optional<String> right = Corrections.in(text).filter(rest -> !rest.isBlank());
-        String opened = Engine.openedVaguely(release.scripts(), talk);
+        String text = Markup.strip(said);
+        Optional<String> right = CorrectionParser.parse(text).filter(rest -> !rest.isBlank());
+        String opened = DialogEngine.vagueOpening(release.scripts(), talk);
         if (!opened.isEmpty() && release.scripts().startedBy(text).isEmpty()) {
-            return new Input.Words(text, tapped, together(opened, text));
+            return new Input.Words(text, tapped, analyzeWithOpening(opened, text));
         }
-        Analysis analysis =
-                release.understanding().understand(right.orElse(text), directory, inMind(talk, right.isPresent()), now);
+        Analysis analysis = release.understanding()
+                .understand(right.orElse(text), directory, contextPlace(talk, right.isPresent()), now);
         if (right.isPresent()) {
             // The text outside the correction may describe an emergency.
             Analysis whole = release.understanding().understand(text, directory, null, now);
-            analysis = analysis.with(whole.alarm(), whole.alarmProbability());
+            analysis = analysis.withAlarm(whole.alarm(), whole.alarmProbability());
         }
         if (analysis.alarm().isEmpty() && analysis.requests().size() > 1) {
-            return several(text, tapped, talk, analysis);
+            return interpretRequests(text, tapped, talk, analysis);
         }
-        MessageAnalysis reading = reading(text, analysis, talk.top() != null);
+        MessageAnalysis reading = toMessageAnalysis(text, analysis, talk.top() != null);
         // The correction may not be about the place, so search the whole text for it.
         boolean elsewhere = right.isPresent() && !reading.place().named() && talk.top() == null;
         return new Input.Words(
                 text,
                 tapped,
                 elsewhere
-                        ? reading.at(
+                        ? reading.withPlace(
                                 HomeAddress.match(text, release.understanding().place(text, directory), home))
                         : reading);
     }
@@ -157,8 +161,9 @@ public record InputInterpreter(
      * Analyzes a vague opening with its answer: 灯, then 楼梯拐角那个 不亮了. The answer counts alone if it starts an interrupting
      * script.
      */
-    private MessageAnalysis together(String opened, String text) {
-        MessageAnalysis answer = reading(text, release.understanding().understand(text, directory, null, now), true);
+    private MessageAnalysis analyzeWithOpening(String opened, String text) {
+        MessageAnalysis answer =
+                toMessageAnalysis(text, release.understanding().understand(text, directory, null, now), true);
         boolean wantsElse = release.scripts()
                 .named(answer.matter())
                 .filter(script -> script.head().interrupts())
@@ -167,7 +172,7 @@ public record InputInterpreter(
             return answer;
         }
         String all = opened + " " + text;
-        return reading(all, release.understanding().understand(all, directory, null, now), false);
+        return toMessageAnalysis(all, release.understanding().understand(all, directory, null, now), false);
     }
 
     /**
@@ -176,21 +181,25 @@ public record InputInterpreter(
      * @param before the previous location; null if it was not in the directory
      */
     public Input.Words correction(String said, @Nullable Place before) {
-        String text = Markup.removed(said);
+        String text = Markup.strip(said);
         Analysis analysis = release.understanding()
-                .understand(Corrections.affirmed(text), directory, before == null ? null : besides(before), now);
-        MessageAnalysis messageAnalysis = reading(text, analysis, false);
+                .understand(
+                        CorrectionParser.withoutNegatedPart(text),
+                        directory,
+                        before == null ? null : widenToBuilding(before),
+                        now);
+        MessageAnalysis messageAnalysis = toMessageAnalysis(text, analysis, false);
         // An apparent second correction may not be one: 看错了那是西门 我刚搬来.
-        PlaceMatch place = sameDoor(analysis.place(), before)
+        PlaceMatch place = sameUnit(analysis.place(), before)
                 .orElseGet(() -> messageAnalysis.place().named()
                         ? messageAnalysis.place().outdoors()
                         : HomeAddress.match(release.understanding().place(text, directory))
                                 .outdoors());
-        return new Input.Words(text, "", messageAnalysis.at(place));
+        return new Input.Words(text, "", messageAnalysis.withPlace(place));
     }
 
     /** 说错了 是9号楼, after 8号楼3单元, means 9号楼3单元. */
-    private Optional<PlaceMatch> sameDoor(PlaceReading reading, @Nullable Place before) {
+    private Optional<PlaceMatch> sameUnit(PlaceReading reading, @Nullable Place before) {
         if (before == null
                 || before.kind() != Place.Kind.UNIT
                 || reading.places().size() != 1
@@ -207,18 +216,18 @@ public record InputInterpreter(
                         true));
     }
 
-    private MessageAnalysis reading(String text, Analysis analysis, boolean inDialog) {
+    private MessageAnalysis toMessageAnalysis(String text, Analysis analysis, boolean inDialog) {
         TimeReading time = analysis.time();
         Prediction<Intent> intent = intent(text, inDialog);
         boolean calm = inDialog || intent.probability() >= PROBABLE && CALM.contains(intent.kind());
         return new MessageAnalysis(
                 place(text, analysis),
                 time == null ? null : new TimeMatch(time.value(), time.text(), time.past()),
-                new ScriptChoice(release, opinion.matter()).of(text, analysis, intent, inDialog),
+                new ScriptSelector(release, opinion.matter()).select(text, analysis, intent, inDialog),
                 // An answer such as 三楼拐角那个 needs a higher probability than a first message to count as an emergency.
                 calm && analysis.alarmProbability() < CLEAR_ALARM || asksForHelpText(text)
                         ? ""
-                        : release.advisedFor(analysis.alarm()),
+                        : release.supportedAlarm(analysis.alarm()),
                 List.of());
     }
 
@@ -232,7 +241,7 @@ public record InputInterpreter(
     /** Resolves the place. Until the office has imported its places, an address is accepted as written. */
     private PlaceMatch place(String text, Analysis analysis) {
         if (directory.places().isEmpty()) {
-            Matcher address = ADDRESS.matcher(Corrections.affirmed(text));
+            Matcher address = ADDRESS.matcher(CorrectionParser.withoutNegatedPart(text));
             if (address.find()) {
                 return new PlaceMatch(List.of(new Candidate("", address.group())), true, true);
             }
@@ -244,27 +253,27 @@ public record InputInterpreter(
      * Returns the full text with the analysis of its first request and the other requests attached. Requests that name no place
      * inherit it from the full text.
      */
-    private Input.Words several(String text, String tapped, ConversationState talk, Analysis whole) {
+    private Input.Words interpretRequests(String text, String tapped, ConversationState talk, Analysis whole) {
         PlaceMatch place = HomeAddress.match(text, whole.place(), home);
         List<Input.Words> requests = whole.requests().stream()
-                .map(each -> one(each, talk))
+                .map(each -> interpretRequest(each, talk))
                 .map(each -> each.reading().place().named()
                         ? each
                         : new Input.Words(
-                                each.text(), each.tapped(), each.reading().at(place)))
+                                each.text(), each.tapped(), each.reading().withPlace(place)))
                 .toList();
         MessageAnalysis first = requests.get(0).reading();
-        return new Input.Words(text, tapped, first.and(requests.subList(1, requests.size())));
+        return new Input.Words(text, tapped, first.withFurtherRequests(requests.subList(1, requests.size())));
     }
 
-    private Input.Words one(String words, ConversationState talk) {
-        Analysis analysis = release.understanding().understand(words, directory, inMind(talk, false), now);
+    private Input.Words interpretRequest(String words, ConversationState talk) {
+        Analysis analysis = release.understanding().understand(words, directory, contextPlace(talk, false), now);
         // The fallback result applies only to the whole message.
         return new Input.Words(
                 words,
                 "",
                 new InputInterpreter(release, directory, home, now, FallbackClassifier.Opinion.NONE, reported)
-                        .reading(words, analysis, false));
+                        .toMessageAnalysis(words, analysis, false));
     }
 
     /**
@@ -278,7 +287,7 @@ public record InputInterpreter(
         PlaceReading place = named.named()
                 ? named
                 : Position.parse(position)
-                        .map(at -> release.understanding().at(at, directory))
+                        .map(at -> release.understanding().placeAt(at, directory))
                         .orElse(named);
         return new Input.Position(label, position, HomeAddress.match(place));
     }
@@ -287,16 +296,16 @@ public record InputInterpreter(
      * Returns the place under discussion, within which the next text is resolved. For a correction it includes the neighbouring
      * units.
      */
-    private @Nullable Place inMind(ConversationState talk, boolean wrong) {
-        String id = Engine.placeInMind(release.scripts(), talk);
+    private @Nullable Place contextPlace(ConversationState talk, boolean wrong) {
+        String id = DialogEngine.contextPlaceId(release.scripts(), talk);
         Place place = id.isEmpty()
                 ? null
                 : directory.place(new PlaceId(Long.parseLong(id))).orElse(null);
-        return place == null || !wrong ? place : besides(place);
+        return place == null || !wrong ? place : widenToBuilding(place);
     }
 
     /** Widens a unit to its building. A resident who named the wrong unit probably means a neighbouring one. */
-    private Place besides(Place place) {
+    private Place widenToBuilding(Place place) {
         return place.kind() != Place.Kind.UNIT || place.parent() == null
                 ? place
                 : directory.place(place.parent()).orElse(place);

@@ -45,7 +45,7 @@ public record MessageContext(
     }
 
     /** Runs work that changes data outside the conversation. Fails if the turn has no transaction, so that it is retried in one. */
-    public <T> Mono<T> change(Supplier<Mono<T>> work) {
+    public <T> Mono<T> requireTransaction(Supplier<Mono<T>> work) {
         return inTransaction ? Mono.defer(work) : Mono.error(new TransactionMissingException());
     }
 
@@ -69,10 +69,10 @@ public record MessageContext(
     }
 
     /** Returns the variables available to scripts. */
-    public Variables facts(String community) {
+    public Variables variables(String community) {
         HomeAddress homeAddress = interpreter.home();
         Candidate candidate = homeAddress == null ? null : homeAddress.candidate();
-        return release().facts(community, candidate, interpreter.now());
+        return release().variables(community, candidate, interpreter.now());
     }
 
     /** Returns the resident's home; null if it is unknown or not in the directory. */
@@ -109,15 +109,15 @@ public record MessageContext(
 
     /** Returns whether a text clearly reports something broken. */
     public boolean isReport(String words) {
-        return AnswerPatterns.namesTrouble(words)
-                && release().soundsLikeMatter(words)
+        return AnswerPatterns.describesProblem(words)
+                && release().soundsLikeReport(words)
                 && (words.contains("我家")
                         || words.contains("坏了")
                         || placeIn(words).isPresent());
     }
 
     /** Returns whether a text sounds like an emergency. */
-    public boolean isDanger(String words) {
+    public boolean isEmergency(String words) {
         return !interpreter
                 .interpret(words, "", ConversationState.EMPTY)
                 .reading()
@@ -131,7 +131,7 @@ public record MessageContext(
     }
 
     /** Returns whether an assignee is being asked about their work. Their text then counts as neither a report nor an emergency. */
-    public boolean isAtWork() {
+    public boolean isInAssigneeDialog() {
         DialogFrame top = talk().top();
         return top != null
                 && release()

@@ -17,14 +17,14 @@ import org.springframework.stereotype.Component;
 class MessageMetrics implements HealthIndicator {
 
     /** A single failure may be caused by the message itself. */
-    private static final long ENOUGH = 3;
+    private static final long FAILURE_THRESHOLD = 3;
 
-    private static final Duration LOOKED_AT = Duration.ofMinutes(1);
+    private static final Duration FAILURE_WINDOW = Duration.ofMinutes(1);
 
     private final Timer duration;
     private final Counter failures;
 
-    private final AtomicLong inARow = new AtomicLong();
+    private final AtomicLong consecutiveFailures = new AtomicLong();
 
     private volatile long lastFailure;
 
@@ -40,23 +40,23 @@ class MessageMetrics implements HealthIndicator {
                 .register(meters);
     }
 
-    void taken(Duration time) {
+    void recordSuccess(Duration time) {
         duration.record(time);
-        inARow.set(0);
+        consecutiveFailures.set(0);
     }
 
-    void failed() {
+    void recordFailure() {
         failures.increment();
         lastFailure = System.nanoTime();
-        inARow.incrementAndGet();
+        consecutiveFailures.incrementAndGet();
     }
 
     /** Reports down after several consecutive failures, until a message succeeds or none has failed for a minute. */
     @Override
     public Health health() {
-        long failed = inARow.get();
-        boolean fresh = System.nanoTime() - lastFailure < LOOKED_AT.toNanos();
-        return (failed >= ENOUGH && fresh ? Health.down() : Health.up())
+        long failed = consecutiveFailures.get();
+        boolean fresh = System.nanoTime() - lastFailure < FAILURE_WINDOW.toNanos();
+        return (failed >= FAILURE_THRESHOLD && fresh ? Health.down() : Health.up())
                 .withDetail("failedInARow", failed)
                 .build();
     }

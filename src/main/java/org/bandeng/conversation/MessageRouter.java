@@ -36,77 +36,79 @@ class MessageRouter {
     Mono<TurnResult> route(MessageContext messageContext) {
         Content content = messageContext.content();
         if (content instanceof Content.Text text) {
-            return words(messageContext, text.text(), text.choice());
+            return routeText(messageContext, text.text(), text.choice());
         }
         if (content instanceof Content.Voice voice && !voice.recognition().isBlank()) {
-            return words(messageContext, voice.recognition().strip(), "");
+            return routeText(messageContext, voice.recognition().strip(), "");
         }
         if (content instanceof Content.Position position) {
-            return position(messageContext, position);
+            return routePosition(messageContext, position);
         }
         if (content instanceof Content.Picture || content instanceof Content.Video) {
-            return picture(messageContext);
+            return routePicture(messageContext);
         }
         if (content instanceof Content.Voice) {
-            return withoutWords(messageContext);
+            return routeUntranscribedVoice(messageContext);
         }
         return subscriptionEventHandler
                 .handle(messageContext)
-                .switchIfEmpty(Mono.defer(
-                        () -> handover.unlessStaff(messageContext, () -> dialogs.on("unsupported", messageContext))));
+                .switchIfEmpty(Mono.defer(() ->
+                        handover.unlessStaff(messageContext, () -> dialogs.runEvent("unsupported", messageContext))));
     }
 
     /** Handles the timeout of an unanswered question. */
-    Mono<TurnResult> silence(MessageContext messageContext, boolean last) {
-        return handover.unlessStaff(messageContext, () -> dialogs.take(messageContext, new Input.Silence(last)));
+    Mono<TurnResult> routeSilence(MessageContext messageContext, boolean last) {
+        return handover.unlessStaff(messageContext, () -> dialogs.runTurn(messageContext, new Input.Silence(last)));
     }
 
     /** Handles a voice message without a transcription. Staff can listen to it; the bot asks for text. */
-    private Mono<TurnResult> withoutWords(MessageContext messageContext) {
+    private Mono<TurnResult> routeUntranscribedVoice(MessageContext messageContext) {
         Map<String, String> known = Map.of("inside", String.valueOf(messageContext.isInDialog()));
-        return handover.unlessStaff(messageContext, () -> dialogs.take(messageContext, Input.Event.of("voice", known)));
+        return handover.unlessStaff(
+                messageContext, () -> dialogs.runTurn(messageContext, Input.Event.of("voice", known)));
     }
 
-    private Mono<TurnResult> position(MessageContext messageContext, Content.Position position) {
+    private Mono<TurnResult> routePosition(MessageContext messageContext, Content.Position position) {
         if (!messageContext.isInDialog()) {
             return position.label().isBlank()
-                    ? handover.unlessStaff(messageContext, () -> dialogs.on("unsupported", messageContext))
-                    : words(messageContext, position.label().strip(), "");
+                    ? handover.unlessStaff(messageContext, () -> dialogs.runEvent("unsupported", messageContext))
+                    : routeText(messageContext, position.label().strip(), "");
         }
         String at = "%.6f,%.6f".formatted(position.longitude(), position.latitude());
         Input input = messageContext.interpreter().position(position.label().strip(), at);
-        return handover.unlessTakenOver(messageContext, () -> dialogs.take(messageContext, input));
+        return handover.unlessTakenOver(messageContext, () -> dialogs.runTurn(messageContext, input));
     }
 
-    private Mono<TurnResult> words(MessageContext context, String words, String choice) {
-        return commands.first(context, words, choice)
+    private Mono<TurnResult> routeText(MessageContext context, String words, String choice) {
+        return commands.handlePriority(context, words, choice)
                 .flatMap(handled -> withRest(context, handled))
-                .switchIfEmpty(Mono.defer(() -> requestHandler.command(context, words, choice)))
+                .switchIfEmpty(Mono.defer(() -> requestHandler.handleCommand(context, words, choice)))
                 .switchIfEmpty(Mono.defer(() -> interpret(context, words, choice)));
     }
 
     private Mono<TurnResult> interpret(MessageContext given, String words, String choice) {
-        if (given.isAtWork()) {
+        if (given.isInAssigneeDialog()) {
             Input.Words input = new Input.Words(words, choice, MessageAnalysis.NOTHING);
-            return byCommand(given, input, Instant.MIN).switchIfEmpty(Mono.defer(() -> dialogs.take(given, input)));
+            return tryCommands(given, input, Instant.MIN)
+                    .switchIfEmpty(Mono.defer(() -> dialogs.runTurn(given, input)));
         }
         return requestHandler.requestsOf(given).flatMap(requests -> {
-            MessageContext context = given.with(given.interpreter().with(!requests.isEmpty()));
+            MessageContext context = given.with(given.interpreter().withReported(!requests.isEmpty()));
             Input.Words input = context.interpreter()
                     .interpret(FollowUpQuestion.complete(words, context.before().question()), choice, context.talk());
-            return requests.emergency(context, input)
-                    .switchIfEmpty(Mono.defer(() -> byCommand(context, input, requests.lastQuestion())))
-                    .switchIfEmpty(Mono.defer(() -> requests.words(context, input)));
+            return requests.handleEmergency(context, input)
+                    .switchIfEmpty(Mono.defer(() -> tryCommands(context, input, requests.lastSurveyAt())))
+                    .switchIfEmpty(Mono.defer(() -> requests.handleText(context, input)));
         });
     }
 
     /** Tries the chat commands. A question from a survey, a request list or staff may be newer than a feature's question. */
-    private Mono<TurnResult> byCommand(MessageContext context, Input.Words input, Instant lastSurvey) {
+    private Mono<TurnResult> tryCommands(MessageContext context, Input.Words input, Instant lastSurvey) {
         Instant otherQuestion =
                 context.resident().isWithStaff() || !context.before().shown().isEmpty() ? Instant.MAX : lastSurvey;
         return input.tapped().contains(":")
                 ? Mono.empty()
-                : commands.words(context, input, otherQuestion).flatMap(handled -> withRest(context, handled));
+                : commands.handleText(context, input, otherQuestion).flatMap(handled -> withRest(context, handled));
     }
 
     /** Answers the text that remains after a command, such as the report in 同意，另外楼道灯坏了. */
@@ -115,15 +117,16 @@ class MessageRouter {
                 ? Mono.just(handled.result())
                 : requestHandler
                         .requestsOf(context)
-                        .flatMap(requests -> requests.words(
+                        .flatMap(requests -> requests.handleText(
                                 context, context.interpreter().interpret(handled.rest(), "", context.talk())))
                         .map(result ->
                                 result.precededBy(handled.result().replies().get(0)));
     }
 
-    private Mono<TurnResult> picture(MessageContext context) {
-        return requestHandler.requestsOf(context).flatMap(requests -> commands.picture(context, requests.lastNews())
+    private Mono<TurnResult> routePicture(MessageContext context) {
+        return requestHandler.requestsOf(context).flatMap(requests -> commands.handlePicture(
+                        context, requests.lastMentionedAt())
                 .map(ChatCommandHandler.Handled::result)
-                .switchIfEmpty(Mono.defer(() -> requests.picture(context))));
+                .switchIfEmpty(Mono.defer(() -> requests.handlePicture(context))));
     }
 }

@@ -32,22 +32,22 @@ public class OpenDialogs {
      * @param asked the label of the pending question; empty if there is none
      * @param waits true if the dialog waits for the resident, false if it is suspended or paused
      */
-    public record Unfinished(String title, List<Known> known, String asked, boolean waits) {
-        public Unfinished {
+    public record OpenDialog(String title, List<AnsweredQuestion> known, String asked, boolean waits) {
+        public OpenDialog {
             known = List.copyOf(known);
         }
     }
 
     /** The label of an answered question and the display text of its answer. */
-    public record Known(String label, String text) {}
+    public record AnsweredQuestion(String label, String text) {}
 
     /** Returns the resident's unfinished dialogs, latest first. */
-    public Mono<List<Unfinished>> of(OpenId resident) {
-        return conversationLock.look(resident).map(stored -> unfinished(stored.talk()));
+    public Mono<List<OpenDialog>> findByResident(OpenId resident) {
+        return conversationLock.peek(resident).map(stored -> unfinished(stored.talk()));
     }
 
-    private List<Unfinished> unfinished(ConversationState talk) {
-        List<Unfinished> all = new ArrayList<>();
+    private List<OpenDialog> unfinished(ConversationState talk) {
+        List<OpenDialog> all = new ArrayList<>();
         talk.stack()
                 .forEach(state -> unfinished(state, state.equals(talk.top())).ifPresent(each -> all.add(0, each)));
         talk.drafts().forEach(draft -> unfinished(draft.stack().get(0), false).ifPresent(all::add));
@@ -55,14 +55,14 @@ public class OpenDialogs {
     }
 
     /** Returns empty if the script no longer exists. */
-    private Optional<Unfinished> unfinished(DialogFrame state, boolean waits) {
+    private Optional<OpenDialog> unfinished(DialogFrame state, boolean waits) {
         return dialogs.scripts().named(state.dialog()).map(script -> {
             String step = waits && state.revision().equals(script.revision()) ? script.nameOf(state.at()) : "";
-            return new Unfinished(script.title(), known(state, script), label(step, script), waits);
+            return new OpenDialog(script.title(), known(state, script), label(step, script), waits);
         });
     }
 
-    private static List<Known> known(DialogFrame state, Script script) {
+    private static List<AnsweredQuestion> known(DialogFrame state, Script script) {
         return state.answers().entrySet().stream()
                 .filter(each -> !each.getKey().startsWith("#"))
                 .map(each -> known(label(each.getKey(), script), each.getValue()))
@@ -70,8 +70,8 @@ public class OpenDialogs {
                 .toList();
     }
 
-    private static Known known(String label, Answer answer) {
-        return new Known(label, answer.text());
+    private static AnsweredQuestion known(String label, Answer answer) {
+        return new AnsweredQuestion(label, answer.text());
     }
 
     private static String label(String name, Script script) {

@@ -45,7 +45,7 @@ class PendingQuestions {
     record Change(@Nullable Long askedIn, @Nullable Instant dueAt, boolean reminded, boolean answered) {}
 
     /** Computes the change to the pending question, which is stored with the turn. */
-    Change after(MessageContext context, StoredConversation after) {
+    Change changeAfter(MessageContext context, StoredConversation after) {
         if (after.talk().top() == null) {
             return new Change(null, null, false, context.isInDialog());
         }
@@ -53,12 +53,12 @@ class PendingQuestions {
         Instant now = Instant.now(clock);
         return new Change(
                 after.waits(),
-                reminded ? now.plus(properties.putByAfter()) : byDay(now.plus(properties.remindAfter())),
+                reminded ? now.plus(properties.putByAfter()) : postponeToDaytime(now.plus(properties.remindAfter())),
                 reminded,
                 false);
     }
 
-    private Instant byDay(Instant due) {
+    private Instant postponeToDaytime(Instant due) {
         ZonedDateTime local = due.atZone(clock.getZone());
         if (local.toLocalTime().isBefore(MORNING)) {
             return local.with(MORNING).toInstant();
@@ -75,7 +75,7 @@ class PendingQuestions {
      * Claims timed-out questions for this instance. They become due again after {@code lease} unless the resulting turn has
      * replaced them.
      */
-    Flux<Due> due(int limit, Duration lease) {
+    Flux<Due> claimDue(int limit, Duration lease) {
         Instant now = Instant.now(clock);
         return sql.query(Due.class, """
                         with due as (
@@ -86,7 +86,7 @@ class PendingQuestions {
     }
 
     /** Deletes a pending question. */
-    Mono<Void> over(Due due) {
+    Mono<Void> delete(Due due) {
         return sql.execute(
                 "delete from conversation_wait where resident_id = $1 and message_id = $2 and last = $3",
                 due.resident(),

@@ -14,7 +14,7 @@ class ReminderJob {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReminderJob.class);
 
-    private static final int AT_ONCE = 20;
+    private static final int BATCH_SIZE = 20;
     private static final Duration LEASE = Duration.ofMinutes(2);
 
     private final PendingQuestions pendingQuestions;
@@ -31,7 +31,7 @@ class ReminderJob {
     @DueJob
     Mono<Void> remind() {
         return pendingQuestions
-                .due(AT_ONCE, LEASE)
+                .claimDue(BATCH_SIZE, LEASE)
                 .concatMap(this::remind)
                 .then()
                 .onErrorResume(problem -> {
@@ -43,8 +43,8 @@ class ReminderJob {
     private Mono<Void> remind(PendingQuestions.Due due) {
         return residents
                 .find(due.resident())
-                .flatMap(resident -> conversationService.silence(resident, due.message(), due.last()))
-                .then(pendingQuestions.over(due))
+                .flatMap(resident -> conversationService.handleSilence(resident, due.message(), due.last()))
+                .then(pendingQuestions.delete(due))
                 .onErrorResume(problem -> {
                     LOG.warn("A resident could not be reminded, trying again", problem);
                     return Mono.empty();

@@ -37,7 +37,7 @@ public enum ReplyIntent {
      * The threshold is high because nobody comes after a mistaken withdrawal. Less certain texts are noted on the ticket for
      * staff.
      */
-    private static final double WITHDRAWS = 0.7;
+    private static final double WITHDRAWAL_THRESHOLD = 0.7;
 
     /** Matches texts that call off the visit, even one to check the result: 自己亮了 不用来了. */
     private static final Pattern CALLED_OFF =
@@ -45,7 +45,7 @@ public enum ReplyIntent {
 
     private static final Pattern REPAIRED = Pattern.compile("(?:修|换|弄|处理|解决)好|师傅");
 
-    private static final Pattern LAST_SIGNS = Pattern.compile("[\\s。！!？?~～.、…]+$");
+    private static final Pattern TRAILING_PUNCTUATION = Pattern.compile("[\\s。！!？?~～.、…]+$");
     private static final Pattern QUESTION = Pattern.compile("(?:吗|没|没有|呢)$");
 
     private static final Map<ReplyIntent, Pattern> PATTERNS = new LinkedHashMap<>();
@@ -75,7 +75,7 @@ public enum ReplyIntent {
     private static final Pattern NEVER_MIND = Pattern.compile("(?:当我?没[说报]过?|不麻烦你?您?们?了|不报了)[吧哈啊。！!]{0,3}$");
 
     /** Matches texts that show the work is still wanted: 先别取消, 别来太早, 明天再来, 再不修我不报了. */
-    private static final Pattern KEPT = Pattern.compile(
+    private static final Pattern STILL_WANTED = Pattern.compile(
             "(?:别|不要|不用|不能|甭)(?:给我|急着|先)?(?:取消|撤)|别来(?:太|得)|没(?:说|有|想|让)要?(?:取消|撤)|不是要?(?:取消|撤)|等[明后]天|(?:今天|[上中下]午|晚上)[先就]?(?:别|不用)来|再不|的话|(?:明天|后天|改天|下午|晚点|周.)再?来");
 
     /** The name in scripts. */
@@ -102,8 +102,8 @@ public enum ReplyIntent {
         return switch (intent.kind()) {
             case CANCEL ->
                 callsOff(words, intent)
-                                || intent.probability() >= WITHDRAWS
-                                        && !KEPT.matcher(words).find()
+                                || intent.probability() >= WITHDRAWAL_THRESHOLD
+                                        && !STILL_WANTED.matcher(words).find()
                         ? CANCEL
                         : WORDS;
             case CORRECT -> CORRECT;
@@ -122,7 +122,7 @@ public enum ReplyIntent {
         return (intent.kind() == Intent.CANCEL || intent.kind() == Intent.DONE)
                 && (NEVER_MIND.matcher(words).find()
                         || (intent.probability() >= PROBABLE || words.endsWith("不用来了")) && isCalledOff(words))
-                && !KEPT.matcher(words).find();
+                && !STILL_WANTED.matcher(words).find();
     }
 
     /** Returns whether the visit is called off without our having repaired anything. 修好了 不用再来了 means that somebody has come. */
@@ -133,10 +133,10 @@ public enum ReplyIntent {
 
     /** Determines the intent of a reply from patterns alone. */
     public static ReplyIntent of(String words) {
-        String plain = LAST_SIGNS
+        String plain = TRAILING_PUNCTUATION
                 .matcher(Normalizer.normalize(words, Normalizer.Form.NFKC).strip())
                 .replaceAll("");
-        if (org.bandeng.dialog.Rating.read(words).isPresent() && !plain.startsWith("第")) {
+        if (org.bandeng.dialog.RatingParser.parse(words).isPresent() && !plain.startsWith("第")) {
             return MARK;
         }
         boolean question = QUESTION.matcher(plain).find();

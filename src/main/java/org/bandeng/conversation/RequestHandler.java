@@ -11,7 +11,7 @@ import reactor.core.publisher.Mono;
 public interface RequestHandler {
 
     /** Handles a tapped rating or an assignee's command. Returns empty for anything else. */
-    Mono<TurnResult> command(MessageContext context, String words, String choice);
+    Mono<TurnResult> handleCommand(MessageContext context, String words, String choice);
 
     /** Loads the recent requests of the sender. */
     Mono<Requests> requestsOf(MessageContext context);
@@ -22,18 +22,18 @@ public interface RequestHandler {
         boolean isEmpty();
 
         /** Returns when the resident was last asked to rate a request; {@link Instant#MIN} if never. */
-        Instant lastQuestion();
+        Instant lastSurveyAt();
 
         /** Returns when an open request was last mentioned; {@link Instant#MIN} if never. */
-        Instant lastNews();
+        Instant lastMentionedAt();
 
         /** Handles a text about an open emergency. Returns empty for any other text. */
-        Mono<TurnResult> emergency(MessageContext context, Input.Words input);
+        Mono<TurnResult> handleEmergency(MessageContext context, Input.Words input);
 
         /** Handles any other text. Never returns empty. */
-        Mono<TurnResult> words(MessageContext context, Input.Words input);
+        Mono<TurnResult> handleText(MessageContext context, Input.Words input);
 
         /** Handles a picture. Never returns empty. */
-        Mono<TurnResult> picture(MessageContext context);
+        Mono<TurnResult> handlePicture(MessageContext context);
     }
 }

@@ -11,5 +11,5 @@ public interface SpeechToText {
      * @param mediaId WeChat's id
      * @return empty if nothing was recognized; never an error
      */
-    Mono<String> of(String mediaId);
+    Mono<String> transcribe(String mediaId);
 }

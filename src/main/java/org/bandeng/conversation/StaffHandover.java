@@ -13,7 +13,7 @@ import reactor.core.publisher.Mono;
 @Component
 public class StaffHandover {
 
-    private static final Duration COMFORT_AGAIN = Duration.ofMinutes(10);
+    private static final Duration HOLDING_REPLY_INTERVAL = Duration.ofMinutes(10);
 
     private final DialogRunner dialogs;
     private final ResidentRepository residents;
@@ -41,14 +41,15 @@ public class StaffHandover {
             return Mono.just(false);
         }
         if (since.plus(properties.staffLease()).isBefore(Instant.now(clock))) {
-            return context.change(() -> residents.handBack(context.resident().id()))
+            return context.requireTransaction(
+                            () -> residents.handBack(context.resident().id()))
                     .thenReturn(false);
         }
         return Mono.just(true);
     }
 
     public Mono<TurnResult> unlessStaff(MessageContext context, Supplier<Mono<TurnResult>> bot) {
-        return answeredByStaff(context).flatMap(staff -> staff ? waiting(context) : bot.get());
+        return answeredByStaff(context).flatMap(staff -> staff ? holdingReply(context) : bot.get());
     }
 
     /** Runs the bot unless staff have written since the handover, so that the two never ask questions at once. */
@@ -58,23 +59,23 @@ public class StaffHandover {
                 .flatMap(staff -> staff && since != null
                         ? transcript.staffWroteSince(context.resident().id(), since)
                         : Mono.just(false))
-                .flatMap(taken -> taken ? waiting(context) : bot.get());
+                .flatMap(taken -> taken ? holdingReply(context) : bot.get());
     }
 
     /** Sends an occasional holding reply until staff answer. */
-    private Mono<TurnResult> waiting(MessageContext context) {
+    private Mono<TurnResult> holdingReply(MessageContext context) {
         Instant now = Instant.now(clock);
         Instant comforted = context.before().comfortedAt();
         Instant since = Optional.ofNullable(context.resident().withStaffSince()).orElse(now);
         boolean recently = comforted != null
                 && comforted.isAfter(since)
-                && comforted.plus(COMFORT_AGAIN).isAfter(now);
+                && comforted.plus(HOLDING_REPLY_INTERVAL).isAfter(now);
         return transcript.staffWroteSince(context.resident().id(), since).flatMap(wrote -> {
             if (wrote || recently || context.messageId() == 0) {
                 return Mono.just(TurnResult.silent(context.before()));
             }
-            return dialogs.on("with-staff", context)
-                    .map(turnResult -> turnResult.with(turnResult.after().comforted(now)));
+            return dialogs.runEvent("with-staff", context)
+                    .map(turnResult -> turnResult.withState(turnResult.after().withHoldingReplyAt(now)));
         });
     }
 }

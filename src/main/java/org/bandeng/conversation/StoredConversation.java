@@ -55,7 +55,8 @@ public record StoredConversation(
         return talk.isEmpty() && comfortedAt == null && shown.isEmpty() && question.isEmpty() && emergency == null;
     }
 
-    StoredConversation in(ConversationState next, long message, Instant now, List<String> nowShown, String asked) {
+    StoredConversation afterTurn(
+            ConversationState next, long message, Instant now, List<String> nowShown, String asked) {
         boolean waiting = next.top() != null;
         return new StoredConversation(
                 VERSION, next, waiting ? message : 0, waiting ? now : null, comfortedAt, nowShown, asked, emergency);
@@ -66,7 +67,7 @@ public record StoredConversation(
                 version, talk.withoutTop(), waits, askedAt, comfortedAt, shown, question, emergency);
     }
 
-    StoredConversation comforted(Instant now) {
+    StoredConversation withHoldingReplyAt(Instant now) {
         return new StoredConversation(VERSION, talk, waits, askedAt, now, shown, question, emergency);
     }
 
@@ -75,11 +76,13 @@ public record StoredConversation(
      *
      * @param at when the resident retracted it; null if it continues
      */
-    public StoredConversation calledOff(@Nullable Instant at) {
-        return emergency == null ? this : during(new Emergency(emergency.ticket, emergency.alarm, emergency.since, at));
+    public StoredConversation withCalledOffAt(@Nullable Instant at) {
+        return emergency == null
+                ? this
+                : withEmergency(new Emergency(emergency.ticket, emergency.alarm, emergency.since, at));
     }
 
-    StoredConversation during(@Nullable Emergency present) {
+    StoredConversation withEmergency(@Nullable Emergency present) {
         return new StoredConversation(version, talk, waits, askedAt, comfortedAt, shown, question, present);
     }
 }

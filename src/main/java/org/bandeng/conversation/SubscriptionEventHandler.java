@@ -10,7 +10,7 @@ import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.InboundMessage.Content;
 import org.bandeng.conversation.command.ChatCommandHandler;
 import org.bandeng.dialog.Input;
-import org.bandeng.notification.Attempts;
+import org.bandeng.notification.DeliveryAttemptRepository;
 import org.bandeng.notification.MessageQuota;
 import org.bandeng.notification.Outbox;
 import org.springframework.stereotype.Component;
@@ -24,7 +24,7 @@ class SubscriptionEventHandler {
     private final DialogRunner dialogs;
     private final ResidentRepository residents;
     private final MessageQuota messageQuota;
-    private final Attempts attempts;
+    private final DeliveryAttemptRepository attempts;
     private final Outbox outbox;
     private final ConversationProperties properties;
     private final ChatCommandHandler chatCommandHandler;
@@ -34,7 +34,7 @@ class SubscriptionEventHandler {
             DialogRunner dialogs,
             ResidentRepository residents,
             MessageQuota messageQuota,
-            Attempts attempts,
+            DeliveryAttemptRepository attempts,
             Outbox outbox,
             ConversationProperties properties,
             ChatCommandHandler chatCommandHandler,
@@ -54,28 +54,28 @@ class SubscriptionEventHandler {
         Content content = context.content();
         if (content instanceof Content.Subscribed subscribed) {
             return subscribed.scene().isEmpty()
-                    ? dialogs.on("subscribe", context)
-                    : scanned(context, subscribed.scene(), "subscribe");
+                    ? dialogs.runEvent("subscribe", context)
+                    : handleScan(context, subscribed.scene(), "subscribe");
         }
         if (content instanceof Content.Scanned scan) {
-            return scanned(context, scan.scene(), "scanned");
+            return handleScan(context, scan.scene(), "scanned");
         }
         if (content instanceof Content.Unsubscribed) {
-            return leaves(context, Instant.now(clock).plus(properties.eraseAfterUnfollow()));
+            return unsubscribe(context, Instant.now(clock).plus(properties.eraseAfterUnfollow()));
         }
         if (content instanceof Content.ConsentWithdrawn) {
-            return leaves(context, Instant.now(clock));
+            return unsubscribe(context, Instant.now(clock));
         }
         if (content instanceof Content.TemplateChoices choices) {
             return Flux.fromIterable(choices.choices())
-                    .concatMap(
-                            each -> messageQuota.consented(context.resident().id(), each.templateId(), each.accepted()))
+                    .concatMap(each ->
+                            messageQuota.recordConsent(context.resident().id(), each.templateId(), each.accepted()))
                     .then(outbox.releaseHeld(context.resident().id()))
                     .thenReturn(TurnResult.silent(context.before()));
         }
         if (content instanceof Content.DeliveryReports reports) {
             return Flux.fromIterable(reports.reports())
-                    .concatMap(each -> attempts.reported(
+                    .concatMap(each -> attempts.applyReport(
                             context.resident().id(), each.platformId(), each.problem(), each.refused()))
                     .then(Mono.just(TurnResult.silent(context.before())));
         }
@@ -85,19 +85,19 @@ class SubscriptionEventHandler {
     }
 
     /** Handles a scan. A place's QR code sets the resident's home, so that they are not asked for it again. */
-    private Mono<TurnResult> scanned(MessageContext context, String scene, String event) {
+    private Mono<TurnResult> handleScan(MessageContext context, String scene, String event) {
         Optional<Place> place = placeOf(scene, context);
         if (place.isEmpty()) {
             return chatCommandHandler
-                    .scanned(context, scene)
+                    .handleScan(context, scene)
                     .map(ChatCommandHandler.Handled::result)
-                    .switchIfEmpty(Mono.defer(() -> dialogs.on(event, context)));
+                    .switchIfEmpty(Mono.defer(() -> dialogs.runEvent(event, context)));
         }
         boolean sameHome = place.get().id().equals(context.resident().home());
         String room = sameHome ? context.resident().homeRoom() : "";
         return residents
-                .livesAt(context.resident().id(), place.get().id(), room)
-                .then(Mono.defer(() -> dialogs.take(
+                .updateHome(context.resident().id(), place.get().id(), room)
+                .then(Mono.defer(() -> dialogs.runTurn(
                         context,
                         Input.Event.of(event, Map.of("home", place.get().fullName())))));
     }
@@ -106,10 +106,10 @@ class SubscriptionEventHandler {
         return PlaceId.ofScene(scene).flatMap(id -> context.directory().place(id));
     }
 
-    private Mono<TurnResult> leaves(MessageContext context, Instant eraseFrom) {
+    private Mono<TurnResult> unsubscribe(MessageContext context, Instant eraseFrom) {
         return residents
-                .unfollowed(context.resident().id())
-                .then(residents.eraseFrom(context.resident().id(), eraseFrom))
+                .markUnfollowed(context.resident().id())
+                .then(residents.scheduleErasure(context.resident().id(), eraseFrom))
                 .thenReturn(TurnResult.silent(StoredConversation.EMPTY));
     }
 }

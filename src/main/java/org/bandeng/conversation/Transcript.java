@@ -59,7 +59,7 @@ public class Transcript {
      *
      * @param work whether to include their assignee notifications, which concern other people's tickets
      */
-    public Flux<Line> last(ResidentId resident, boolean work, int limit) {
+    public Flux<Line> latestMessages(ResidentId resident, boolean work, int limit) {
         return sql.query(Line.class, """
                         select * from (
                             select m.id, m.direction = 'in' as inbound, m.author, m.staff_id, m.kind, m.content as text, m.media_id, m.created_at as at,
@@ -80,7 +80,7 @@ public class Transcript {
     }
 
     /** Parses the comma-separated media ids that a dialog has collected. */
-    public static List<Long> media(String pictures) {
+    public static List<Long> parseMediaIds(String pictures) {
         return Stream.of(pictures.split(","))
                 .filter(id -> id.matches("[0-9]{1,18}"))
                 .map(Long::valueOf)
@@ -104,11 +104,11 @@ public class Transcript {
      * @param kind image, voice or video
      * @param byResident whether the resident sent it
      */
-    public record Medium(long id, String kind, boolean byResident, Instant at) {}
+    public record Attachment(long id, String kind, boolean byResident, Instant at) {}
 
     /** Returns a ticket's pictures, voice messages and videos that have been downloaded. */
-    public Flux<Medium> mediaOf(long ticket) {
-        return sql.query(Medium.class, """
+    public Flux<Attachment> mediaOf(long ticket) {
+        return sql.query(Attachment.class, """
                         select e.id, e.kind, m.direction = 'in' as by_resident, m.created_at as at from message m join media e on e.id = m.media_id
                         where m.ticket_id = $1 and e.status = 'stored' order by m.id""", ticket);
     }
@@ -133,7 +133,7 @@ public class Transcript {
      *
      * @param messageId its message in the transcript; null if the sender is unknown
      */
-    Mono<Void> keepUnreadable(@Nullable Long messageId, String raw) {
+    Mono<Void> storeUnreadable(@Nullable Long messageId, String raw) {
         return sql.execute(
                 "insert into unreadable (message_id, raw, received_at) values ($1, $2, $3)",
                 messageId,
@@ -163,7 +163,7 @@ public class Transcript {
      * @param media our ids of the pictures
      * @return the number of attached pictures
      */
-    public Mono<Long> show(ResidentId resident, List<Long> media, long ticket) {
+    public Mono<Long> attachMedia(ResidentId resident, List<Long> media, long ticket) {
         return media.isEmpty() ? Mono.just(0L) : sql.update("""
                                 update message set ticket_id = $1
                                 where resident_id = $2 and direction = 'in' and media_id = any($3)
@@ -171,7 +171,7 @@ public class Transcript {
     }
 
     /** Returns the time of the latest inbound message or event; empty if there is none. */
-    public Mono<Instant> lastHeard() {
+    public Mono<Instant> lastInboundAt() {
         return sql.queryFirst(
                 Instant.class, "select created_at from message where direction = 'in' order by id desc limit 1");
     }

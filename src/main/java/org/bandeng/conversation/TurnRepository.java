@@ -60,7 +60,7 @@ class TurnRepository {
             + "select coalesce((select id from replied), 0) as reply";
 
     /** Skips locked residents, so that one of them cannot block the batch. */
-    private static final String STORE_ORDINARY = TURN
+    private static final String STORE_BATCH = TURN
             + """
             sender as (
                 select r.id from resident r join turn t on r.id = t.resident
@@ -94,9 +94,9 @@ class TurnRepository {
     private final Sql sql;
     private final JsonMapper json;
     private final Clock clock;
-    private final Batcher<OpenId, OpenId, InboundMessageWriter.Arrival> senders =
+    private final Batcher<OpenId, OpenId, InboundMessageWriter.Arrival> senderBatcher =
             new Batcher<>(openId -> openId, this::lookUp);
-    private final Batcher<Row, Long, Long> ordinary = new Batcher<>(Row::message, this::storeOrdinary);
+    private final Batcher<Row, Long, Long> turnBatcher = new Batcher<>(Row::message, this::storeBatched);
 
     TurnRepository(Sql sql, JsonMapper json, Clock clock) {
         this.sql = sql;
@@ -133,7 +133,8 @@ class TurnRepository {
      * transaction.
      */
     Mono<InboundMessageWriter.Arrival> lookUp(OpenId openId) {
-        return senders.add(openId)
+        return senderBatcher
+                .add(openId)
                 // Answering takes longer than reading, so free the connection's thread for other work.
                 .publishOn(Schedulers.parallel());
     }
@@ -159,7 +160,7 @@ class TurnRepository {
      * @param fence the turn's fencing token
      * @return the reply's id; 0 if there is no reply; empty if nothing was stored and the message needs a transaction
      */
-    Mono<Long> storeOrdinary(
+    Mono<Long> storeBatched(
             MessageContext context,
             TurnResult result,
             PendingQuestions.Change question,
@@ -171,14 +172,14 @@ class TurnRepository {
                 inboundMessage.account(),
                 TranscriptFormat.of(inboundMessage.content()),
                 inboundMessage.key(),
-                window.stored(),
+                window.code(),
                 inboundMessage.windowEnds(Instant.now(clock)),
                 window.messages());
-        return ordinary.add(row(context, result, question, received));
+        return turnBatcher.add(row(context, result, question, received));
     }
 
-    private Mono<Map<Long, Long>> storeOrdinary(List<Row> rows) {
-        return sql.query(Stored.class, STORE_ORDINARY, json.writeValueAsString(rows))
+    private Mono<Map<Long, Long>> storeBatched(List<Row> rows) {
+        return sql.query(Stored.class, STORE_BATCH, json.writeValueAsString(rows))
                 .collectMap(Stored::message, Stored::reply);
     }
 
@@ -192,7 +193,7 @@ class TurnRepository {
                 Instant.now(clock),
                 result.reply().isEmpty() ? null : result.reply(),
                 result.choices().isEmpty() ? "text" : "menu",
-                OutgoingMessage.stored(result.choices()),
+                OutgoingMessage.serializeChoices(result.choices()),
                 result.turn(),
                 question,
                 received);

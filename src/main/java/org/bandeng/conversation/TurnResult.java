@@ -51,7 +51,7 @@ public record TurnResult(
         return new TurnResult(replies, choices, after, null);
     }
 
-    public TurnResult with(StoredConversation other) {
+    public TurnResult withState(StoredConversation other) {
         return new TurnResult(replies, choices, other, turn);
     }
 }

@@ -21,14 +21,14 @@ import reactor.core.publisher.Sinks;
  */
 public final class Batcher<I, K, R> {
 
-    private static final int MOST = 500;
+    private static final int MAX_BATCH_SIZE = 500;
 
     /** A hung connection must not block later requests. A statement normally takes milliseconds. */
-    private static final Duration LONGEST = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final Function<I, K> key;
     private final Function<List<I>, Mono<Map<K, R>>> statement;
-    private final Queue<Waiting<I, R>> waiting = new ConcurrentLinkedQueue<>();
+    private final Queue<Request<I, R>> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean busy = new AtomicBoolean();
 
     public Batcher(Function<I, K> key, Function<List<I>, Mono<Map<K, R>>> statement) {
@@ -36,7 +36,7 @@ public final class Batcher<I, K, R> {
         this.statement = statement;
     }
 
-    private record Waiting<I, R>(I input, Sinks.One<R> result) {}
+    private record Request<I, R>(I input, Sinks.One<R> result) {}
 
     /**
      * Queues an input and returns its result; empty if the statement has none for it. An input that is cancelled before its
@@ -44,7 +44,7 @@ public final class Batcher<I, K, R> {
      */
     public Mono<R> add(I input) {
         return Mono.defer(() -> {
-            Waiting<I, R> one = new Waiting<>(input, Sinks.one());
+            Request<I, R> one = new Request<>(input, Sinks.one());
             waiting.add(one);
             run();
             return one.result.asMono().doOnCancel(() -> waiting.remove(one));
@@ -53,31 +53,31 @@ public final class Batcher<I, K, R> {
 
     private void run() {
         while (!waiting.isEmpty() && busy.compareAndSet(false, true)) {
-            List<Waiting<I, R>> batch = new ArrayList<>();
-            for (Waiting<I, R> next = waiting.poll();
+            List<Request<I, R>> batch = new ArrayList<>();
+            for (Request<I, R> next = waiting.poll();
                     next != null;
-                    next = batch.size() < MOST ? waiting.poll() : null) {
+                    next = batch.size() < MAX_BATCH_SIZE ? waiting.poll() : null) {
                 batch.add(next);
             }
             if (batch.isEmpty()) {
                 busy.set(false);
                 continue;
             }
-            Mono.defer(() -> statement.apply(batch.stream().map(Waiting::input).toList()))
-                    .timeout(LONGEST)
+            Mono.defer(() -> statement.apply(batch.stream().map(Request::input).toList()))
+                    .timeout(TIMEOUT)
                     .defaultIfEmpty(Map.of())
                     .doFinally(end -> {
                         busy.set(false);
                         run();
                     })
                     .subscribe(
-                            results -> batch.forEach(each -> give(each, results.get(key.apply(each.input)))),
+                            results -> batch.forEach(each -> complete(each, results.get(key.apply(each.input)))),
                             problem -> batch.forEach(each -> each.result.tryEmitError(problem)));
             return;
         }
     }
 
-    private static <R> void give(Waiting<?, R> waiting, @Nullable R result) {
+    private static <R> void complete(Request<?, R> waiting, @Nullable R result) {
         if (result == null) {
             waiting.result.tryEmitEmpty();
         } else {

@@ -19,7 +19,7 @@ public final class ReadThroughCache<K, V> {
 
     private final Duration fresh;
     private final Function<K, Mono<V>> loader;
-    private final Cache<K, Copy<V>> copies;
+    private final Cache<K, CachedValue<V>> copies;
     private final AtomicLong invalidations = new AtomicLong();
 
     /**
@@ -38,9 +38,9 @@ public final class ReadThroughCache<K, V> {
      *
      * @param reloading whether a caller is reloading it; the others use it until then
      */
-    private record Copy<V>(V value, long loadedAt, AtomicBoolean reloading) {
-        static <V> Copy<V> of(V value) {
-            return new Copy<>(value, System.nanoTime(), new AtomicBoolean());
+    private record CachedValue<V>(V value, long loadedAt, AtomicBoolean reloading) {
+        static <V> CachedValue<V> of(V value) {
+            return new CachedValue<>(value, System.nanoTime(), new AtomicBoolean());
         }
 
         boolean serves(Duration fresh) {
@@ -51,19 +51,19 @@ public final class ReadThroughCache<K, V> {
     /** Returns the cached or newly loaded value; empty if there is none. */
     public Mono<V> get(K key) {
         return Mono.defer(() -> {
-            Copy<V> copy = copies.getIfPresent(key);
+            CachedValue<V> copy = copies.getIfPresent(key);
             if (copy != null && copy.serves(fresh)) {
                 return Mono.just(copy.value);
             }
             long before = invalidations.get();
-            return loader.apply(key).doOnNext(loaded -> keep(key, loaded, before));
+            return loader.apply(key).doOnNext(loaded -> putUnlessInvalidated(key, loaded, before));
         });
     }
 
     /** Caches a value unless an invalidation happened while it was loading. */
-    private synchronized void keep(K key, V loaded, long before) {
+    private synchronized void putUnlessInvalidated(K key, V loaded, long before) {
         if (invalidations.get() == before) {
-            copies.put(key, Copy.of(loaded));
+            copies.put(key, CachedValue.of(loaded));
         }
     }
 

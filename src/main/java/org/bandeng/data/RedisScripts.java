@@ -58,15 +58,15 @@ public class RedisScripts {
      *
      * @param keys in a cluster they must have the same hash tag
      */
-    public Mono<List<String>> strings(RedisScript<?> script, List<String> keys, List<String> arguments) {
+    public Mono<List<String>> runForStrings(RedisScript<?> script, List<String> keys, List<String> arguments) {
         return this.<List<byte[]>>run(script, ScriptOutputType.MULTI, keys, arguments)
                 .map(values -> values.stream()
                         .map(value -> new String(value, StandardCharsets.UTF_8))
                         .toList());
     }
 
-    /** Like {@link #strings}, for a script that returns 1 or 0. */
-    public Mono<Boolean> succeeds(RedisScript<?> script, List<String> keys, List<String> arguments) {
+    /** Like {@link #runForStrings}, for a script that returns 1 or 0. */
+    public Mono<Boolean> runForBoolean(RedisScript<?> script, List<String> keys, List<String> arguments) {
         return run(script, ScriptOutputType.BOOLEAN, keys, arguments);
     }
 

@@ -37,11 +37,11 @@ public final class AnswerPatterns {
     private static final Pattern ADDRESS = Pattern.compile("(?:[0-9一二三四五六七八九十]{1,3}(?:号楼|栋|幢|座|单元|门|室))+[0-9]{0,4}");
 
     /** Filler words that say nothing about the problem. */
-    private static final Pattern EMPTY_WORDS = Pattern.compile(
+    private static final Pattern FILLER_WORDS = Pattern.compile(
             "归不归|找你们|对不对|对不|派个?师傅|来一趟|又来了|你们|我们|咱们|咱|这个|那个|这里|那边|小区|社区|有人|有个|事情|问题|情况|管不管|归谁管|谁管|管吗|管吧|能管|坏了|不行|烦死|投诉|反映|举报|报修|故障"
                     + "|一下|一个|的事|公共|设施|太差|怎么回事|[太很真好又也都就要想我说个事的了吗吧呢啊呀嘛请死是有差吵脏乱臭管这那]");
 
-    private static final Pattern EMPTY_TALK = Pattern.compile("管不管|归不归|对不对|行不行|坏了|太差|不行");
+    private static final Pattern FILLER_PHRASES = Pattern.compile("管不管|归不归|对不对|行不行|坏了|太差|不行");
 
     /** Counts only together with a subject: 充电桩坏了 names what is broken, 设施坏了 does not. */
     private static final Pattern BROKEN = Pattern.compile("坏了|故障");
@@ -49,17 +49,17 @@ public final class AnswerPatterns {
     /** Words that describe a problem by themselves, such as 停水了. */
     private static final Pattern TROUBLE = Pattern.compile("停[水电气暖了运]|[漏堵断掉破裂响脏臭占挡卡黑灭塌倒翻冒滴淹短]|没[有人水电气]|跳闸|不[亮热通开关动来走]");
 
-    private static final int SOMETHING = 2;
+    private static final int MIN_CONTENT_LENGTH = 2;
 
     /** The variation selector that displays the preceding character as an emoji, as in 5️⃣. */
-    private static final int AS_EMOJI = 0xFE0F;
+    private static final int EMOJI_SELECTOR = 0xFE0F;
 
     private static final String NUMERALS = "一二三四五六七八九";
 
     private AnswerPatterns() {}
 
     /** Converts text to half-width lower case and removes whitespace, punctuation and emoji. */
-    public static String plain(String words) {
+    public static String normalize(String words) {
         // Avoids a regular expression because this runs many times per turn.
         String narrow = Normalizer.normalize(words, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
         StringBuilder plain = new StringBuilder(narrow.length());
@@ -79,19 +79,19 @@ public final class AnswerPatterns {
                     Character.OTHER_SYMBOL,
                     Character.ENCLOSING_MARK,
                     Character.MODIFIER_SYMBOL -> true;
-            default -> Character.isWhitespace(sign) || sign == AS_EMOJI || ASCII_SYMBOLS.indexOf(sign) >= 0;
+            default -> Character.isWhitespace(sign) || sign == EMOJI_SELECTOR || ASCII_SYMBOLS.indexOf(sign) >= 0;
         };
     }
 
     public static boolean isYes(String words) {
-        String plain = plain(words);
+        String plain = normalize(words);
         return YES.contains(plain)
                 || YES.contains(withoutParticles(words))
                 || YES_AND_MORE.matcher(plain).matches();
     }
 
     public static boolean isNo(String words) {
-        String plain = plain(words);
+        String plain = normalize(words);
         boolean no = NO.contains(plain)
                 || NO.contains(withoutParticles(words))
                 || NO_AND_MORE.matcher(plain).matches();
@@ -100,12 +100,12 @@ public final class AnswerPatterns {
 
     /** Whether the resident has nothing to add. */
     static boolean isNothing(String words) {
-        return NOTHING.contains(plain(words)) || NOTHING.contains(withoutParticles(words));
+        return NOTHING.contains(normalize(words)) || NOTHING.contains(withoutParticles(words));
     }
 
     /** Parses 2, 二, 第二个 or 选2. Returns 0 if the text contains anything else. */
     public static int ordinal(String words) {
-        Matcher ordinal = ORDINAL.matcher(plain(words));
+        Matcher ordinal = ORDINAL.matcher(normalize(words));
         if (!ordinal.matches()) {
             return 0;
         }
@@ -116,12 +116,12 @@ public final class AnswerPatterns {
 
     /** Whether the resident says that they do not know. */
     public static boolean isUnknown(String words) {
-        return UNKNOWN.matcher(plain(words)).find();
+        return UNKNOWN.matcher(normalize(words)).find();
     }
 
     /** Whether the resident will not or cannot answer, and says so. */
     public static boolean isRefusal(String words) {
-        return REFUSALS.contains(plain(words)) || REFUSALS.contains(withoutParticles(words)) || isNothing(words);
+        return REFUSALS.contains(normalize(words)) || REFUSALS.contains(withoutParticles(words)) || isNothing(words);
     }
 
     /** Whether the text contains at least two letters. */
@@ -131,25 +131,26 @@ public final class AnswerPatterns {
 
     /** Whether the text names only a subject and no specific problem: 停车的事你们管不管, 太吵了. */
     static boolean isVague(String words, Script script) {
-        String said = ADDRESS.matcher(plain(words)).replaceAll("");
+        String said = ADDRESS.matcher(normalize(words)).replaceAll("");
         String rest = said;
         for (String about : script.head().about()) {
-            rest = rest.replace(plain(about), "");
+            rest = rest.replace(normalize(about), "");
         }
         if (!rest.equals(said) && BROKEN.matcher(said).find()) {
             return false;
         }
-        return !TROUBLE.matcher(EMPTY_TALK.matcher(plain(words)).replaceAll("")).find()
-                && EMPTY_WORDS.matcher(rest).replaceAll("").length() < SOMETHING;
+        return !TROUBLE.matcher(FILLER_PHRASES.matcher(normalize(words)).replaceAll(""))
+                        .find()
+                && FILLER_WORDS.matcher(rest).replaceAll("").length() < MIN_CONTENT_LENGTH;
     }
 
     /** Whether words say that something leaks, is blocked, is broken or the like. */
-    public static boolean namesTrouble(String words) {
+    public static boolean describesProblem(String words) {
         return TROUBLE.matcher(words).find() || BROKEN.matcher(words).find();
     }
 
     /** Formats the lines as a numbered menu. */
-    static String numbered(List<String> lines) {
+    static String numberedMenu(List<String> lines) {
         StringBuilder menu = new StringBuilder();
         for (int i = 0; i < lines.size(); i++) {
             menu.append('\n').append(i + 1).append(". ").append(lines.get(i));
@@ -159,6 +160,6 @@ public final class AnswerPatterns {
 
     /** Normalizes the text and removes trailing particles: 谢谢啊 becomes 谢谢. */
     static String withoutParticles(String words) {
-        return PARTICLES.matcher(plain(words)).replaceAll("");
+        return PARTICLES.matcher(normalize(words)).replaceAll("");
     }
 }

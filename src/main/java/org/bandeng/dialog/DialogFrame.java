@@ -51,15 +51,15 @@ public record DialogFrame(
         return new DialogFrame(dialog, revision, called, index, 0, laps, opening, answers, offered, trail, floor);
     }
 
-    DialogFrame lap(int count) {
+    DialogFrame withJumpCount(int count) {
         return new DialogFrame(dialog, revision, called, at, tries, count, opening, answers, offered, trail, floor);
     }
 
-    DialogFrame offering(List<Candidate> candidates) {
+    DialogFrame withOffered(List<Candidate> candidates) {
         return new DialogFrame(dialog, revision, called, at, tries, laps, opening, answers, candidates, trail, floor);
     }
 
-    DialogFrame missed() {
+    DialogFrame withFailedAttempt() {
         return new DialogFrame(dialog, revision, called, at, tries + 1, laps, opening, answers, offered, trail, floor);
     }
 
@@ -69,7 +69,7 @@ public record DialogFrame(
     }
 
     /** Records that an action ran, so that the resident cannot go back past it. */
-    DialogFrame done() {
+    DialogFrame afterAction() {
         return new DialogFrame(dialog, revision, called, at, 0, laps, opening, answers, offered, List.of(), at);
     }
 
@@ -91,7 +91,7 @@ public record DialogFrame(
         return new DialogFrame(dialog, revision, called, at, tries, laps, opening, fewer, offered, trail, floor);
     }
 
-    DialogFrame passed(int question) {
+    DialogFrame withAnsweredStep(int question) {
         List<Integer> longer = new ArrayList<>(trail);
         longer.add(question);
         return new DialogFrame(dialog, revision, called, at, tries, laps, opening, answers, offered, longer, floor);
@@ -115,12 +115,12 @@ public record DialogFrame(
     }
 
     /** Restarts the script without its answers. Keeps the opening message. */
-    DialogFrame forgotten() {
+    DialogFrame restarted() {
         return new DialogFrame(dialog, revision, called, 0, 0, laps, opening, Map.of(), List.of(), List.of(), 0);
     }
 
     /** Restarts in another revision of the same script. Keeps the answers, so no question is asked twice. */
-    DialogFrame movedTo(Script script) {
+    DialogFrame migratedTo(Script script) {
         return new DialogFrame(
                 dialog, script.revision(), called, 0, 0, laps, opening, answers, List.of(), List.of(), 0);
     }

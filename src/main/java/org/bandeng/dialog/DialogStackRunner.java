@@ -19,27 +19,26 @@ final class DialogStackRunner {
     private static final int MAX_SCRIPTS = 50;
 
     private static final int MAX_DRAFTS = 3;
-    private static final int MAX_ASIDES = 3;
+    private static final int MAX_QUEUED = 3;
     private static final int MAX_DEPTH = 6;
 
     private static final Pattern BY_THE_WAY =
             Pattern.compile("对了|还有(?!没)|另外|顺便|顺带|再(?:报|说|反映|问)一|还要(?:报|反映|说)|还想(?:报|反映|问)|也(?:被|坏|不|没|在|漏|堵|停|掉|断)");
 
     /** Matches a "never mind" reply to a clarifying question. */
-    private static final Pattern NOTHING_AFTER_ALL =
-            Pattern.compile("^(?:没事|没什么事?|没啥事?|发错|按错|点错)(?:了|儿|的)?(?:$|[\\s，,。！!])");
+    private static final Pattern NEVER_MIND = Pattern.compile("^(?:没事|没什么事?|没啥事?|发错|按错|点错)(?:了|儿|的)?(?:$|[\\s，,。！!])");
 
     /** Marks a change of subject, even if the message contains a possible answer. */
-    private static final Pattern ELSE = Pattern.compile("^(对了|还有件|还有一|另外|顺便|顺带)|先(?:说|报|讲)");
+    private static final Pattern SUBJECT_CHANGE = Pattern.compile("^(对了|还有件|还有一|另外|顺便|顺带)|先(?:说|报|讲)");
 
     private final Scripts scripts;
     private final Variables variables;
     private final int turns;
     private final List<DialogFrame> stack;
-    private final List<Input.Words> asides;
+    private final List<Input.Words> queued;
     private final List<ConversationState.Draft> drafts;
     private final List<String> replies = new ArrayList<>();
-    private final List<Result.Note> notes = new ArrayList<>();
+    private final List<EngineResult.Note> notes = new ArrayList<>();
     private final List<String> steps = new ArrayList<>();
     private Map<String, String> choices = Map.of();
     private @Nullable DialogAction action;
@@ -49,12 +48,13 @@ final class DialogStackRunner {
         this.variables = variables;
         this.turns = newTurn ? state.turns() + 1 : state.turns();
         this.stack = new ArrayList<>(state.stack());
-        this.asides = new ArrayList<>(state.asides());
+        this.queued = new ArrayList<>(state.asides());
         this.drafts = new ArrayList<>(state.drafts());
     }
 
-    Result result() {
-        return new Result(new ConversationState(stack, asides, drafts, turns), replies, choices, action, notes, steps);
+    EngineResult result() {
+        return new EngineResult(
+                new ConversationState(stack, queued, drafts, turns), replies, choices, action, notes, steps);
     }
 
     // Input handling.
@@ -63,13 +63,13 @@ final class DialogStackRunner {
         if (input instanceof Input.Words words) {
             handleWords(words);
         } else if (input instanceof Input.Event event) {
-            interrupt(event);
+            handleEvent(event);
         } else if (input instanceof Input.Outcome outcome) {
-            outcome(outcome);
+            handleOutcome(outcome);
         } else if (input instanceof Input.Silence silence) {
-            silence(silence.last());
+            handleSilence(silence.last());
         } else if (stack.isEmpty()) {
-            interrupt(Input.Event.of(input instanceof Input.Picture ? "stray-picture" : "unsupported"));
+            handleEvent(Input.Event.of(input instanceof Input.Picture ? "stray-picture" : "unsupported"));
         } else {
             run(input);
         }
@@ -88,52 +88,53 @@ final class DialogStackRunner {
         }
     }
 
-    private void interrupt(Input.Event event) {
-        Optional<Script> answering =
-                event.name().startsWith("#") ? scripts.named(event.name().substring(1)) : scripts.on(event.name());
+    private void handleEvent(Input.Event event) {
+        Optional<Script> answering = event.name().startsWith("#")
+                ? scripts.named(event.name().substring(1))
+                : scripts.forEvent(event.name());
         answering.ifPresent(script -> {
             DialogFrame begun = begin(script, false, event.words(), event.known());
-            stack.add(event.offered().isEmpty() ? begun : begun.offering(event.offered()));
+            stack.add(event.offered().isEmpty() ? begun : begun.withOffered(event.offered()));
             run(null);
         });
     }
 
-    private void outcome(Input.Outcome outcome) {
+    private void handleOutcome(Input.Outcome outcome) {
         DialogFrame top = top();
         if (top != null) {
             Map<String, Answer> values = new HashMap<>();
             outcome.values().forEach((name, value) -> values.put(name, Answer.of(value)));
             DialogFrame known = top.with(values);
-            put(outcome.offered().isEmpty() ? known : known.offering(outcome.offered()));
+            replaceTop(outcome.offered().isEmpty() ? known : known.withOffered(outcome.offered()));
             run(null);
         }
     }
 
     /** Drops dialogs whose script was deleted. Moves the top dialog to the current revision if its own is unavailable. */
-    private void renew() {
-        dropOldRevisions();
+    private void migrateRevisions() {
+        dropDeletedScripts();
         DialogFrame top = top();
         if (top != null && !scripts.has(top)) {
-            scripts.of(top).ifPresent(script -> put(top.movedTo(script)));
+            scripts.of(top).ifPresent(script -> replaceTop(top.migratedTo(script)));
         }
     }
 
     private void handleWords(Input.Words words) {
-        renew();
+        migrateRevisions();
         Optional<Script> command = scripts.startedBy(words.text());
         if (isAlarm(words)) {
             // No other question follows an emergency. 继续 resumes the paused dialog.
             pause();
-            interrupt(new Input.Event(
+            handleEvent(new Input.Event(
                     "emergency", words, Map.of("alarm", words.reading().alarm()), List.of()));
         } else if (command.isPresent() && (command.get().head().interrupts() || stack.isEmpty())) {
             note("→ " + command.get().name(), "“" + words.text() + "”");
             start(command.get(), words);
-        } else if (!steered(words)) {
+        } else if (!handleNavigation(words)) {
             DialogFrame top = top();
             Script script = top == null ? null : scripts.of(top).orElse(null);
             if (top == null || script == null) {
-                newMatter(words);
+                startNewRequest(words);
             } else if (script.isFallback() && command.isPresent()) {
                 stack.remove(stack.size() - 1);
                 start(command.get(), words);
@@ -145,29 +146,30 @@ final class DialogStackRunner {
 
     private boolean isAlarm(Input.Words words) {
         return !words.reading().alarm().isEmpty()
-                && scripts.on("emergency").isPresent()
+                && scripts.forEvent("emergency").isPresent()
                 && stack.stream().noneMatch(state -> state.answers().containsKey("alarm"));
     }
 
     /** Handles cancel, back, restart and resume. Returns whether it handled the message. */
-    private boolean steered(Input.Words words) {
+    private boolean handleNavigation(Input.Words words) {
         DialogFrame top = top();
-        if (scripts.phrases().means("cancel", words.text()) && !isNothingMore(top)) {
-            interrupt(Input.Event.of("cancel"));
+        if (scripts.standardReplies().isCommand("cancel", words.text()) && !isAtOptionalQuestion(top)) {
+            handleEvent(Input.Event.of("cancel"));
             return true;
         }
-        if (scripts.phrases().means("resume", words.text()) && (top == null || !waitsFor(top, words))) {
+        if (scripts.standardReplies().isCommand("resume", words.text())
+                && (top == null || !acceptsAsAnswer(top, words))) {
             resume();
             return true;
         }
         if (top == null) {
             return false;
         }
-        if (scripts.phrases().means("back", words.text())) {
+        if (scripts.standardReplies().isCommand("back", words.text())) {
             back(top);
             return true;
         }
-        if (scripts.phrases().means("restart", words.text())) {
+        if (scripts.standardReplies().isCommand("restart", words.text())) {
             restart(top);
             return true;
         }
@@ -175,13 +177,13 @@ final class DialogStackRunner {
     }
 
     /** Whether the waiting question is optional. 算了 then skips that question and does not cancel the dialog. */
-    private boolean isNothingMore(@Nullable DialogFrame top) {
+    private boolean isAtOptionalQuestion(@Nullable DialogFrame top) {
         Script script = top == null ? null : scripts.of(top).orElse(null);
         return top != null && script != null && top.at() < script.steps().size() && isOptional(script, top);
     }
 
     /** Whether the waiting question accepts the message as its answer. */
-    private boolean waitsFor(DialogFrame top, Input.Words words) {
+    private boolean acceptsAsAnswer(DialogFrame top, Input.Words words) {
         return matchAt(top, words) instanceof SlotMatch.Filled;
     }
 
@@ -205,51 +207,54 @@ final class DialogStackRunner {
 
     private void handleInDialog(Input.Words words, Script script, DialogFrame top) {
         if (script.isFallback()
-                && NOTHING_AFTER_ALL.matcher(words.text()).find()
-                && matter(words).filter(Script::isMatter).isEmpty()) {
-            interrupt(Input.Event.of("cancel"));
+                && NEVER_MIND.matcher(words.text()).find()
+                && scriptForIntent(words).filter(Script::isMatter).isEmpty()) {
+            handleEvent(Input.Event.of("cancel"));
             return;
         }
-        Optional<String> right = Corrections.in(words.text());
+        Optional<String> right = CorrectionParser.parse(words.text());
         SlotMatch match = matchAt(top, words);
         boolean strong = match instanceof SlotMatch.Filled filled && !isWeak(filled);
-        boolean clear = right.isPresent() && namesAnswered(script, top, right.get());
+        boolean clear = right.isPresent() && namesOptionOfAnsweredChoice(script, top, right.get());
         if (right.isPresent() && (clear || !strong) && match != null) {
-            if (takeBack(words, right.get(), script, top)) {
+            if (handleCorrection(words, right.get(), script, top)) {
                 return;
             }
-            if (matchAt(top, words.with(right.get())) instanceof SlotMatch.Filled filled && !isWeak(filled)) {
-                run(words.with(right.get()));
+            if (matchAt(top, words.withText(right.get())) instanceof SlotMatch.Filled filled && !isWeak(filled)) {
+                run(words.withText(right.get()));
                 return;
             }
         }
-        if (isWanted(words) && (match == null || match == SlotMatch.NONE || isWeakAnswer(match)) && isReport(script)) {
-            wanted(words, script, top);
+        if (isInterruptingIntent(words)
+                && (match == null || match == SlotMatch.NONE || isWeakAnswer(match))
+                && isReport(script)) {
+            handleInterruptingIntent(words, script, top);
             return;
         }
-        Optional<Script> other = matter(words).filter(Script::isMatter).filter(matter -> isElse(matter, script));
+        Optional<Script> other =
+                scriptForIntent(words).filter(Script::isMatter).filter(matter -> isDifferentRequest(matter, script));
         boolean understood =
                 other.filter(matter -> !matter.head().about().isEmpty()).isPresent();
         boolean unmatched = isWeakAnswer(match) || match == SlotMatch.NONE && script.isFallback();
-        if (understood && unmatched && isOpenTo(script, top)) {
+        if (understood && unmatched && isSubjectUnknown(script, top)) {
             stack.remove(stack.size() - 1);
-            start(other.get(), words.with((top.opening().text() + " " + words.text()).strip()));
+            start(other.get(), words.withText((top.opening().text() + " " + words.text()).strip()));
             return;
         }
         boolean byTheWay = BY_THE_WAY.matcher(words.text()).find();
-        if (other.isPresent() && strong && ELSE.matcher(words.text()).find()) {
-            putAside(words, other.get());
+        if (other.isPresent() && strong && SUBJECT_CHANGE.matcher(words.text()).find()) {
+            queueRequest(words, other.get());
             return;
         }
         if (other.isPresent() && !strong && match != null && isOptional(script, top)) {
-            asides.add(0, words);
-            put(skipped(script, top));
+            queued.add(0, words);
+            replaceTop(skipped(script, top));
             run(null);
             return;
         }
         if (other.isPresent() && !strong && match != null) {
             if (match == SlotMatch.NONE || byTheWay) {
-                putAside(words, other.get());
+                queueRequest(words, other.get());
                 return;
             }
         }
@@ -266,21 +271,23 @@ final class DialogStackRunner {
     }
 
     /** Whether the subject of the dialog is still unknown, so that the next message may be about anything. */
-    static boolean isOpenTo(Script script, DialogFrame state) {
+    static boolean isSubjectUnknown(Script script, DialogFrame state) {
         String opening = state.opening().text();
         return script.isFallback()
                 || script.isMatter() && !opening.isBlank() && AnswerPatterns.isVague(opening, script);
     }
 
     /** Whether the message's intent is a script that may interrupt any dialog: reach staff, check the status or cancel. */
-    private boolean isWanted(Input.Words words) {
-        return matter(words).filter(script -> script.head().interrupts()).isPresent();
+    private boolean isInterruptingIntent(Input.Words words) {
+        return scriptForIntent(words)
+                .filter(script -> script.head().interrupts())
+                .isPresent();
     }
 
-    private void wanted(Input.Words words, Script script, DialogFrame top) {
-        Script wanted = matter(words).orElseThrow();
+    private void handleInterruptingIntent(Input.Words words, Script script, DialogFrame top) {
+        Script wanted = scriptForIntent(words).orElseThrow();
         if (wanted.head().events().contains("cancel") && isOptional(script, top)) {
-            put(skipped(script, top));
+            replaceTop(skipped(script, top));
             run(null);
         } else {
             note("→ " + wanted.name(), "“" + words.text() + "”");
@@ -289,10 +296,10 @@ final class DialogStackRunner {
     }
 
     /** Whether the text is just the name of an option of a choice that is already answered. */
-    private static boolean namesAnswered(Script script, DialogFrame state, String words) {
+    private static boolean namesOptionOfAnsweredChoice(Script script, DialogFrame state, String words) {
         return script.questions()
                 .filter(question -> state.answers().containsKey(question.slot()))
-                .anyMatch(question -> question.kind() instanceof ChoiceSlot choice && choice.names(words));
+                .anyMatch(question -> question.kind() instanceof ChoiceSlot choice && choice.isOptionName(words));
     }
 
     private static boolean isOptional(Script script, DialogFrame state) {
@@ -303,7 +310,7 @@ final class DialogStackRunner {
     /** Returns the frame with the waiting question skipped. */
     private static DialogFrame skipped(Script script, DialogFrame state) {
         return script.steps().get(state.at()) instanceof Step.Ask ask
-                ? state.with(ask.question().slot(), Answer.NOTHING).passed(state.at())
+                ? state.with(ask.question().slot(), Answer.NOTHING).withAnsweredStep(state.at())
                 : state;
     }
 
@@ -312,7 +319,7 @@ final class DialogStackRunner {
         return filled.why().equals("原话") || !filled.note().isEmpty();
     }
 
-    private boolean isElse(Script matter, Script present) {
+    private boolean isDifferentRequest(Script matter, Script present) {
         return !matter.name().equals(present.name())
                 && stack.stream().noneMatch(state -> state.dialog().equals(matter.name()) || isComplaint(state));
     }
@@ -324,16 +331,16 @@ final class DialogStackRunner {
         return low != null && low.value().equals("true");
     }
 
-    private void putAside(Input.Words words, Script other) {
-        if (asides.size() < MAX_ASIDES) {
-            asides.add(words);
+    private void queueRequest(Input.Words words, Script other) {
+        if (queued.size() < MAX_QUEUED) {
+            queued.add(words);
         }
         note("另一件事：" + other.name(), "“" + words.text() + "”");
         say(phrase("aside-noted", Map.of("title", other.title(), "words", words.text())));
         run(null);
     }
 
-    private boolean takeBack(Input.Words words, String right, Script script, DialogFrame top) {
+    private boolean handleCorrection(Input.Words words, String right, Script script, DialogFrame top) {
         if (right.isEmpty()) {
             if (top.trail().isEmpty()) {
                 return false;
@@ -341,9 +348,9 @@ final class DialogStackRunner {
             back(top);
             return true;
         }
-        Optional<DialogFrame> better = corrected(script, top, words.with(right));
+        Optional<DialogFrame> better = applyCorrection(script, top, words.withText(right));
         better.ifPresent(state -> {
-            put(state);
+            replaceTop(state);
             boolean open = state.at() > state.floor();
             run(open ? words : null, true);
         });
@@ -354,8 +361,8 @@ final class DialogStackRunner {
      * Applies a correction to the answers and rewinds the frame. If the new place is incomplete, moves to the place question
      * instead. Returns empty if nothing changes.
      */
-    Optional<DialogFrame> corrected(Script script, DialogFrame state, Input.Words words) {
-        Input.Words right = words.with(Corrections.in(words.text()).orElse(words.text()));
+    Optional<DialogFrame> applyCorrection(Script script, DialogFrame state, Input.Words words) {
+        Input.Words right = words.withText(CorrectionParser.parse(words.text()).orElse(words.text()));
         DialogFrame changed = state;
         List<String> said = new ArrayList<>();
         for (Question question : script.questions().toList()) {
@@ -365,14 +372,14 @@ final class DialogStackRunner {
             }
             PlaceMatch place = right.reading().place();
             if (question.kind() instanceof PlaceSlot && !place.places().isEmpty() && !place.isClear()) {
-                return Optional.of(state.without(question.slot(), ScriptRunner.coarse(question.slot()))
+                return Optional.of(state.without(question.slot(), ScriptRunner.partialKey(question.slot()))
                         .at(script.indexOf(question.slot())));
             }
-            Answer now = question.kind().volunteered(right).orElse(before);
+            Answer now = question.kind().extractMentioned(right).orElse(before);
             if (!now.value().equals(before.value()) || !now.text().equals(before.text())) {
                 changed = changed.with(question.slot(), now);
                 said.add(phrase("changed", Map.of("label", question.label(), "value", now.text())));
-                note(question.slot() + " = " + now, Result.Note.CORRECTED);
+                note(question.slot() + " = " + now, EngineResult.Note.CORRECTED);
             }
         }
         if (said.isEmpty()) {
@@ -382,14 +389,14 @@ final class DialogStackRunner {
         return Optional.of(changed.rewound());
     }
 
-    private void newMatter(Input.Words words) {
-        Optional<Script> matter = matter(words);
+    private void startNewRequest(Input.Words words) {
+        Optional<Script> matter = scriptForIntent(words);
         matter.ifPresent(script -> note("→ " + script.name(), "“" + words.text() + "”"));
-        Optional<Script> script = matter.or(() -> scripts.on("not-understood"));
+        Optional<Script> script = matter.or(() -> scripts.forEvent("not-understood"));
         script.ifPresent(each -> start(each, words));
     }
 
-    private Optional<Script> matter(Input.Words words) {
+    private Optional<Script> scriptForIntent(Input.Words words) {
         return scripts.named(words.reading().matter());
     }
 
@@ -404,20 +411,20 @@ final class DialogStackRunner {
             say(phrase("draft-kept", Map.of("title", script.title())));
         }
         stack.add(begin(script, false, words, Map.of()));
-        keepFurther(words);
+        queueFurtherRequests(words);
         run(null);
     }
 
     /** Queues the other requests of the same message. */
-    private void keepFurther(Input.Words words) {
+    private void queueFurtherRequests(Input.Words words) {
         List<Input.Words> further = words.reading().further().stream()
-                .filter(each -> matter(each).isPresent())
-                .limit(Math.max(0, MAX_ASIDES - asides.size()))
+                .filter(each -> scriptForIntent(each).isPresent())
+                .limit(Math.max(0, MAX_QUEUED - queued.size()))
                 .toList();
-        asides.addAll(further);
+        queued.addAll(further);
         if (!further.isEmpty()) {
             String titles = further.stream()
-                    .flatMap(each -> matter(each).stream())
+                    .flatMap(each -> scriptForIntent(each).stream())
                     .map(Script::title)
                     .collect(Collectors.joining("、"));
             note("另外的事：" + titles, "“" + words.text() + "”");
@@ -428,15 +435,16 @@ final class DialogStackRunner {
     private DialogFrame begin(Script script, boolean called, Input.Words words, Map<String, String> known) {
         Map<String, Answer> answers = new HashMap<>();
         known.forEach((name, value) -> answers.put(name, Answer.of(value)));
-        return volunteer(script, DialogFrame.begin(script, called, words, answers), words, "");
+        return fillMentionedSlots(script, DialogFrame.begin(script, called, words, answers), words, "");
     }
 
     /** Fills the other empty slots with values that the message mentions. */
-    DialogFrame volunteer(Script script, DialogFrame state, Input.Words words, String asked) {
+    DialogFrame fillMentionedSlots(Script script, DialogFrame state, Input.Words words, String asked) {
         DialogFrame told = state;
         for (Question question : script.questions().toList()) {
             if (!question.slot().equals(asked) && !told.answers().containsKey(question.slot())) {
-                Optional<Answer> answer = question.kind().volunteered(question.isAsked() ? words : roughly(words));
+                Optional<Answer> answer =
+                        question.kind().extractMentioned(question.isAsked() ? words : withoutUnitRequired(words));
                 if (answer.isPresent()) {
                     told = told.with(question.slot(), answer.get());
                     note(question.slot() + " = " + answer.get(), "话里提到");
@@ -447,10 +455,10 @@ final class DialogStackRunner {
     }
 
     /** Treats a building as a complete place, because the resident will not be asked for the unit. */
-    private static Input.Words roughly(Input.Words words) {
+    private static Input.Words withoutUnitRequired(Input.Words words) {
         MessageAnalysis reading = words.reading();
         return new Input.Words(
-                words.text(), words.tapped(), reading.at(reading.place().outdoors()));
+                words.text(), words.tapped(), reading.withPlace(reading.place().outdoors()));
     }
 
     private void back(DialogFrame top) {
@@ -462,13 +470,15 @@ final class DialogStackRunner {
         DialogFrame there = top.back();
         Script script = scripts.of(there).orElseThrow();
         Step step = script.steps().get(there.at());
-        note(script.nameOf(there.at()) + " = ?", Result.Note.CORRECTED);
+        note(script.nameOf(there.at()) + " = ?", EngineResult.Note.CORRECTED);
         if (step instanceof Step.Ask ask) {
             say(phrase("once-more", Map.of("label", ask.question().label())));
-            put(there.without(
-                    ask.question().slot(), ScriptRunner.coarse(ask.question().slot()), "#changing"));
+            replaceTop(there.without(
+                    ask.question().slot(),
+                    ScriptRunner.partialKey(ask.question().slot()),
+                    "#changing"));
         } else {
-            put(there);
+            replaceTop(there);
         }
         run(null);
     }
@@ -478,7 +488,7 @@ final class DialogStackRunner {
             say(phrase("cannot-undo", Map.of()));
         } else {
             say(phrase("start-over", Map.of()));
-            put(top.forgotten());
+            replaceTop(top.restarted());
         }
         run(null);
     }
@@ -496,7 +506,7 @@ final class DialogStackRunner {
         run(null);
     }
 
-    private void silence(boolean last) {
+    private void handleSilence(boolean last) {
         DialogFrame top = top();
         Script script = top == null ? null : scripts.of(top).orElse(null);
         if (top == null || script == null || top.at() >= script.steps().size()) {
@@ -504,18 +514,18 @@ final class DialogStackRunner {
         }
         Step step = script.steps().get(top.at());
         if (isOptional(script, top)) {
-            put(skipped(script, top));
+            replaceTop(skipped(script, top));
             run(null);
             // A silent resident needs no closing message.
             if (stack.isEmpty() && action == null) {
                 replies.clear();
             }
         } else if (last && step instanceof Step.Confirm) {
-            put(top.at(top.at() + 1));
+            replaceTop(top.at(top.at() + 1));
             run(null);
         } else if (last) {
             pause();
-        } else if (stack.stream().anyMatch(this::isMatter)) {
+        } else if (stack.stream().anyMatch(this::opensTicket)) {
             say(phrase("reminder", Map.of("title", titleOf(stack.get(0)))));
             run(null);
         }
@@ -534,7 +544,7 @@ final class DialogStackRunner {
         for (int run = 0; ; run++) {
             DialogFrame top = top();
             if (top == null) {
-                if (!startAside()) {
+                if (!startQueued()) {
                     return;
                 }
                 continue;
@@ -548,25 +558,25 @@ final class DialogStackRunner {
                 say(phrase("forgotten", Map.of()));
                 continue;
             }
-            DialogFrame present = top.revision().equals(script.get().revision()) ? top : top.movedTo(script.get());
+            DialogFrame present = top.revision().equals(script.get().revision()) ? top : top.migratedTo(script.get());
             ScriptRunner runner = new ScriptRunner(this, script.get(), present, next, hushed);
             next = null;
             hushed = false;
-            if (waits(runner, runner.run())) {
+            if (handleFlow(runner, runner.run())) {
                 return;
             }
         }
     }
 
     /** Handles the end of a script run. Returns true if the conversation now waits. */
-    private boolean waits(ScriptRunner runner, Step.Flow flow) {
-        put(runner.state());
+    private boolean handleFlow(ScriptRunner runner, Step.Flow flow) {
+        replaceTop(runner.state());
         switch (flow) {
             case WAIT -> choices = runner.choices();
             case EFFECT -> action = runner.effect();
             case GIVE_UP -> giveUp();
             case CALL -> call(runner);
-            case GO_TO -> leave(runner);
+            case GO_TO -> goTo(runner);
             default -> end(runner);
         }
         return flow == Step.Flow.WAIT || flow == Step.Flow.EFFECT || flow == Step.Flow.GIVE_UP;
@@ -579,12 +589,14 @@ final class DialogStackRunner {
         stack.add(begin(script, true, runner.state().opening(), Map.of()).with(known));
     }
 
-    private void leave(ScriptRunner runner) {
+    private void goTo(ScriptRunner runner) {
         Script script = scripts.target(runner.target()).orElseThrow();
         DialogFrame from = runner.state();
         Map<String, Answer> given = new HashMap<>(from.answers());
         given.keySet().removeIf(name -> Variable.of(name).isEmpty());
-        put(begin(script, from.called(), from.opening(), Map.of()).with(given).lap(from.laps() + 1));
+        replaceTop(begin(script, from.called(), from.opening(), Map.of())
+                .with(given)
+                .withJumpCount(from.laps() + 1));
     }
 
     private void end(ScriptRunner runner) {
@@ -593,7 +605,7 @@ final class DialogStackRunner {
         if (ended.called() && under != null) {
             Map<String, Answer> theirs = new HashMap<>(ended.answers());
             theirs.keySet().removeIf(name -> name.startsWith("#"));
-            put(under.with(theirs));
+            replaceTop(under.with(theirs));
         }
         // Drop the fallback dialog, because a later message was understood.
         if (under != null
@@ -601,23 +613,23 @@ final class DialogStackRunner {
                 && scripts.of(under).filter(Script::isFallback).isPresent()) {
             stack.remove(stack.size() - 1);
         }
-        if (runner.knows(ScriptRunner.RESUMES) && stack.isEmpty() && !drafts.isEmpty()) {
+        if (runner.hasAnswer(ScriptRunner.RESUMES) && stack.isEmpty() && !drafts.isEmpty()) {
             ConversationState.Draft draft = drafts.remove(drafts.size() - 1);
             stack.addAll(draft.stack());
         }
     }
 
-    private boolean startAside() {
-        if (asides.isEmpty()) {
+    private boolean startQueued() {
+        if (queued.isEmpty()) {
             return false;
         }
-        Input.Words words = asides.remove(0);
-        Optional<Script> script = matter(words);
+        Input.Words words = queued.remove(0);
+        Optional<Script> script = scriptForIntent(words);
         script.ifPresent(each -> {
             say(phrase("aside-next", Map.of("words", words.text(), "title", each.title())));
             stack.add(begin(each, false, words, Map.of()));
         });
-        return script.isPresent() || startAside();
+        return script.isPresent() || startQueued();
     }
 
     /** Hands over to staff after repeated misunderstandings and pauses the open dialogs. */
@@ -629,23 +641,23 @@ final class DialogStackRunner {
 
     /** Saves the open and queued reports as drafts, then clears the stack and the queue. */
     private void pause() {
-        if (stack.stream().anyMatch(this::isMatter)) {
+        if (stack.stream().anyMatch(this::opensTicket)) {
             drafts.add(new ConversationState.Draft(stack));
         }
-        for (Input.Words words : asides) {
-            matter(words)
+        for (Input.Words words : queued) {
+            scriptForIntent(words)
                     .ifPresent(script ->
                             drafts.add(0, new ConversationState.Draft(List.of(begin(script, false, words, Map.of())))));
         }
         while (drafts.size() > MAX_DRAFTS) {
             drafts.remove(0);
         }
-        asides.clear();
+        queued.clear();
         stack.clear();
     }
 
     /** Pauses all dialogs except the running one. */
-    void putByOthers() {
+    void pauseOthers() {
         DialogFrame running = stack.remove(stack.size() - 1);
         pause();
         stack.add(running);
@@ -659,7 +671,7 @@ final class DialogStackRunner {
         while (!stack.isEmpty()) {
             DialogFrame ended = stack.remove(stack.size() - 1);
             title = titleOf(ended);
-            matter |= isMatter(ended);
+            matter |= opensTicket(ended);
             if (!ended.called()) {
                 break;
             }
@@ -680,7 +692,7 @@ final class DialogStackRunner {
      */
     record Cancelled(String title, boolean matter) {}
 
-    private boolean isMatter(DialogFrame state) {
+    private boolean opensTicket(DialogFrame state) {
         return scripts.named(state.dialog()).filter(Script::isMatter).isPresent();
     }
 
@@ -689,7 +701,7 @@ final class DialogStackRunner {
     }
 
     /** Pops dialogs whose script no longer exists. */
-    private void dropOldRevisions() {
+    private void dropDeletedScripts() {
         while (!stack.isEmpty() && scripts.of(stack.get(stack.size() - 1)).isEmpty()) {
             stack.remove(stack.size() - 1);
         }
@@ -705,16 +717,16 @@ final class DialogStackRunner {
         return variables.home();
     }
 
-    String fact(String name) {
+    String variable(String name) {
         return variables.values().getOrDefault(name, "");
     }
 
     String phrase(String name, Map<String, String> values) {
-        return scripts.phrases().say(name, values);
+        return scripts.standardReplies().render(name, values);
     }
 
     String phrase(String name, int time, Map<String, String> values) {
-        return scripts.phrases().say(name, time, values);
+        return scripts.standardReplies().render(name, time, values);
     }
 
     void say(String text) {
@@ -724,10 +736,10 @@ final class DialogStackRunner {
     }
 
     void note(String what, String why) {
-        notes.add(new Result.Note(what, why));
+        notes.add(new EngineResult.Note(what, why));
     }
 
-    void reached(Script script, int step) {
+    void recordStep(Script script, int step) {
         steps.add(script.name() + ":" + step);
     }
 
@@ -735,7 +747,7 @@ final class DialogStackRunner {
         return stack.isEmpty() ? null : stack.get(stack.size() - 1);
     }
 
-    private void put(DialogFrame state) {
+    private void replaceTop(DialogFrame state) {
         stack.set(stack.size() - 1, state);
     }
 }

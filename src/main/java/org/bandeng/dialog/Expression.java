@@ -21,10 +21,10 @@ public interface Expression {
      * @param values the value of each variable, as converted by {@link ValueType#of}
      * @return a String, a Long or a Boolean
      */
-    Object value(Function<String, Object> values);
+    Object evaluate(Function<String, Object> values);
 
     /** Whether a condition holds. */
     default boolean holds(Function<String, Object> values) {
-        return Boolean.TRUE.equals(value(values));
+        return Boolean.TRUE.equals(evaluate(values));
     }
 }

@@ -10,7 +10,7 @@ public sealed interface Input {
      * A typed, spoken or tapped message.
      *
      * @param text the trimmed text
-     * @param tapped the id of the tapped answer from {@link Result#choices()}, or empty if nothing was tapped
+     * @param tapped the id of the tapped answer from {@link EngineResult#choices()}, or empty if nothing was tapped
      * @param reading the analysis of the text
      */
     record Words(String text, String tapped, MessageAnalysis reading) implements Input {
@@ -25,7 +25,7 @@ public sealed interface Input {
             return new Words(text, "", MessageAnalysis.NOTHING);
         }
 
-        Words with(String other) {
+        Words withText(String other) {
             return new Words(other, "", reading);
         }
     }

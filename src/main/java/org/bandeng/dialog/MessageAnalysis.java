@@ -35,12 +35,12 @@ public record MessageAnalysis(
     }
 
     /** Returns a copy with another place. */
-    public MessageAnalysis at(PlaceMatch other) {
+    public MessageAnalysis withPlace(PlaceMatch other) {
         return new MessageAnalysis(other, time, matter, alarm, further);
     }
 
     /** Returns a copy with the given further requests. */
-    public MessageAnalysis and(List<Input.Words> others) {
+    public MessageAnalysis withFurtherRequests(List<Input.Words> others) {
         return new MessageAnalysis(place, time, matter, alarm, others);
     }
 }

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 public record NotificationTexts(Map<String, Template> wording) {
 
     /** The placeholders that a notification may use. */
-    public static final Set<String> GIVEN = Set.of(
+    public static final Set<String> PLACEHOLDERS = Set.of(
             "ticket.number",
             "ticket.title",
             "ticket.place",
@@ -38,24 +38,25 @@ public record NotificationTexts(Map<String, Template> wording) {
             "list");
 
     /** Matches the doubled punctuation that results when an inserted value already ends a sentence. */
-    private static final Pattern DOUBLED = Pattern.compile("([。！？!?])。");
+    private static final Pattern DOUBLED_PUNCTUATION = Pattern.compile("([。！？!?])。");
 
     public NotificationTexts {
         wording = Map.copyOf(wording);
     }
 
     /** Renders the named notification. */
-    public String say(String name, Map<String, String> values) {
+    public String render(String name, Map<String, String> values) {
         Template template = wording.get(name);
         if (template == null) {
             throw new IllegalArgumentException("There is no notice \"" + name + "\"");
         }
-        return DOUBLED.matcher(template.fill(key -> values.getOrDefault(key, "")))
+        return DOUBLED_PUNCTUATION
+                .matcher(template.fill(key -> values.getOrDefault(key, "")))
                 .replaceAll("$1");
     }
 
-    /** Renders like {@link #say}, but omits lines whose placeholders are all empty. */
-    public String sayFilledLines(String name, Map<String, String> values) {
+    /** Renders like {@link #render}, but omits lines whose placeholders are all empty. */
+    public String renderFilledLines(String name, Map<String, String> values) {
         String lines = Objects.requireNonNull(wording.get(name), name)
                 .text()
                 .lines()
@@ -65,6 +66,6 @@ public record NotificationTexts(Map<String, Template> wording) {
                                 .isEmpty()))
                 .map(line -> line.fill(blank -> values.getOrDefault(blank, "")))
                 .collect(Collectors.joining("\n"));
-        return DOUBLED.matcher(lines).replaceAll("$1");
+        return DOUBLED_PUNCTUATION.matcher(lines).replaceAll("$1");
     }
 }

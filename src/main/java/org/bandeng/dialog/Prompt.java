@@ -22,7 +22,7 @@ public record Prompt(List<Template> variants) {
     }
 
     /** Returns the variant for a turn. */
-    Template at(int turn) {
+    Template variantFor(int turn) {
         return variants.get(Math.floorMod(turn, variants.size()));
     }
 }

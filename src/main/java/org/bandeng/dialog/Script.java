@@ -121,7 +121,7 @@ public record Script(Head head, List<Step> steps, List<Line> lines) {
     }
 
     /** Whether only other scripts start this one. */
-    public boolean isPart() {
+    public boolean isSubDialog() {
         return head.starts().isEmpty()
                 && head.events().isEmpty()
                 && head.examples().isEmpty();

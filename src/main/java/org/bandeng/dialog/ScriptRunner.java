@@ -33,12 +33,12 @@ final class ScriptRunner {
     private static final Pattern TIME = Pattern.compile("[0-9]{4}-([0-9]{2})-([0-9]{2})T([0-9]{2}:[0-9]{2}).*");
 
     private static final int TRIES_OF_OPTIONAL = 2;
-    private static final int TRIES_BEFORE_A_PERSON = 3;
-    private static final int TRIES_AT_ALL = 5;
-    private static final int SHOWN = 60;
+    private static final int TRIES_BEFORE_STAFF_OFFER = 3;
+    private static final int MAX_TRIES = 5;
+    private static final int MAX_ECHO_LENGTH = 60;
 
     /** The most places that a single digit can select. */
-    private static final int MOST_PLACES = 9;
+    private static final int MAX_PLACES = 9;
 
     private final DialogStackRunner stackRunner;
     private final Script script;
@@ -66,7 +66,7 @@ final class ScriptRunner {
                 throw new IllegalStateException(
                         "Script \"%s\" takes more than %d steps in one turn".formatted(script.name(), MAX_STEPS));
             }
-            stackRunner.reached(script, state.at());
+            stackRunner.recordStep(script, state.at());
             flow = state.at() < script.steps().size()
                     ? script.steps().get(state.at()).runIn(this)
                     : Step.Flow.END;
@@ -92,7 +92,7 @@ final class ScriptRunner {
 
     // Queries for the steps.
 
-    boolean knows(String name) {
+    boolean hasAnswer(String name) {
         return state.answers().containsKey(name);
     }
 
@@ -110,7 +110,7 @@ final class ScriptRunner {
         if (name.equals("located")) {
             return Answer.of(state.opening().reading().place().isClear());
         }
-        String fact = stackRunner.fact(name);
+        String fact = stackRunner.variable(name);
         return name.equals("now") ? new Answer(fact, spokenTime(fact)) : Answer.of(fact);
     }
 
@@ -132,7 +132,7 @@ final class ScriptRunner {
         return valueType.of(answer(name).value());
     }
 
-    int laps() {
+    int jumpCount() {
         return state.laps();
     }
 
@@ -141,7 +141,7 @@ final class ScriptRunner {
     }
 
     void handOver() {
-        stackRunner.putByOthers();
+        stackRunner.pauseOthers();
     }
 
     // Operations for the steps.
@@ -155,7 +155,7 @@ final class ScriptRunner {
         return Step.Flow.CONTINUE;
     }
 
-    void keep(String name, Answer answer) {
+    void setAnswer(String name, Answer answer) {
         state = state.with(name, answer);
     }
 
@@ -167,7 +167,7 @@ final class ScriptRunner {
 
     Step.Flow effect(DialogAction wanted) {
         action = wanted;
-        state = state.at(state.at() + 1).done();
+        state = state.at(state.at() + 1).afterAction();
         return Step.Flow.EFFECT;
     }
 
@@ -184,19 +184,20 @@ final class ScriptRunner {
         if (given instanceof Input.Picture picture && !(question.kind() instanceof ImageSlot)) {
             return keepPicture(picture, question);
         }
-        return answered(question, given, matched(question, given));
+        return handleMatch(question, given, parseAnswer(question, given));
     }
 
     /** Leaves a slot empty that has no prompt and that the resident did not mention. */
     Step.Flow leaveOpen(Question question) {
-        keep(question.slot(), Answer.NOTHING);
+        setAnswer(question.slot(), Answer.NOTHING);
         return next();
     }
 
     Step.Flow askAll(Step.AskAll all) {
         String done = "#asked-" + state.at();
-        List<String> missing = all.slots().stream().filter(slot -> !knows(slot)).toList();
-        if (missing.size() < 2 || knows(done)) {
+        List<String> missing =
+                all.slots().stream().filter(slot -> !hasAnswer(slot)).toList();
+        if (missing.size() < 2 || hasAnswer(done)) {
             return next();
         }
         Input given = takeInput();
@@ -204,14 +205,14 @@ final class ScriptRunner {
             stackRunner.say(fill(all.text()));
             return Step.Flow.WAIT;
         }
-        keep(done, Answer.NOTHING);
+        setAnswer(done, Answer.NOTHING);
         if (given instanceof Input.Words words) {
-            state = stackRunner.volunteer(script, state, words, "");
+            state = stackRunner.fillMentionedSlots(script, state, words, "");
             Optional<Question> text = missing.stream()
                     .flatMap(slot -> script.question(slot).stream())
                     .filter(question -> question.kind() instanceof TextSlot)
                     .findFirst();
-            text.ifPresent(question -> keep(question.slot(), Answer.of(words.text())));
+            text.ifPresent(question -> setAnswer(question.slot(), Answer.of(words.text())));
         } else if (given instanceof Input.Picture picture) {
             addPicture(picture);
         }
@@ -223,19 +224,19 @@ final class ScriptRunner {
         if (given == null) {
             state = state.without(CHANGING);
             choices = tappable("confirm", Map.of("true", "是", "false", "不对"));
-            return waitAfter(fill(confirm.text()));
+            return sayAndWait(fill(confirm.text()));
         }
         if (given instanceof Input.Picture picture) {
             addPicture(picture);
-            return waitAfter(stackRunner.phrase("picture-added", Map.of()) + "\n" + fill(confirm.text()));
+            return sayAndWait(stackRunner.phrase("picture-added", Map.of()) + "\n" + fill(confirm.text()));
         }
         if (!(given instanceof Input.Words words)) {
             return confirmMissed();
         }
-        return knows(CHANGING) ? change(words) : judged(words);
+        return hasAnswer(CHANGING) ? change(words) : handleConfirmation(words);
     }
 
-    private Step.Flow judged(Input.Words words) {
+    private Step.Flow handleConfirmation(Input.Words words) {
         String said = words.text();
         if (tapped(words, "confirm").equals("false")
                 || AnswerPatterns.isNo(said)
@@ -247,58 +248,59 @@ final class ScriptRunner {
                 || AnswerPatterns.ordinal(said) == 1) {
             return next();
         }
-        return corrected(words).orElseGet(this::confirmMissed);
+        return applyCorrection(words).orElseGet(this::confirmMissed);
     }
 
     private Step.Flow confirmMissed() {
-        state = state.missed();
-        if (state.tries() >= TRIES_AT_ALL) {
+        state = state.withFailedAttempt();
+        if (state.tries() >= MAX_TRIES) {
             return Step.Flow.GIVE_UP;
         }
-        return waitAfter(withPerson(stackRunner.phrase("confirm-again", Map.of())));
+        return sayAndWait(withStaffOffer(stackRunner.phrase("confirm-again", Map.of())));
     }
 
     private Step.Flow askWhatToChange() {
         List<Candidate> known = script.questions()
-                .filter(question -> knows(question.slot()))
+                .filter(question -> hasAnswer(question.slot()))
                 .map(question -> new Candidate(question.slot(), question.label()))
                 .toList();
         if (known.isEmpty()) {
             return startOver();
         }
-        state = state.with(CHANGING, Answer.NOTHING).offering(known);
-        return waitAfter(stackRunner.phrase("change-which", Map.of())
-                + AnswerPatterns.numbered(known.stream().map(Candidate::name).toList()));
+        state = state.with(CHANGING, Answer.NOTHING).withOffered(known);
+        return sayAndWait(stackRunner.phrase("change-which", Map.of())
+                + AnswerPatterns.numberedMenu(
+                        known.stream().map(Candidate::name).toList()));
     }
 
     private Step.Flow change(Input.Words words) {
-        Optional<Candidate> one = Offers.chosen(words.text(), state.offered());
+        Optional<Candidate> one = CandidateMatcher.match(words.text(), state.offered());
         if (one.isPresent()) {
             String slot = one.get().value();
-            state = state.without(CHANGING, slot, coarse(slot))
-                    .offering(List.of())
+            state = state.without(CHANGING, slot, partialKey(slot))
+                    .withOffered(List.of())
                     .at(script.indexOf(slot));
             return Step.Flow.CONTINUE;
         }
         if (AnswerPatterns.isYes(words.text()) || AnswerPatterns.isNothing(words.text())) {
-            state = state.without(CHANGING).offering(List.of());
+            state = state.without(CHANGING).withOffered(List.of());
             return next();
         }
-        return corrected(words).orElseGet(this::confirmMissed);
+        return applyCorrection(words).orElseGet(this::confirmMissed);
     }
 
     Step.Flow startOver() {
         stackRunner.say(stackRunner.phrase("start-over", Map.of()));
-        state = state.forgotten();
+        state = state.restarted();
         return Step.Flow.CONTINUE;
     }
 
     /** Applies a correction. Returns empty if it changes nothing. */
-    private Optional<Step.Flow> corrected(Input.Words words) {
-        Optional<DialogFrame> better = stackRunner.corrected(script, state, words);
+    private Optional<Step.Flow> applyCorrection(Input.Words words) {
+        Optional<DialogFrame> better = stackRunner.applyCorrection(script, state, words);
         better.ifPresent(right -> {
             boolean asksAgain = right.at() < state.at();
-            state = right.without(CHANGING).offering(List.of());
+            state = right.without(CHANGING).withOffered(List.of());
             input = asksAgain && needsMore(right) ? words : null;
         });
         return better.map(right -> Step.Flow.CONTINUE);
@@ -312,8 +314,8 @@ final class ScriptRunner {
     // Asking questions and parsing answers.
 
     private Step.Flow beginAsking(Question question) {
-        if (question.kind() instanceof PlaceSlot && !knows(PLACES_OFFERED)) {
-            state = state.offering(List.of());
+        if (question.kind() instanceof PlaceSlot && !hasAnswer(PLACES_OFFERED)) {
+            state = state.withOffered(List.of());
         }
         if (question.kind() instanceof PlaceSlot place
                 && state.tries() == 0
@@ -323,7 +325,7 @@ final class ScriptRunner {
                 return known.get();
             }
         }
-        return waitAfter(question, fill(question.text()));
+        return sayAndWait(question, fill(question.text()));
     }
 
     /**
@@ -332,25 +334,25 @@ final class ScriptRunner {
      */
     private Optional<Step.Flow> knownPlace(Question question, PlaceSlot kind) {
         PlaceMatch match = state.opening().reading().place();
-        if (!match.places().isEmpty() && !knows(coarse(question.slot()))) {
-            return Optional.of(answered(question, state.opening(), matched(question, state.opening())));
+        if (!match.places().isEmpty() && !hasAnswer(partialKey(question.slot()))) {
+            return Optional.of(handleMatch(question, state.opening(), parseAnswer(question, state.opening())));
         }
         Candidate home = stackRunner.home();
         if (kind.home() && home != null && !match.named()) {
             if (!quiet) {
                 stackRunner.say(stackRunner.phrase("home-used", Map.of("place", home.name())));
             }
-            keep(question.slot(), home.answer());
+            setAnswer(question.slot(), home.answer());
             return Optional.of(next());
         }
         // An unknown place, such as a nonexistent 18号楼, gets the retry prompt instead of the first question.
         return match.named() && match.places().isEmpty()
-                ? Optional.of(missed(question, state.opening()))
+                ? Optional.of(handleNoMatch(question, state.opening()))
                 : Optional.empty();
     }
 
-    private SlotMatch matched(Question question, Input given) {
-        SlotType.Moment moment = moment(question);
+    private SlotMatch parseAnswer(Question question, Input given) {
+        SlotType.ParseContext moment = slotContext(question);
         if (given instanceof Input.Words words) {
             String key = tapped(words, question.slot());
             String caption = question.kind().options(moment).get(key);
@@ -363,124 +365,124 @@ final class ScriptRunner {
 
     /** Parses a message for the question without changing the state. */
     SlotMatch match(Question question, Input.Words words) {
-        return matched(question, words);
+        return parseAnswer(question, words);
     }
 
-    private SlotType.Moment moment(Question question) {
-        Answer coarse = state.answers().getOrDefault(coarse(question.slot()), Answer.NOTHING);
-        return new SlotType.Moment(state.tries(), state.offered(), coarse, question.optional());
+    private SlotType.ParseContext slotContext(Question question) {
+        Answer coarse = state.answers().getOrDefault(partialKey(question.slot()), Answer.NOTHING);
+        return new SlotType.ParseContext(state.tries(), state.offered(), coarse, question.optional());
     }
 
-    private Step.Flow answered(Question question, Input given, SlotMatch slotMatch) {
+    private Step.Flow handleMatch(Question question, Input given, SlotMatch slotMatch) {
         if (slotMatch instanceof SlotMatch.Filled filled) {
-            return learn(question, filled, given);
+            return fillSlot(question, filled, given);
         }
         if (slotMatch instanceof SlotMatch.Several several) {
             List<Candidate> shown =
-                    several.candidates().stream().limit(MOST_PLACES).toList();
-            state = state.offering(shown).with(PLACES_OFFERED, Answer.NOTHING);
-            return waitAfter(question, stackRunner.phrase("which-place", Map.of()) + offered());
+                    several.candidates().stream().limit(MAX_PLACES).toList();
+            state = state.withOffered(shown).with(PLACES_OFFERED, Answer.NOTHING);
+            return sayAndWait(question, stackRunner.phrase("which-place", Map.of()) + offered());
         }
         if (slotMatch instanceof SlotMatch.Partial partial) {
-            state = state.with(coarse(question.slot()), partial.candidate().answer())
-                    .missed();
-            return waitAfter(
+            state = state.with(partialKey(question.slot()), partial.candidate().answer())
+                    .withFailedAttempt();
+            return sayAndWait(
                     question,
                     stackRunner.phrase(
                             partial.wide() ? "which-building" : "which-unit",
                             Map.of("place", partial.candidate().name())));
         }
-        return slotMatch instanceof SlotMatch.Skipped ? skip(question) : missed(question, given);
+        return slotMatch instanceof SlotMatch.Skipped ? skip(question) : handleNoMatch(question, given);
     }
 
-    private Step.Flow learn(Question question, SlotMatch.Filled filled, Input given) {
+    private Step.Flow fillSlot(Question question, SlotMatch.Filled filled, Input given) {
         stackRunner.note(question.slot() + " = " + filled.answer(), filled.why());
-        keep(question.slot(), filled.answer());
+        setAnswer(question.slot(), filled.answer());
         if (!filled.note().isEmpty()) {
             String before = answer("note").text();
-            keep("note", Answer.of(before.isEmpty() ? filled.note() : before + "；" + filled.note()));
+            setAnswer("note", Answer.of(before.isEmpty() ? filled.note() : before + "；" + filled.note()));
         }
         if (given instanceof Input.Words words) {
-            state = stackRunner.volunteer(script, state, words, question.slot());
+            state = stackRunner.fillMentionedSlots(script, state, words, question.slot());
         }
-        state = over();
+        state = completeQuestion();
         return next();
     }
 
     /** Marks the question as answered and clears its candidates. */
-    private DialogFrame over() {
-        return state.passed(state.at()).offering(List.of()).without(PLACES_OFFERED);
+    private DialogFrame completeQuestion() {
+        return state.withAnsweredStep(state.at()).withOffered(List.of()).without(PLACES_OFFERED);
     }
 
     Step.Flow skip(Question question) {
         stackRunner.note(question.slot() + " = ∅", "不答");
-        keep(question.slot(), Answer.NOTHING);
-        state = over();
+        setAnswer(question.slot(), Answer.NOTHING);
+        state = completeQuestion();
         return next();
     }
 
-    private Step.Flow missed(Question question, Input given) {
-        if (state.tries() >= TRIES_BEFORE_A_PERSON
+    private Step.Flow handleNoMatch(Question question, Input given) {
+        if (state.tries() >= TRIES_BEFORE_STAFF_OFFER
                 && given instanceof Input.Words words
                 && AnswerPatterns.isYes(words.text())) {
             return Step.Flow.GIVE_UP;
         }
         if (given instanceof Input.Words words) {
-            DialogFrame told = stackRunner.volunteer(script, state, words, question.slot());
+            DialogFrame told = stackRunner.fillMentionedSlots(script, state, words, question.slot());
             if (told.answers().size() > state.answers().size()) {
                 // The message answers a later question, so it does not count as a failed answer.
                 state = told;
-                return waitAfter(question, fill(question.text()));
+                return sayAndWait(question, fill(question.text()));
             }
         }
-        stackRunner.note(question.slot() + " = ?", Result.Note.MISSED);
-        state = state.missed();
+        stackRunner.note(question.slot() + " = ?", EngineResult.Note.MISSED);
+        state = state.withFailedAttempt();
         if (question.optional() && state.tries() > TRIES_OF_OPTIONAL) {
             return skip(question);
         }
-        if (state.tries() >= TRIES_AT_ALL) {
+        if (state.tries() >= MAX_TRIES) {
             return Step.Flow.GIVE_UP;
         }
         int time = state.tries() - 1;
         String again = question.again().isEmpty()
-                ? stackRunner.phrase(question.kind().again(), time, Map.of("label", question.label()))
+                ? stackRunner.phrase(question.kind().retryPromptName(), time, Map.of("label", question.label()))
                 : fill(new Prompt(List.of(
                         question.again().get(Math.min(time, question.again().size() - 1)))));
-        choices = tappable(question.slot(), question.kind().options(moment(question)));
-        return waitAfter(withPerson(again));
+        choices = tappable(question.slot(), question.kind().options(slotContext(question)));
+        return sayAndWait(withStaffOffer(again));
     }
 
-    private String withPerson(String said) {
-        return state.tries() >= TRIES_BEFORE_A_PERSON
+    private String withStaffOffer(String said) {
+        return state.tries() >= TRIES_BEFORE_STAFF_OFFER
                 ? said + "\n" + stackRunner.phrase("offer-person", Map.of())
                 : said;
     }
 
-    private Step.Flow waitAfter(Question question, String said) {
-        Map<String, String> options = question.kind().options(moment(question));
+    private Step.Flow sayAndWait(Question question, String said) {
+        Map<String, String> options = question.kind().options(slotContext(question));
         choices = tappable(question.slot(), options);
         boolean places = question.kind() instanceof PlaceSlot;
         if (places && !state.offered().isEmpty() && !said.contains("\n1. ")) {
-            return waitAfter(stackRunner.phrase("which-place", Map.of()) + offered());
+            return sayAndWait(stackRunner.phrase("which-place", Map.of()) + offered());
         }
-        return waitAfter(
-                question.kind().listed() ? said + AnswerPatterns.numbered(List.copyOf(options.values())) : said);
+        return sayAndWait(
+                question.kind().listed() ? said + AnswerPatterns.numberedMenu(List.copyOf(options.values())) : said);
     }
 
-    private Step.Flow waitAfter(String said) {
+    private Step.Flow sayAndWait(String said) {
         stackRunner.say(said);
         return Step.Flow.WAIT;
     }
 
     private String offered() {
-        return AnswerPatterns.numbered(
+        return AnswerPatterns.numberedMenu(
                 state.offered().stream().map(Candidate::name).toList());
     }
 
     private Step.Flow keepPicture(Input.Picture picture, Question question) {
         addPicture(picture);
         stackRunner.say(stackRunner.phrase("picture-added", Map.of()));
-        return waitAfter(question, fill(question.text()));
+        return sayAndWait(question, fill(question.text()));
     }
 
     /** Returns the comma-separated media ids of the pictures sent in this dialog. */
@@ -499,8 +501,8 @@ final class ScriptRunner {
         script.questions()
                 .filter(question -> question.kind() instanceof ImageSlot)
                 .findFirst()
-                .ifPresent(question ->
-                        keep(question.slot(), ImageSlot.more(answerOrNothing(question.slot()), picture.media())));
+                .ifPresent(question -> setAnswer(
+                        question.slot(), ImageSlot.addPicture(answerOrNothing(question.slot()), picture.media())));
     }
 
     private Answer answerOrNothing(String slot) {
@@ -525,13 +527,13 @@ final class ScriptRunner {
     }
 
     private String fill(Prompt prompt) {
-        return prompt.at(stackRunner.turns()).fill(this::shown);
+        return prompt.variantFor(stackRunner.turns()).fill(this::displayText);
     }
 
     /** Returns the caption chosen at the first answered choice, or an empty string. */
     String firstChoice() {
         return script.questions()
-                .filter(question -> question.kind() instanceof ChoiceSlot && knows(question.slot()))
+                .filter(question -> question.kind() instanceof ChoiceSlot && hasAnswer(question.slot()))
                 .map(question -> answer(question.slot()).text())
                 .findFirst()
                 .orElse("");
@@ -543,16 +545,16 @@ final class ScriptRunner {
     }
 
     /** Returns a variable's display text. Truncates the resident's input, but not system values. */
-    private String shown(String name) {
+    private String displayText(String name) {
         String text = answer(name).text();
         boolean said = name.equals("request") || name.equals("note");
         int longest = script.question(name)
                 .map(question -> question.kind().longest())
-                .orElse(said ? SHOWN : Integer.MAX_VALUE);
+                .orElse(said ? MAX_ECHO_LENGTH : Integer.MAX_VALUE);
         return text.length() <= longest ? text : text.substring(0, longest - 1) + "…";
     }
 
-    static String coarse(String slot) {
+    static String partialKey(String slot) {
         return "#coarse-" + slot;
     }
 }

@@ -14,7 +14,7 @@ public final class Scripts {
     private final Map<String, Script> byEvent = new HashMap<>();
     private final List<Script> matters;
     /** The limit on older revisions. A day of editing leaves fewer than this in use. */
-    private static final int MOST_OLDER = 500;
+    private static final int MAX_OLDER_REVISIONS = 500;
 
     private final Map<String, Script> older = new LinkedHashMap<>();
     private final PhraseLookup<Script> starts = new PhraseLookup<>();
@@ -45,7 +45,7 @@ public final class Scripts {
                         .filter(present -> present.revision().equals(script.revision()))
                         .isPresent())
                 .forEach(script -> all.older.put(script.name() + "@" + script.revision(), script));
-        while (all.older.size() > MOST_OLDER) {
+        while (all.older.size() > MAX_OLDER_REVISIONS) {
             all.older.remove(all.older.keySet().iterator().next());
         }
         return all;
@@ -60,7 +60,7 @@ public final class Scripts {
         return matters;
     }
 
-    public StandardReplies phrases() {
+    public StandardReplies standardReplies() {
         return standardReplies;
     }
 
@@ -98,7 +98,7 @@ public final class Scripts {
     }
 
     /** The script for an event such as {@code subscribe}. */
-    public Optional<Script> on(String event) {
+    public Optional<Script> forEvent(String event) {
         return Optional.ofNullable(byEvent.get(event));
     }
 }

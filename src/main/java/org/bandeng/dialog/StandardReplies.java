@@ -50,7 +50,7 @@ public final class StandardReplies {
     public static final List<String> COMMANDS = List.of("back", "restart", "resume", "cancel");
 
     /** The placeholders that a standard reply may use. */
-    public static final Set<String> GIVEN = Set.of("title", "titles", "words", "label", "value", "place");
+    public static final Set<String> PLACEHOLDERS = Set.of("title", "titles", "words", "label", "value", "place");
 
     /**
      * @param phrases the templates for each of {@link #NAMES}; retry prompts have one per attempt
@@ -62,12 +62,12 @@ public final class StandardReplies {
                 command -> words.getOrDefault(command, List.of()).forEach(word -> commands.add(word, command)));
     }
 
-    String say(String name, Map<String, String> values) {
-        return say(name, 0, values);
+    String render(String name, Map<String, String> values) {
+        return render(name, 0, values);
     }
 
     /** Renders the variant for an attempt, counted from 0. The last variant repeats. */
-    String say(String name, int time, Map<String, String> values) {
+    String render(String name, int time, Map<String, String> values) {
         List<Template> wordings = phrases.getOrDefault(name, List.of());
         return wordings.isEmpty()
                 ? ""
@@ -75,7 +75,7 @@ public final class StandardReplies {
     }
 
     /** Whether the text is a trigger phrase of the command. */
-    public boolean means(String command, String said) {
+    public boolean isCommand(String command, String said) {
         return commands.find(said).filter(command::equals).isPresent();
     }
 }

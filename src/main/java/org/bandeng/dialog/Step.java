@@ -39,7 +39,7 @@ public sealed interface Step {
     record Ask(Question question) implements Step {
         @Override
         public Flow runIn(ScriptRunner runner) {
-            if (runner.knows(question.slot())) {
+            if (runner.hasAnswer(question.slot())) {
                 return runner.next();
             }
             return question.isAsked() ? runner.ask(question) : runner.leaveOpen(question);
@@ -86,7 +86,7 @@ public sealed interface Step {
     record Set(String slot, Expression to) implements Step {
         @Override
         public Flow runIn(ScriptRunner runner) {
-            runner.keep(slot, Answer.of(String.valueOf(to.value(runner::value))));
+            runner.setAnswer(slot, Answer.of(String.valueOf(to.evaluate(runner::value))));
             return runner.next();
         }
     }
@@ -123,7 +123,7 @@ public sealed interface Step {
     record Perform(Action action, String slot, Template note) implements Step {
         @Override
         public Flow runIn(ScriptRunner runner) {
-            return runner.effect(action.on(runner, this));
+            return runner.effect(action.toDialogAction(runner, this));
         }
     }
 
@@ -150,8 +150,8 @@ public sealed interface Step {
         @Override
         public Flow runIn(ScriptRunner runner) {
             DialogStackRunner.Cancelled cancelled = runner.cancelOther();
-            runner.keep("cancelled", Answer.of(cancelled.title()));
-            runner.keep("cancelled.matter", Answer.of(String.valueOf(cancelled.matter())));
+            runner.setAnswer("cancelled", Answer.of(cancelled.title()));
+            runner.setAnswer("cancelled.matter", Answer.of(String.valueOf(cancelled.matter())));
             return runner.next();
         }
     }
@@ -173,7 +173,7 @@ public sealed interface Step {
     record GoTo(String dialog, int atMost) implements Step {
         @Override
         public Flow runIn(ScriptRunner runner) {
-            return atMost > 0 && runner.laps() >= atMost ? runner.next() : runner.leaveFor(dialog, Flow.GO_TO);
+            return atMost > 0 && runner.jumpCount() >= atMost ? runner.next() : runner.leaveFor(dialog, Flow.GO_TO);
         }
     }
 
@@ -189,7 +189,7 @@ public sealed interface Step {
     enum Action {
         FIND_TICKETS {
             @Override
-            DialogAction on(ScriptRunner runner, Perform step) {
+            DialogAction toDialogAction(ScriptRunner runner, Perform step) {
                 return step.slot().isEmpty()
                         ? new DialogAction.FindTickets()
                         : new DialogAction.FindTicket(runner.answer(step.slot()).value());
@@ -197,13 +197,13 @@ public sealed interface Step {
         },
         ADD_TO_TICKET {
             @Override
-            DialogAction on(ScriptRunner runner, Perform step) {
+            DialogAction toDialogAction(ScriptRunner runner, Perform step) {
                 return new DialogAction.AddToTicket(ticket(runner, step), runner.fillWhole(step.note()));
             }
         },
         LOCATE_TICKET {
             @Override
-            DialogAction on(ScriptRunner runner, Perform step) {
+            DialogAction toDialogAction(ScriptRunner runner, Perform step) {
                 Answer place = runner.answer(step.slot());
                 return new DialogAction.LocateTicket(
                         runner.answer("ticket.number").value(), place.value(), place.text());
@@ -211,51 +211,51 @@ public sealed interface Step {
         },
         URGE {
             @Override
-            DialogAction on(ScriptRunner runner, Perform step) {
+            DialogAction toDialogAction(ScriptRunner runner, Perform step) {
                 return new DialogAction.Urge(ticket(runner, step), runner.fillWhole(step.note()));
             }
         },
         REOPEN {
             @Override
-            DialogAction on(ScriptRunner runner, Perform step) {
+            DialogAction toDialogAction(ScriptRunner runner, Perform step) {
                 return new DialogAction.Reopen(ticket(runner, step), runner.fillWhole(step.note()));
             }
         },
         WITHDRAW {
             @Override
-            DialogAction on(ScriptRunner runner, Perform step) {
+            DialogAction toDialogAction(ScriptRunner runner, Perform step) {
                 return new DialogAction.Withdraw(ticket(runner, step), runner.fillWhole(step.note()));
             }
         },
         JOIN {
             @Override
-            DialogAction on(ScriptRunner runner, Perform step) {
+            DialogAction toDialogAction(ScriptRunner runner, Perform step) {
                 return new DialogAction.Join(runner.answer("similar.number").value(), runner.fillWhole(step.note()));
             }
         },
         FIND_ANSWER {
             @Override
-            DialogAction on(ScriptRunner runner, Perform step) {
+            DialogAction toDialogAction(ScriptRunner runner, Perform step) {
                 return new DialogAction.FindAnswer(runner.answer(step.slot()).text());
             }
         },
         HAND_OVER {
             @Override
-            DialogAction on(ScriptRunner runner, Perform step) {
+            DialogAction toDialogAction(ScriptRunner runner, Perform step) {
                 runner.handOver();
                 return new DialogAction.HandOver();
             }
         },
         HAND_BACK {
             @Override
-            DialogAction on(ScriptRunner runner, Perform step) {
-                runner.keep(ScriptRunner.RESUMES, Answer.of(true));
+            DialogAction toDialogAction(ScriptRunner runner, Perform step) {
+                runner.setAnswer(ScriptRunner.RESUMES, Answer.of(true));
                 return new DialogAction.HandBack();
             }
         },
         RATE {
             @Override
-            DialogAction on(ScriptRunner runner, Perform step) {
+            DialogAction toDialogAction(ScriptRunner runner, Perform step) {
                 String mark = runner.answer(step.slot()).value();
                 return new DialogAction.Rate(
                         runner.answer("ticket.number").value(), mark.isEmpty() ? 3 : Integer.parseInt(mark));
@@ -263,7 +263,7 @@ public sealed interface Step {
         },
         REMARK {
             @Override
-            DialogAction on(ScriptRunner runner, Perform step) {
+            DialogAction toDialogAction(ScriptRunner runner, Perform step) {
                 return new DialogAction.Remark(
                         runner.answer("ticket.number").value(),
                         runner.answer(step.slot()).text());
@@ -271,13 +271,13 @@ public sealed interface Step {
         },
         BIND_HOME {
             @Override
-            DialogAction on(ScriptRunner runner, Perform step) {
+            DialogAction toDialogAction(ScriptRunner runner, Perform step) {
                 Answer place = runner.answer(step.slot());
                 return new DialogAction.BindHome(place.value(), place.text());
             }
         };
 
-        abstract DialogAction on(ScriptRunner runner, Perform step);
+        abstract DialogAction toDialogAction(ScriptRunner runner, Perform step);
 
         /** Returns the ticket number from the step's slot, or else that of the script's current ticket. */
         private static String ticket(ScriptRunner runner, Perform step) {

@@ -17,88 +17,88 @@ import java.util.Optional;
 public record Variable(String name, ValueType type, String from, int longest, List<String> values, String means) {
 
     /** The maximum characters in a ticket list. At three bytes each, this leaves room for a sentence within WeChat's 2048 bytes. */
-    public static final int LONGEST_LIST = 560;
+    public static final int MAX_LIST_LENGTH = 560;
 
     private static final Map<String, Variable> ALL = new LinkedHashMap<>();
 
     static {
-        always("request", ValueType.TEXT, 60, "居民开头说的话");
-        always("note", ValueType.TEXT, 60, "居民没发照片、改用文字说的话");
-        always("located", ValueType.FLAG, 2, "开头的话里是不是已经说清了地点");
-        always("vague", ValueType.FLAG, 2, "开头的话只说了是什么事，没说怎么了，例如 停车的事");
-        always("community.name", ValueType.TEXT, 20, "社区的名字");
-        always("resident.home", ValueType.TEXT, 40, "居民登记的住址，没登记是空的");
-        always("office.open", ValueType.FLAG, 2, "现在是不是上班时间");
-        always("office.hours", ValueType.TEXT, 40, "上班时间，例如 工作日 9:00–12:00、14:00–17:30");
-        always("office.next", ValueType.TEXT, 20, "下一次上班的时间，例如 明天9:00");
-        always("now", ValueType.TEXT, 20, "现在，例如 2026-11-24T20:15");
-        always("hour", ValueType.NUMBER, 2, "现在几点，0 到 23");
-        always("weekday", ValueType.NUMBER, 1, "今天星期几，1 到 7");
-        given("ticket", "ticket.number", ValueType.TEXT, 12, "编号");
-        given("ticket", "ticket.office", ValueType.TEXT, 30, "负责的单位");
-        given("ticket", "ticket.title", ValueType.TEXT, 20, "是什么事");
-        given("ticket", "ticket.due", ValueType.TEXT, 20, "最晚什么时候要有下一步，例如 今天17:30；办完了是空的");
-        given("ticket", "ticket.told", ValueType.FLAG, 2, "开急单时：有没有人负责、而且能发消息叫到");
-        given("ticket", "ticket.line", ValueType.TEXT, 120, "这张工单的一行说明");
-        oneOf(
+        registerGlobal("request", ValueType.TEXT, 60, "居民开头说的话");
+        registerGlobal("note", ValueType.TEXT, 60, "居民没发照片、改用文字说的话");
+        registerGlobal("located", ValueType.FLAG, 2, "开头的话里是不是已经说清了地点");
+        registerGlobal("vague", ValueType.FLAG, 2, "开头的话只说了是什么事，没说怎么了，例如 停车的事");
+        registerGlobal("community.name", ValueType.TEXT, 20, "社区的名字");
+        registerGlobal("resident.home", ValueType.TEXT, 40, "居民登记的住址，没登记是空的");
+        registerGlobal("office.open", ValueType.FLAG, 2, "现在是不是上班时间");
+        registerGlobal("office.hours", ValueType.TEXT, 40, "上班时间，例如 工作日 9:00–12:00、14:00–17:30");
+        registerGlobal("office.next", ValueType.TEXT, 20, "下一次上班的时间，例如 明天9:00");
+        registerGlobal("now", ValueType.TEXT, 20, "现在，例如 2026-11-24T20:15");
+        registerGlobal("hour", ValueType.NUMBER, 2, "现在几点，0 到 23");
+        registerGlobal("weekday", ValueType.NUMBER, 1, "今天星期几，1 到 7");
+        register("ticket", "ticket.number", ValueType.TEXT, 12, "编号");
+        register("ticket", "ticket.office", ValueType.TEXT, 30, "负责的单位");
+        register("ticket", "ticket.title", ValueType.TEXT, 20, "是什么事");
+        register("ticket", "ticket.due", ValueType.TEXT, 20, "最晚什么时候要有下一步，例如 今天17:30；办完了是空的");
+        register("ticket", "ticket.told", ValueType.FLAG, 2, "开急单时：有没有人负责、而且能发消息叫到");
+        register("ticket", "ticket.line", ValueType.TEXT, 120, "这张工单的一行说明");
+        registerEnum(
                 "ticket",
                 "ticket.status",
                 "opened dispatched accepted in-progress waiting resolved closed withdrawn merged",
                 "状态");
-        given("ticket: find", "tickets", ValueType.TEXT, LONGEST_LIST, "居民的工单，一行一张");
-        given("ticket: find", "tickets.count", ValueType.NUMBER, 2, "有几张");
-        given("ticket: find", "tickets.open", ValueType.NUMBER, 2, "还没办完的有几张");
-        given("offer to join", "similar.number", ValueType.TEXT, 12, "邻居那张工单的编号");
-        given("offer to join", "similar.line", ValueType.TEXT, 120, "邻居那张工单的一行说明");
-        given("look up", "answer", ValueType.TEXT, 370, "查到的回答，没查到是空的");
-        given("look up", "answer.source", ValueType.TEXT, 60, "回答的出处");
-        given("cancel", "cancelled", ValueType.TEXT, 20, "取消了什么，没有就是空的");
-        given("cancel", "cancelled.matter", ValueType.FLAG, 2, "取消的是要登记的事");
-        given("rate", "low", ValueType.FLAG, 2, "分数低，居民不满意");
-        given("ticket: reopen", "reopened", ValueType.FLAG, 2, "真的重新打开了");
-        given("ticket: withdraw", "withdrawn", ValueType.FLAG, 2, "真的撤回了");
-        given("work", "done", ValueType.FLAG, 2, "真的办成了");
-        oneOf(
+        register("ticket: find", "tickets", ValueType.TEXT, MAX_LIST_LENGTH, "居民的工单，一行一张");
+        register("ticket: find", "tickets.count", ValueType.NUMBER, 2, "有几张");
+        register("ticket: find", "tickets.open", ValueType.NUMBER, 2, "还没办完的有几张");
+        register("offer to join", "similar.number", ValueType.TEXT, 12, "邻居那张工单的编号");
+        register("offer to join", "similar.line", ValueType.TEXT, 120, "邻居那张工单的一行说明");
+        register("look up", "answer", ValueType.TEXT, 370, "查到的回答，没查到是空的");
+        register("look up", "answer.source", ValueType.TEXT, 60, "回答的出处");
+        register("cancel", "cancelled", ValueType.TEXT, 20, "取消了什么，没有就是空的");
+        register("cancel", "cancelled.matter", ValueType.FLAG, 2, "取消的是要登记的事");
+        register("rate", "low", ValueType.FLAG, 2, "分数低，居民不满意");
+        register("ticket: reopen", "reopened", ValueType.FLAG, 2, "真的重新打开了");
+        register("ticket: withdraw", "withdrawn", ValueType.FLAG, 2, "真的撤回了");
+        register("work", "done", ValueType.FLAG, 2, "真的办成了");
+        registerEnum(
                 "work",
                 "lacks",
                 "photo part words mention",
                 "为什么没办成：photo 没有现场照片、part 别的单位那一份没办完、words 没有能选的原因或者一句话、mention 说给居民的话里有 @；别的是空的");
 
-        given("on: invited", "staff.name", ValueType.TEXT, 20, "邀请码是给谁的，邀请码不对就是空的");
-        given("on: invited", "bound", ValueType.FLAG, 2, "以前已经绑定过了");
-        oneOf(
+        register("on: invited", "staff.name", ValueType.TEXT, 20, "邀请码是给谁的，邀请码不对就是空的");
+        register("on: invited", "bound", ValueType.FLAG, 2, "以前已经绑定过了");
+        registerEnum(
                 "on: work",
                 "deed",
                 "list accept accept-first decline hand-over start note wait-resident wait-parts wait-office photo resolve explain",
                 "要办什么：list 看任务、accept 接单、accept-first 还没接单就要办别的、decline 退回、hand-over 转给别人、start 开始、note 写进展、wait-resident 等居民、wait-parts 等配件、wait-office 等别的单位、photo 发来一张照片、resolve 办结、explain 办不了");
-        given("on: work", "said", ValueType.TEXT, 300, "编号后面说的话，没说就是空的");
-        given("on: work", "picture", ValueType.TEXT, 12, "发来的照片，没发就是空的");
-        given("on: work", "reasons", ValueType.TEXT, 400, "办不了时可以选的原因（routing.yaml 的 reasons），一行一条，前面有数字");
-        given("on: scanned", "home", ValueType.TEXT, 40, "二维码所在的楼道");
-        given("on: called-off", "asking", ValueType.FLAG, 2, "紧急情况的对话还没谈完");
-        given("on: voice", "inside", ValueType.FLAG, 2, "正在回答别的问题");
-        oneOf(
+        register("on: work", "said", ValueType.TEXT, 300, "编号后面说的话，没说就是空的");
+        register("on: work", "picture", ValueType.TEXT, 12, "发来的照片，没发就是空的");
+        register("on: work", "reasons", ValueType.TEXT, 400, "办不了时可以选的原因（routing.yaml 的 reasons），一行一条，前面有数字");
+        register("on: scanned", "home", ValueType.TEXT, 40, "二维码所在的楼道");
+        register("on: called-off", "asking", ValueType.FLAG, 2, "紧急情况的对话还没谈完");
+        register("on: voice", "inside", ValueType.FLAG, 2, "正在回答别的问题");
+        registerEnum(
                 "on: follow-up",
                 "reply",
                 "mark choice done undone urge cancel correct words picture",
                 "居民的回话：mark 打分、choice 选了一件、done 好了、undone 没好、urge 催、cancel 不报了、correct 说错了、words 别的话、picture 照片");
-        oneOf("on: emergency-reply", "wants", "more hurry advice", "报了危险以后又说的话：more 新情况、hurry 催、advice 问怎么办");
-        oneOf(
+        registerEnum("on: emergency-reply", "wants", "more hurry advice", "报了危险以后又说的话：more 新情况、hurry 催、advice 问怎么办");
+        registerEnum(
                 "on: emergency",
                 "alarm",
                 "fire gas electric suicide injury lift crime manhole collapse water drowning missing help",
                 "哪种危险");
     }
 
-    private static void always(String name, ValueType valueType, int longest, String means) {
-        given("always", name, valueType, longest, means);
+    private static void registerGlobal(String name, ValueType valueType, int longest, String means) {
+        register("always", name, valueType, longest, means);
     }
 
-    private static void given(String from, String name, ValueType valueType, int longest, String means) {
+    private static void register(String from, String name, ValueType valueType, int longest, String means) {
         ALL.put(name, new Variable(name, valueType, from, longest, List.of(), means));
     }
 
-    private static void oneOf(String from, String name, String values, String means) {
+    private static void registerEnum(String from, String name, String values, String means) {
         ALL.put(name, new Variable(name, ValueType.TEXT, from, 20, List.of(values.split(" ")), means));
     }
 

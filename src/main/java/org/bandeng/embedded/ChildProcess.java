@@ -22,9 +22,9 @@ import org.slf4j.LoggerFactory;
 final class ChildProcess {
 
     private static final Logger LOG = LoggerFactory.getLogger(ChildProcess.class);
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
     private static final int POLL_MILLIS = 20;
-    private static final Duration BETWEEN_TRIES = Duration.ofSeconds(2);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
 
     private ChildProcess() {}
 
@@ -66,7 +66,7 @@ final class ChildProcess {
         running(pidFile, program)
                 .ifPresentOrElse(
                         process -> process.onExit().thenRunAsync(() -> restart(pidFile, program, start)),
-                        () -> CompletableFuture.delayedExecutor(BETWEEN_TRIES.toSeconds(), TimeUnit.SECONDS)
+                        () -> CompletableFuture.delayedExecutor(RETRY_DELAY.toSeconds(), TimeUnit.SECONDS)
                                 .execute(() -> restart(pidFile, program, start)));
     }
 
@@ -77,7 +77,7 @@ final class ChildProcess {
             }
         } catch (Exception e) {
             LOG.error("The process of {} cannot be started again yet", pidFile, e);
-            CompletableFuture.delayedExecutor(BETWEEN_TRIES.toSeconds(), TimeUnit.SECONDS)
+            CompletableFuture.delayedExecutor(RETRY_DELAY.toSeconds(), TimeUnit.SECONDS)
                     .execute(() -> restart(pidFile, program, start));
         }
     }
@@ -98,7 +98,7 @@ final class ChildProcess {
      * listed as a zombie, because a container without an init process never reaps it.
      */
     private static void await(ProcessHandle process, Path pidFile) {
-        Instant end = Instant.now().plus(PATIENCE);
+        Instant end = Instant.now().plus(STOP_TIMEOUT);
         while (process.isAlive() && Files.exists(pidFile)) {
             if (Instant.now().isAfter(end)) {
                 throw new CannotStartException(

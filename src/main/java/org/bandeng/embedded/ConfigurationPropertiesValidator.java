@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.bandeng.yaml.Nearest;
+import org.bandeng.yaml.ClosestName;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -42,21 +42,21 @@ final class ConfigurationPropertiesValidator {
     static void check(ConfigurableEnvironment environment) throws IOException {
         Map<String, String> types = types();
         Map<String, String> names = new TreeMap<>();
-        types.keySet().forEach(name -> names.put(plain(name), name));
+        types.keySet().forEach(name -> names.put(normalize(name), name));
         for (PropertySource<?> source : environment.getPropertySources()) {
             String[] set = source instanceof EnumerablePropertySource<?> all ? all.getPropertyNames() : new String[0];
             Stream.of(set)
                     .filter(name -> name.startsWith(PREFIX) || name.startsWith("BANDENG_"))
-                    .filter(name -> !names.containsKey(plain(name)))
-                    .forEach(name -> unknown(
+                    .filter(name -> !names.containsKey(normalize(name)))
+                    .forEach(name -> reportUnknown(
                             name,
-                            names.getOrDefault(Nearest.to(plain(name), names.keySet()), ""),
+                            names.getOrDefault(ClosestName.to(normalize(name), names.keySet()), ""),
                             source instanceof SystemEnvironmentPropertySource));
         }
         types.forEach((name, type) -> read(environment, name, type));
     }
 
-    private static void unknown(String name, String meant, boolean inEnvironment) {
+    private static void reportUnknown(String name, String meant, boolean inEnvironment) {
         String problem = "There is no setting \"%s\".".formatted(name);
         String remedy = "Did you mean \"%s\"? docs/operations.md lists them all.".formatted(meant);
         if (!inEnvironment) {
@@ -81,7 +81,7 @@ final class ConfigurationPropertiesValidator {
     }
 
     /** Normalizes a name, so that environment variables and indexed list entries match their setting. */
-    private static String plain(String name) {
+    private static String normalize(String name) {
         return name.replaceAll("\\[.*|_[0-9]+$", "")
                 .replaceAll("[^A-Za-z0-9]", "")
                 .toLowerCase(Locale.ROOT);

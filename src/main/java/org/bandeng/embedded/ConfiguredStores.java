@@ -27,18 +27,18 @@ final class ConfiguredStores {
 
     private static final Logger LOG = LoggerFactory.getLogger(ConfiguredStores.class);
 
-    private static final Duration BETWEEN_TRIES = Duration.ofSeconds(1);
-    private static final Duration BETWEEN_REPORTS = Duration.ofSeconds(10);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+    private static final Duration LOG_INTERVAL = Duration.ofSeconds(10);
 
     /** SQL state classes ("PostgreSQL Error Codes", appendix A) that a retry does not fix. */
-    private static final List<String> REFUSED = List.of("28", "3D");
+    private static final List<String> FATAL_SQL_STATES = List.of("28", "3D");
 
     private final Environment environment;
-    private final Duration patience;
+    private final Duration timeout;
 
     ConfiguredStores(Environment environment) {
         this.environment = environment;
-        patience = Binder.get(environment)
+        timeout = Binder.get(environment)
                 .bind("bandeng.wait-for-stores", Duration.class)
                 .orElse(Duration.ofMinutes(2));
     }
@@ -59,7 +59,8 @@ final class ConfiguredStores {
                     environment.getProperty("spring.flyway.password"))) {
                 return connection.isValid(0) ? Optional.empty() : Optional.of("it does not answer");
             } catch (SQLException e) {
-                if (e.getSQLState() != null && REFUSED.contains(e.getSQLState().substring(0, 2))) {
+                if (e.getSQLState() != null
+                        && FATAL_SQL_STATES.contains(e.getSQLState().substring(0, 2))) {
                     throw new CannotStartException(
                             "PostgreSQL at %s refuses the connection: %s.".formatted(place, e.getMessage()),
                             "Correct spring.r2dbc.username, spring.r2dbc.password or the database in spring.r2dbc.url.",
@@ -131,20 +132,20 @@ final class ConfiguredStores {
 
     /** @param attempt returns why the store is unavailable, or empty if it answers */
     private void await(String store, String setting, Supplier<Optional<String>> attempt) {
-        Instant end = Instant.now().plus(patience);
+        Instant end = Instant.now().plus(timeout);
         Instant report = Instant.now();
         Optional<String> problem = attempt.get();
         while (problem.isPresent()) {
             Instant now = Instant.now();
             if (now.isAfter(end)) {
-                throw CannotStartException.forNow(
-                        "%s did not answer for %d seconds: %s.".formatted(store, patience.toSeconds(), problem.get()),
+                throw CannotStartException.temporary(
+                        "%s did not answer for %d seconds: %s.".formatted(store, timeout.toSeconds(), problem.get()),
                         "Start it, or correct %s.".formatted(setting),
                         null);
             }
             if (!now.isBefore(report)) {
                 LOG.info("Waiting for {}, which {} names: {}", store, setting, problem.get());
-                report = now.plus(BETWEEN_REPORTS);
+                report = now.plus(LOG_INTERVAL);
             }
             pause();
             problem = attempt.get();
@@ -153,7 +154,7 @@ final class ConfiguredStores {
 
     private static void pause() {
         try {
-            Thread.sleep(BETWEEN_TRIES.toMillis());
+            Thread.sleep(RETRY_DELAY.toMillis());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CannotStartException("The start was interrupted.", "Start again.", e);

@@ -43,9 +43,9 @@ final class DataDirectory implements AutoCloseable {
      *
      * @throws CannotStartException if another instance has locked it or it is not writable
      */
-    static DataDirectory take(Path path) {
+    static DataDirectory acquire(Path path) {
         try {
-            closeToOthers(Files.createDirectories(path));
+            restrictToOwner(Files.createDirectories(path));
             FileChannel channel = FileChannel.open(
                     path.resolve("bandeng.lock"),
                     StandardOpenOption.CREATE,
@@ -54,7 +54,7 @@ final class DataDirectory implements AutoCloseable {
             if (lock(channel) == null) {
                 String holder = holder(channel);
                 channel.close();
-                throw CannotStartException.forNow(
+                throw CannotStartException.temporary(
                         "The data directory \"%s\" is in use by another Bandeng%s.".formatted(path, holder),
                         "Stop that program, or start this one with a folder of its own: --bandeng.data-dir=/another/folder",
                         null);
@@ -74,7 +74,7 @@ final class DataDirectory implements AutoCloseable {
     }
 
     /** Returns whether a running instance has locked the directory. */
-    static boolean isTaken(Path path) throws IOException {
+    static boolean isLocked(Path path) throws IOException {
         Path file = path.resolve("bandeng.lock");
         if (!Files.exists(file)) {
             return false;
@@ -101,11 +101,11 @@ final class DataDirectory implements AutoCloseable {
 
     /** Returns an owner-only subdirectory, creating it if necessary. */
     Path folder(String name) throws IOException {
-        return closeToOthers(Files.createDirectories(path.resolve(name)));
+        return restrictToOwner(Files.createDirectories(path.resolve(name)));
     }
 
     /** Restricts a folder to its owner at every start. Anyone with write access could make the application run their code. */
-    static Path closeToOthers(Path folder) throws IOException {
+    static Path restrictToOwner(Path folder) throws IOException {
         if (Files.getFileStore(folder).supportsFileAttributeView("posix")) {
             try {
                 Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));

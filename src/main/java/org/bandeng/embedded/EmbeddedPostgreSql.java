@@ -27,7 +27,7 @@ final class EmbeddedPostgreSql implements AutoCloseable {
     private static final String SUPERUSER = "postgres";
 
     /** Recovery after a power cut can be slow. */
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
     private static final String SETTINGS = String.join(
             " ",
@@ -59,7 +59,7 @@ final class EmbeddedPostgreSql implements AutoCloseable {
      * @param folder holds the data and the log
      * @param unpacked where to unpack the bundled binaries if none are installed
      */
-    static EmbeddedPostgreSql in(Path folder, Path unpacked) throws IOException {
+    static EmbeddedPostgreSql prepare(Path folder, Path unpacked) throws IOException {
         boolean fresh = !Files.exists(folder.resolve(Login.FILE));
         Login login = fresh ? new Login("bandeng", Passwords.random()) : Login.read(folder);
         return new EmbeddedPostgreSql(folder, unpacked, FreePort.find(), login, fresh);
@@ -117,7 +117,7 @@ final class EmbeddedPostgreSql implements AutoCloseable {
                     StandardCopyOption.ATOMIC_MOVE);
         }
         startServer(found);
-        ChildProcess.keepRunning(data.resolve("postmaster.pid"), PROGRAM, this::startAgain);
+        ChildProcess.keepRunning(data.resolve("postmaster.pid"), PROGRAM, this::restart);
     }
 
     /** Creates the user and the database in single-user mode, which needs no password. */
@@ -136,11 +136,11 @@ final class EmbeddedPostgreSql implements AutoCloseable {
                 "pg_ctl",
                 "start",
                 "--wait",
-                "--timeout=" + PATIENCE.toSeconds(),
+                "--timeout=" + START_TIMEOUT.toSeconds(),
                 "--options=-p %d %s".formatted(port, SETTINGS));
     }
 
-    private synchronized boolean startAgain() {
+    private synchronized boolean restart() {
         if (closed || installation == null) {
             return false;
         }
@@ -173,7 +173,7 @@ final class EmbeddedPostgreSql implements AutoCloseable {
                     .start()
                     .waitFor();
             if (result != 0) {
-                throw CannotStartException.forNow(
+                throw CannotStartException.temporary(
                         "The embedded PostgreSQL has a problem: %s %s ended with code %d."
                                 .formatted(program, arguments[0], result),
                         "Read \"%s\"; or use a PostgreSQL of your own: --spring.r2dbc.url=r2dbc:postgresql://host/database"
@@ -193,7 +193,7 @@ final class EmbeddedPostgreSql implements AutoCloseable {
      *
      * @param folder holds the data and the log
      */
-    static Map<String, Object> running(Path folder) throws IOException {
+    static Map<String, Object> propertiesOfRunning(Path folder) throws IOException {
         // The fourth line of postmaster.pid is the port ("miscadmin.h", PostgreSQL).
         String port = Files.readAllLines(folder.resolve("data").resolve("postmaster.pid"))
                 .get(3);

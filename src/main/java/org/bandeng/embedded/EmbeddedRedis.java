@@ -36,7 +36,7 @@ final class EmbeddedRedis implements AutoCloseable {
     private static final Pattern VERSION = Pattern.compile("v=(\\d+)\\.");
 
     /** The first version that writes its append-only file into a folder, {@value #APPEND_ONLY_FOLDER}. */
-    private static final int WITH_FOLDER = 7;
+    private static final int MIN_INSTALLED_VERSION = 7;
 
     private static final String APPEND_ONLY_FOLDER = "appendonlydir";
 
@@ -53,7 +53,7 @@ final class EmbeddedRedis implements AutoCloseable {
     private static final int TRIES = 5;
 
     /** Loading a large append-only file can be slow. */
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
     private static final int POLL_MILLIS = 20;
 
@@ -82,10 +82,10 @@ final class EmbeddedRedis implements AutoCloseable {
         for (int i = 0; i < TRIES; i++) {
             int port = FreePort.find();
             Path settings = Passwords.write(folder.resolve("redis.conf"), settings(folder, pidFile, port, password));
-            if (starts(program, settings, folder.resolve("redis.log"), port, password)) {
+            if (tryStart(program, settings, folder.resolve("redis.log"), port, password)) {
                 EmbeddedRedis server = new EmbeddedRedis(pidFile, port, password);
                 ChildProcess.keepRunning(
-                        pidFile, PROGRAM, () -> server.startAgain(program, settings, folder.resolve("redis.log")));
+                        pidFile, PROGRAM, () -> server.restart(program, settings, folder.resolve("redis.log")));
                 return server;
             }
         }
@@ -95,12 +95,12 @@ final class EmbeddedRedis implements AutoCloseable {
                         .formatted(folder.resolve("redis.log")));
     }
 
-    private boolean startAgain(Path program, Path settings, Path log) throws IOException {
+    private boolean restart(Path program, Path settings, Path log) throws IOException {
         if (closed) {
             return false;
         }
         LOG.error("The embedded Redis has ended by itself and is started again");
-        if (!starts(program, settings, log, port, password)) {
+        if (!tryStart(program, settings, log, port, password)) {
             throw new IOException("it does not answer; see " + log);
         }
         return true;
@@ -117,7 +117,7 @@ final class EmbeddedRedis implements AutoCloseable {
                 .filter(folder -> !folder.isBlank())
                 .flatMap(folder -> Stream.of("redis-server", "valkey-server").map(Path.of(folder)::resolve))
                 .filter(Files::isExecutable)
-                .filter(program -> InstalledProgram.majorVersion(program, VERSION) >= WITH_FOLDER)
+                .filter(program -> InstalledProgram.majorVersion(program, VERSION) >= MIN_INSTALLED_VERSION)
                 .findFirst();
     }
 
@@ -163,16 +163,17 @@ final class EmbeddedRedis implements AutoCloseable {
     }
 
     /** Launches Redis and returns whether it accepts the password in time. Redis exits immediately if the port has been taken. */
-    private static boolean starts(Path program, Path settings, Path log, int port, String password) throws IOException {
+    private static boolean tryStart(Path program, Path settings, Path log, int port, String password)
+            throws IOException {
         Process launcher = new ProcessBuilder(List.of(program.toString(), settings.toString()))
                 .redirectErrorStream(true)
                 .redirectOutput(Redirect.appendTo(log.toFile()))
                 .start();
-        Instant end = Instant.now().plus(PATIENCE);
+        Instant end = Instant.now().plus(START_TIMEOUT);
         try {
             launcher.waitFor();
             while (Instant.now().isBefore(end)) {
-                String answer = ask(port, password);
+                String answer = sendAuth(port, password);
                 if (answer.startsWith("+OK")) {
                     return true;
                 }
@@ -188,7 +189,7 @@ final class EmbeddedRedis implements AutoCloseable {
         }
     }
 
-    private static String ask(int port, String password) {
+    private static String sendAuth(int port, String password) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 500);
             socket.setSoTimeout(500);
@@ -206,7 +207,7 @@ final class EmbeddedRedis implements AutoCloseable {
      *
      * @param folder holds the binary, the data and the log
      */
-    static Map<String, Object> running(Path folder) throws IOException {
+    static Map<String, Object> propertiesOfRunning(Path folder) throws IOException {
         Map<String, String> settings = new java.util.HashMap<>();
         Files.readAllLines(folder.resolve("redis.conf")).stream()
                 .map(line -> line.split(" ", 2))

@@ -40,7 +40,7 @@ final class EmbeddedStores implements ApplicationContextInitializer<Configurable
                 "Bandeng is starting with Java {}; its data are in {}",
                 Runtime.version().feature(),
                 path);
-        Opened opened = new Opened();
+        OpenResources opened = new OpenResources();
         // The bean registered first is destroyed last.
         beans.registerDisposableBean("embeddedStores", opened::close);
         // An application stopped during startup does not close its context, so the stores would keep running.
@@ -51,7 +51,7 @@ final class EmbeddedStores implements ApplicationContextInitializer<Configurable
             environment.getPropertySources().addFirst(new MapPropertySource("embeddedStores", properties));
             StartupChecks.check(environment);
             open(context, path, opened, properties, ports);
-            beans.registerSingleton("embedded", new Embedded(path, ports));
+            beans.registerSingleton("embedded", new EmbeddedStoreInfo(path, ports));
         } catch (IOException e) {
             opened.close();
             throw new CannotStartException(
@@ -67,7 +67,7 @@ final class EmbeddedStores implements ApplicationContextInitializer<Configurable
     private static void open(
             ConfigurableApplicationContext context,
             Path path,
-            Opened opened,
+            OpenResources opened,
             Map<String, Object> properties,
             Map<String, Integer> ports)
             throws IOException {
@@ -88,8 +88,8 @@ final class EmbeddedStores implements ApplicationContextInitializer<Configurable
         if (!ownPostgreSql && !ownRedis) {
             return;
         }
-        if (environment.containsProperty("bandeng.command") && DataDirectory.isTaken(path)) {
-            join(path, ownPostgreSql, ownRedis, properties);
+        if (environment.containsProperty("bandeng.command") && DataDirectory.isLocked(path)) {
+            useRunningStores(path, ownPostgreSql, ownRedis, properties);
             return;
         }
         DataDirectory.checkOwner(path);
@@ -100,7 +100,7 @@ final class EmbeddedStores implements ApplicationContextInitializer<Configurable
                     "There are no data in \"%s\".".formatted(path),
                     "Run the command with the settings of the program: --bandeng.data-dir=/its/folder");
         }
-        DataDirectory directory = opened.add(DataDirectory.take(path));
+        DataDirectory directory = opened.add(DataDirectory.acquire(path));
         if (ownRedis) {
             EmbeddedRedis server = opened.add(EmbeddedRedis.start(directory.folder("redis")));
             properties.putAll(server.properties());
@@ -110,16 +110,16 @@ final class EmbeddedStores implements ApplicationContextInitializer<Configurable
             Path binaries = Path.of(environment.getProperty(
                             "bandeng.embedded.binaries", path.resolve("bin").toString()))
                     .toAbsolutePath();
-            EmbeddedPostgreSql server = EmbeddedPostgreSql.in(directory.folder("postgresql"), binaries);
+            EmbeddedPostgreSql server = EmbeddedPostgreSql.prepare(directory.folder("postgresql"), binaries);
             properties.putAll(server.properties());
             ports.put("PostgreSQL", server.port());
-            startBesideTheContext(server, context, opened);
+            startInBackground(server, context, opened);
         }
     }
 
     /** Starts PostgreSQL while the context reads its configuration. The context waits for it before creating the first bean. */
-    private static void startBesideTheContext(
-            EmbeddedPostgreSql server, ConfigurableApplicationContext context, Opened opened) {
+    private static void startInBackground(
+            EmbeddedPostgreSql server, ConfigurableApplicationContext context, OpenResources opened) {
         FutureTask<Void> start = new FutureTask<>(() -> {
             server.start();
             return null;
@@ -154,13 +154,13 @@ final class EmbeddedStores implements ApplicationContextInitializer<Configurable
     }
 
     /** Connects a command to the stores of the running instance. */
-    private static void join(Path path, boolean ownPostgreSql, boolean ownRedis, Map<String, Object> properties)
-            throws IOException {
+    private static void useRunningStores(
+            Path path, boolean ownPostgreSql, boolean ownRedis, Map<String, Object> properties) throws IOException {
         if (ownPostgreSql) {
-            properties.putAll(EmbeddedPostgreSql.running(path.resolve("postgresql")));
+            properties.putAll(EmbeddedPostgreSql.propertiesOfRunning(path.resolve("postgresql")));
         }
         if (ownRedis) {
-            properties.putAll(EmbeddedRedis.running(path.resolve("redis")));
+            properties.putAll(EmbeddedRedis.propertiesOfRunning(path.resolve("redis")));
         }
     }
 
@@ -173,7 +173,7 @@ final class EmbeddedStores implements ApplicationContextInitializer<Configurable
     }
 
     /** Resources to close in reverse order. */
-    private static final class Opened {
+    private static final class OpenResources {
         private final Deque<AutoCloseable> closeables = new ArrayDeque<>();
 
         <T extends AutoCloseable> T add(T closeable) {

@@ -33,10 +33,10 @@ record PostgreSqlInstallation(Path folder, int version) {
     private static final Logger LOG = LoggerFactory.getLogger(PostgreSqlInstallation.class);
 
     /** The oldest version that the tests have run with. */
-    private static final int OLDEST = 15;
+    private static final int MIN_VERSION = 15;
 
     /** The major version of the bundled PostgreSQL. */
-    private static final int PACKED = 18;
+    private static final int BUNDLED_VERSION = 18;
 
     private static final Pattern VERSION = Pattern.compile("\\(PostgreSQL\\) (\\d+)");
 
@@ -63,7 +63,7 @@ record PostgreSqlInstallation(Path folder, int version) {
         if (installed.isPresent()) {
             return installed.get();
         }
-        if (needed.isPresent() && needed.get() != PACKED) {
+        if (needed.isPresent() && needed.get() != BUNDLED_VERSION) {
             throw new CannotStartException(
                     "The data in \"%s\" are of PostgreSQL %d, which is not installed.".formatted(data, needed.get()),
                     "Install that version again, such as with: apt install postgresql-%d".formatted(needed.get()));
@@ -96,7 +96,7 @@ record PostgreSqlInstallation(Path folder, int version) {
                 .map(folder -> new PostgreSqlInstallation(
                         folder, InstalledProgram.majorVersion(folder.resolve("postgres"), VERSION)))
                 .filter(programs ->
-                        needed.map(version -> version == programs.version).orElse(programs.version >= OLDEST))
+                        needed.map(version -> version == programs.version).orElse(programs.version >= MIN_VERSION))
                 .max(Comparator.comparingInt(PostgreSqlInstallation::version));
     }
 
@@ -109,10 +109,11 @@ record PostgreSqlInstallation(Path folder, int version) {
                     "Install PostgreSQL; or use one that runs: --spring.r2dbc.url=r2dbc:postgresql://host/database");
         }
         // The name includes the archive's size, so another build of the same version is unpacked again.
-        Path folder = parent.resolve("postgresql-%d-%d".formatted(PACKED, packed.contentLength()));
+        Path folder = parent.resolve("postgresql-%d-%d".formatted(BUNDLED_VERSION, packed.contentLength()));
         if (!Files.exists(folder)) {
             LOG.info("Unpacking PostgreSQL; only the first start does this");
-            Path part = Files.createTempDirectory(DataDirectory.closeToOthers(Files.createDirectories(parent)), "part");
+            Path part =
+                    Files.createTempDirectory(DataDirectory.restrictToOwner(Files.createDirectories(parent)), "part");
             try (InputStream in = packed.getInputStream()) {
                 unpack(in, part);
             }
@@ -126,7 +127,7 @@ record PostgreSqlInstallation(Path folder, int version) {
                 }
             }
         }
-        return new PostgreSqlInstallation(folder.resolve("bin"), PACKED);
+        return new PostgreSqlInstallation(folder.resolve("bin"), BUNDLED_VERSION);
     }
 
     private static void unpack(InputStream archive, Path folder) throws IOException {

@@ -62,7 +62,7 @@ final class StartupChecks {
         try {
             new ServerSocket(port, 1, address == null ? null : InetAddress.getByName(address)).close();
         } catch (IOException e) {
-            throw CannotStartException.forNow(
+            throw CannotStartException.temporary(
                     "Port %d cannot be used: %s.".formatted(port, e.getMessage()),
                     "Stop the program that uses it, or choose another port: SERVER_PORT=%d".formatted(port + 1),
                     e);

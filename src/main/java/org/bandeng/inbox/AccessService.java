@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bandeng.community.ResidentId;
-import org.bandeng.community.Scopes;
+import org.bandeng.community.ScopeRepository;
 import org.bandeng.data.Sql;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRepository;
@@ -17,11 +17,11 @@ import reactor.core.publisher.Mono;
 @Component
 public class AccessService {
 
-    private final Scopes scopes;
+    private final ScopeRepository scopes;
     private final TicketRepository tickets;
     private final Sql sql;
 
-    AccessService(Scopes scopes, TicketRepository tickets, Sql sql) {
+    AccessService(ScopeRepository scopes, TicketRepository tickets, Sql sql) {
         this.scopes = scopes;
         this.tickets = tickets;
         this.sql = sql;
@@ -33,7 +33,7 @@ public class AccessService {
     }
 
     /** Returns whether the ticket exists and the user may see it. */
-    public Mono<Boolean> seesTicket(StaffUser user, String number) {
+    public Mono<Boolean> canSeeTicket(StaffUser user, String number) {
         return visibilityOf(user)
                 .flatMap(ticketVisibility -> Mono.justOrEmpty(TicketNumber.parse(number))
                         .flatMap(tickets::byNumber)
@@ -45,26 +45,26 @@ public class AccessService {
      * Returns whether the user may see a resident. The resident must live in the user's area, or have reported or follow a
      * ticket that the user may see.
      */
-    public Mono<Boolean> seesResident(StaffUser user, ResidentId resident) {
-        return visibilityOf(user).flatMap(ticketVisibility -> sees(ticketVisibility, resident));
+    public Mono<Boolean> canSeeResident(StaffUser user, ResidentId resident) {
+        return visibilityOf(user).flatMap(ticketVisibility -> isResidentVisible(ticketVisibility, resident));
     }
 
     /**
      * Returns whether the user may see the sender of a picture, voice message or video. Returns false for confidential media,
      * which only their own feature shows.
      */
-    public Mono<Boolean> seesMedium(StaffUser user, long medium) {
+    public Mono<Boolean> canSeeMedia(StaffUser user, long medium) {
         return sql.queryFirst(Long.class, """
                 select resident_id from media e where id = $1
                 and resident_id not in (select id from resident where id = e.resident_id and starts_with(open_id, 'caller-office-') and name = '')
                 and not exists (
                     select 1 from message m where m.resident_id = e.resident_id and m.media_id = e.id and m.kind = 'sealed')""", medium)
-                .flatMap(resident -> seesResident(user, new ResidentId(resident)))
+                .flatMap(resident -> canSeeResident(user, new ResidentId(resident)))
                 .defaultIfEmpty(false);
     }
 
     /** Returns those of the residents who are visible, using one query. */
-    public Mono<Set<ResidentId>> seen(TicketVisibility ticketVisibility, List<ResidentId> residents) {
+    public Mono<Set<ResidentId>> visibleResidents(TicketVisibility ticketVisibility, List<ResidentId> residents) {
         if (ticketVisibility.scope().isEverywhere() || residents.isEmpty()) {
             return Mono.just(Set.copyOf(residents));
         }
@@ -85,8 +85,8 @@ public class AccessService {
     }
 
     /** Returns whether a resident is visible under an already loaded visibility. */
-    public Mono<Boolean> sees(TicketVisibility ticketVisibility, ResidentId resident) {
-        return seen(ticketVisibility, List.of(resident)).map(seen -> !seen.isEmpty());
+    public Mono<Boolean> isResidentVisible(TicketVisibility ticketVisibility, ResidentId resident) {
+        return visibleResidents(ticketVisibility, List.of(resident)).map(seen -> !seen.isEmpty());
     }
 
     public Mono<QueueRepository.Reader> reader(StaffUser user) {
@@ -100,6 +100,6 @@ public class AccessService {
     public Mono<Boolean> mayCall(StaffUser user, ResidentId resident) {
         return user.isDispatcher()
                 ? Mono.just(true)
-                : tickets.of(resident, 20).any(ticket -> user.id().equals(ticket.assignee()));
+                : tickets.reportedBy(resident, 20).any(ticket -> user.id().equals(ticket.assignee()));
     }
 }

@@ -38,14 +38,14 @@ public class CannedAnswerRepository {
     }
 
     /** Returns the category's answers, then the general ones. The most used come first in each group. */
-    public Flux<CannedAnswer> of(String category) {
+    public Flux<CannedAnswer> findForCategory(String category) {
         return sql.query(
                 CannedAnswer.class,
                 "select * from canned_answer where category in ('', $1) order by category = '', used desc, id",
                 category);
     }
 
-    public Mono<Void> used(long id) {
+    public Mono<Void> recordUse(long id) {
         return sql.execute("update canned_answer set used = used + 1 where id = $1", id);
     }
 

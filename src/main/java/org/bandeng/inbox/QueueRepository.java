@@ -22,7 +22,7 @@ import reactor.core.publisher.Mono;
 public class QueueRepository {
 
     /** Counts are capped at this value, so their cost does not grow with the number of open tickets. */
-    static final int HIGHEST_COUNT = 1_000;
+    static final int MAX_COUNT = 1_000;
 
     /** Search scans only this many recent messages. They have no text index because it would slow down the webhook. */
     private static final int SEARCHED_MESSAGES = 200_000;
@@ -95,7 +95,7 @@ public class QueueRepository {
      */
     public record Reader(TicketVisibility visibility, boolean conversations) {}
 
-    /** The row counts of the views, each capped at about {@link #HIGHEST_COUNT}. */
+    /** The row counts of the views, each capped at about {@link #MAX_COUNT}. */
     record Counts(long mine, long unassigned, long overdue) {}
 
     /** The views of the queue. */
@@ -140,7 +140,7 @@ public class QueueRepository {
     }
 
     /** Returns the rows of these tickets, in their order. */
-    public Flux<QueueEntry> of(Reader reader, List<Ticket> tickets) {
+    public Flux<QueueEntry> entriesOf(Reader reader, List<Ticket> tickets) {
         return query(
                 QueueEntry.class,
                 reader,
@@ -196,7 +196,7 @@ public class QueueRepository {
                 select (select count(*) from (select from tickets where open and assignee_id = $3 limit $6) t) + count(distinct resident_id) filter (where owner_id = $3) as mine,
                     (select count(*) from (select from tickets where open and assignee_id is null limit $6) t) + count(distinct resident_id) filter (where owner_id is null) as unassigned,
                     (select count(*) from (select from tickets where open and (late_since is not null or due_at <= $5) and missed is not null limit $6) t) as overdue
-                from conversations where ticket_id is null""", HIGHEST_COUNT).next();
+                from conversations where ticket_id is null""", MAX_COUNT).next();
     }
 
     /** Returns the latest 100 unaccepted emergencies, then the latest 100 waiting residents. */

@@ -35,7 +35,7 @@ class RobotAlertJob {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** 企业微信 limits a message to 2,048 bytes. */
-    private static final int ALERTS_A_MESSAGE = 10;
+    private static final int ALERTS_PER_MESSAGE = 10;
 
     private final RobotProperties robot;
     private final QueueRepository queue;
@@ -88,11 +88,12 @@ class RobotAlertJob {
 
     /** Claims the due alerts so that only one instance sends each. If sending fails, the claim expires after a minute. */
     private Mono<List<Alert>> claim(List<Alert> alerts) {
-        return sql.query(String.class, """
+        return sql.query(
+                        String.class, """
                 with ended as (delete from robot_alert where alert <> all($1))
                 insert into robot_alert select id, $2 + interval '1 minute' from unnest($1) id
                 where not exists (select 1 from robot_alert where alert = id and next_at > $2) limit $3
-                on conflict (alert) do update set next_at = excluded.next_at where robot_alert.next_at <= $2 returning alert""", alerts.stream().map(Alert::id).toList(), clock.instant(), ALERTS_A_MESSAGE)
+                on conflict (alert) do update set next_at = excluded.next_at where robot_alert.next_at <= $2 returning alert""", alerts.stream().map(Alert::id).toList(), clock.instant(), ALERTS_PER_MESSAGE)
                 .collectList()
                 .map(ids -> alerts.stream()
                         .filter(alert -> ids.contains(alert.id()))

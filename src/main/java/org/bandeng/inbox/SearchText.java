@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 /** Normalizes the search text that staff enter. Pure. */
 public final class SearchText {
 
-    private static final int LONGEST = 100;
+    private static final int MAX_LENGTH = 100;
 
     private SearchText() {}
 
@@ -17,7 +17,7 @@ public final class SearchText {
                 .matcher(typed.replace("\0", ""))
                 .replaceAll(wide -> Normalizer.normalize(wide.group(), Normalizer.Form.NFKC))
                 .strip();
-        return narrow.substring(0, Math.min(narrow.length(), LONGEST))
+        return narrow.substring(0, Math.min(narrow.length(), MAX_LENGTH))
                 .replaceFirst("^(?:编号|工单号?|单号|#)[:：\\s]*(?=[0-9]+$)", "");
     }
 

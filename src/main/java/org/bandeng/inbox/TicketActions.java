@@ -8,7 +8,7 @@ import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketCommand;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketService;
-import org.bandeng.ticket.learning.StaffCorrections;
+import org.bandeng.ticket.learning.StaffCorrectionRepository;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Mono;
@@ -21,14 +21,14 @@ import reactor.core.publisher.Mono;
 public class TicketActions {
 
     private final TicketService ticketService;
-    private final StaffCorrections staffCorrections;
+    private final StaffCorrectionRepository staffCorrections;
     private final DialogPublisher dialogs;
     private final TransactionalOperator transaction;
     private final ChangeFeed live;
 
     TicketActions(
             TicketService ticketService,
-            StaffCorrections staffCorrections,
+            StaffCorrectionRepository staffCorrections,
             DialogPublisher dialogs,
             TransactionalOperator transaction,
             ChangeFeed live) {
@@ -40,12 +40,12 @@ public class TicketActions {
     }
 
     public Mono<Ticket> change(TicketNumber number, int version, TicketCommand command) {
-        return told(ticketService.change(number, version, command));
+        return refreshPagesAfter(ticketService.change(number, version, command));
     }
 
     /** Changes a ticket's category and learns its text as an example of that category. */
     public Mono<Ticket> recategorize(TicketNumber number, int version, String category, String title, StaffId staff) {
-        return told(transaction.transactional(ticketService
+        return refreshPagesAfter(transaction.transactional(ticketService
                         .recategorize(number, version, category, title, staff)
                         .flatMap(ticket ->
                                 staffCorrections.learnCategory(ticket, staff).thenReturn(ticket))))
@@ -58,25 +58,25 @@ public class TicketActions {
      * @param name the residents' alias for the place, to be learned; empty to learn nothing
      */
     public Mono<Ticket> relocate(TicketNumber number, int version, Place place, String name, StaffId staff) {
-        return told(transaction.transactional(ticketService
+        return refreshPagesAfter(transaction.transactional(ticketService
                         .relocate(number, version, place.id(), place.fullName(), staff)
                         .flatMap(ticket -> (name.isEmpty()
                                         ? Mono.<Void>empty()
-                                        : staffCorrections.learnName(name, place, ticket, staff))
+                                        : staffCorrections.learnPlaceAlias(name, place, ticket, staff))
                                 .thenReturn(ticket))))
                 .doOnNext(changed -> learnInBackground());
     }
 
     /** Dispatches the tickets of a staff member who has left to the next candidates. */
-    public Mono<Void> passOn(StaffId left) {
+    public Mono<Void> reassignTicketsOf(StaffId left) {
         return ticketService
-                .passOn(left)
-                .concatMap(changed -> told(Mono.just(changed)))
+                .reassignAllOf(left)
+                .concatMap(changed -> refreshPagesAfter(Mono.just(changed)))
                 .then();
     }
 
     /** Withdraws a learned correction. */
-    public Mono<Boolean> withdraw(long lesson, StaffId staff) {
+    public Mono<Boolean> withdrawCorrection(long lesson, StaffId staff) {
         return staffCorrections.withdraw(lesson, staff).doOnNext(withdrawn -> learnInBackground());
     }
 
@@ -86,7 +86,7 @@ public class TicketActions {
     }
 
     /** Refreshes open pages after a change. */
-    public Mono<Ticket> told(Mono<Ticket> change) {
-        return change.flatMap(changed -> live.changed(changed.resident()).thenReturn(changed));
+    public Mono<Ticket> refreshPagesAfter(Mono<Ticket> change) {
+        return change.flatMap(changed -> live.publish(changed.resident()).thenReturn(changed));
     }
 }

@@ -13,20 +13,20 @@ public final class ViewerPrivacy {
 
     private ViewerPrivacy() {}
 
-    public static Ticket shown(Ticket ticket, StaffUser user) {
-        return user.isHandler() ? ticket : ticket.worded(PersonalData::masked);
+    public static Ticket maskFor(Ticket ticket, StaffUser user) {
+        return user.isHandler() ? ticket : ticket.mapTexts(PersonalData::mask);
     }
 
-    public static TicketEvent shown(TicketEvent event, StaffUser user) {
+    public static TicketEvent maskFor(TicketEvent event, StaffUser user) {
         return user.isHandler()
                 ? event
                 : new TicketEvent(
                         event.id(),
                         event.action(),
                         event.actor(),
-                        shown(event.ticket(), user),
+                        maskFor(event.ticket(), user),
                         event.cause(),
-                        PersonalData.masked(event.note()),
+                        PersonalData.mask(event.note()),
                         event.isPrivate());
     }
 }

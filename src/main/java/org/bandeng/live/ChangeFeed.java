@@ -52,7 +52,7 @@ public class ChangeFeed implements SmartLifecycle {
     }
 
     /** Publishes a change. Never fails, because a missed page refresh must not undo the change. */
-    public Mono<Void> changed(ResidentId resident) {
+    public Mono<Void> publish(ResidentId resident) {
         return redis.convertAndSend(CHANNEL, messageFor(resident))
                 .doOnError(e -> LOG.warn("Staff pages were not told of a change", e))
                 .onErrorComplete()

@@ -20,32 +20,35 @@ final class CommandSandbox {
     private static final Logger LOG = LoggerFactory.getLogger(CommandSandbox.class);
 
     /** Kilobytes; a picture of 48 million pixels needs a third of it. */
-    private static final int MOST_MEMORY = 1024 * 1024;
+    private static final int MAX_MEMORY_KB = 1024 * 1024;
 
     /** The shell's exit code for "command not found". */
     private static final int NO_SUCH_PROGRAM = 127;
 
-    private static final List<String> LIMITED =
-            List.of("sh", "-c", "ulimit -v " + MOST_MEMORY + " 2>/dev/null; exec \"$@\"", "sh");
+    private static final List<String> MEMORY_LIMIT_COMMAND =
+            List.of("sh", "-c", "ulimit -v " + MAX_MEMORY_KB + " 2>/dev/null; exec \"$@\"", "sh");
 
-    private static final List<String> ALONE = List.of(
+    private static final List<String> BUBBLEWRAP_COMMAND = List.of(
             "bwrap --unshare-all --die-with-parent --new-session --clearenv --ro-bind /usr /usr --ro-bind-try /lib /lib"
                     .concat(" --ro-bind-try /lib64 /lib64 --ro-bind-try /bin /bin --dev /dev --tmpfs /tmp")
                     .split(" "));
 
     private final String program;
-    private final boolean alone;
+    private final boolean isolated;
 
     /** @param program a name that is looked up like any command, or a path */
     CommandSandbox(String program) {
         this.program = program;
-        this.alone = canBeAlone();
-        LOG.info("{} reads residents' photos {}", program, alone ? "in a sandbox" : "without a sandbox: no bubblewrap");
+        this.isolated = canIsolate();
+        LOG.info(
+                "{} reads residents' photos {}",
+                program,
+                isolated ? "in a sandbox" : "without a sandbox: no bubblewrap");
     }
 
     /** Returns whether bubblewrap works here and the program is available inside it. */
-    private boolean canBeAlone() {
-        List<String> look = new ArrayList<>(ALONE);
+    private boolean canIsolate() {
+        List<String> look = new ArrayList<>(BUBBLEWRAP_COMMAND);
         look.addAll(List.of("sh", "-c", "command -v \"$0\"", program));
         try {
             return exitCode(look, 5) == 0;
@@ -62,11 +65,11 @@ final class CommandSandbox {
      */
     void run(Path folder, int seconds, String... arguments) throws IOException {
         List<String> command = new ArrayList<>();
-        if (alone) {
-            command.addAll(ALONE);
+        if (isolated) {
+            command.addAll(BUBBLEWRAP_COMMAND);
             command.addAll(List.of("--bind", folder.toString(), folder.toString()));
         }
-        command.addAll(LIMITED);
+        command.addAll(MEMORY_LIMIT_COMMAND);
         command.add(program);
         command.addAll(List.of(arguments));
         if (exitCode(command, seconds) == NO_SUCH_PROGRAM) {
@@ -75,8 +78,8 @@ final class CommandSandbox {
     }
 
     /** Returns whether the program is also isolated from files and the network. */
-    boolean isAlone() {
-        return alone;
+    boolean isIsolated() {
+        return isolated;
     }
 
     private static int exitCode(List<String> command, int seconds) throws IOException {

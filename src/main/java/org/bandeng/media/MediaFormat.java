@@ -32,14 +32,14 @@ enum MediaFormat {
     private final String contentType;
     private final String extension;
     private final int offset;
-    private final byte[] mark;
+    private final byte[] signature;
 
     MediaFormat(Kind kind, String contentType, String extension, int offset, String mark) {
         this.kind = kind;
         this.contentType = contentType;
         this.extension = extension;
         this.offset = offset;
-        this.mark = mark.getBytes(StandardCharsets.ISO_8859_1);
+        this.signature = mark.getBytes(StandardCharsets.ISO_8859_1);
     }
 
     String contentType() {
@@ -53,17 +53,17 @@ enum MediaFormat {
     /** Detects a file's format; empty if it is unsupported. */
     static Optional<MediaFormat> of(Kind kind, byte[] bytes) {
         return Stream.of(values())
-                .filter(each -> each.kind == kind && each.fits(bytes))
+                .filter(each -> each.kind == kind && each.matches(bytes))
                 .findFirst();
     }
 
     static boolean isHeic(byte[] bytes) {
-        return HEIC.fits(bytes) || HEIF.fits(bytes);
+        return HEIC.matches(bytes) || HEIF.matches(bytes);
     }
 
-    private boolean fits(byte[] bytes) {
-        for (int i = 0; i < mark.length; i++) {
-            if (bytes.length <= offset + i || bytes[offset + i] != mark[i]) {
+    private boolean matches(byte[] bytes) {
+        for (int i = 0; i < signature.length; i++) {
+            if (bytes.length <= offset + i || bytes[offset + i] != signature[i]) {
                 return false;
             }
         }

@@ -38,7 +38,7 @@ class PhotoCleaner {
     private static final int LONGEST_SIDE = 2048;
 
     /** A small file can hold a picture that fills the memory. */
-    private static final long MOST_PIXELS = 120_000_000;
+    private static final long MAX_PIXELS = 120_000_000;
 
     private static final double QUALITY = 0.85;
     private static final int HEIC_SECONDS = 20;
@@ -49,7 +49,7 @@ class PhotoCleaner {
     private static final int EXIF = 0xFFE1;
 
     /** One picture at a time: each takes up to 40 MB of memory while it is worked on. */
-    private final Scheduler oneByOne = Schedulers.newBoundedElastic(1, 1_000, "photos");
+    private final Scheduler scheduler = Schedulers.newBoundedElastic(1, 1_000, "photos");
 
     /** Created lazily for the first HEIC photo. */
     private final SingletonSupplier<CommandSandbox> heifConvert;
@@ -59,11 +59,11 @@ class PhotoCleaner {
         this.heifConvert = SingletonSupplier.of(() -> new CommandSandbox(heicCommand));
     }
 
-    /** Converts a picture to a clean JPEG. Fails with {@link Media.UnfitMediaException} if it is unreadable. */
+    /** Converts a picture to a clean JPEG. Fails with {@link MediaService.UnsupportedMediaException} if it is unreadable. */
     Mono<byte[]> clean(byte[] bytes) {
         return Mono.fromCallable(() -> MediaFormat.isHeic(bytes) ? jpeg(fromHeic(bytes)) : jpeg(bytes))
-                .onErrorMap(IOException.class, Media.UnfitMediaException::new)
-                .subscribeOn(oneByOne);
+                .onErrorMap(IOException.class, MediaService.UnsupportedMediaException::new)
+                .subscribeOn(scheduler);
     }
 
     private static byte[] jpeg(byte[] bytes) throws IOException {
@@ -87,7 +87,7 @@ class PhotoCleaner {
     private static byte[] jpeg(ImageReader reader, Orientation orientation) throws IOException {
         int width = reader.getWidth(0);
         int height = reader.getHeight(0);
-        if ((long) width * height > MOST_PIXELS) {
+        if ((long) width * height > MAX_PIXELS) {
             throw new IOException("Too many pixels");
         }
         int longest = Math.max(width, height);

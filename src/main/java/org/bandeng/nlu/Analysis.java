@@ -27,7 +27,7 @@ public record Analysis(
         List<String> requests) {
 
     /** The probability from which a guess needs no confirmation: 19 of 20 such guesses are right. */
-    static final double SURE = 0.68;
+    static final double CONFIDENCE_THRESHOLD = 0.68;
 
     public Analysis {
         guesses = List.copyOf(guesses);
@@ -35,7 +35,7 @@ public record Analysis(
     }
 
     /** Returns a copy with another emergency. */
-    public Analysis with(String otherAlarm, double otherProbability) {
+    public Analysis withAlarm(String otherAlarm, double otherProbability) {
         return new Analysis(guesses, stage, place, time, otherAlarm, otherProbability, requests);
     }
 
@@ -58,7 +58,7 @@ public record Analysis(
 
         /** Whether the guess needs no confirmation. */
         public boolean isSure() {
-            return probability >= SURE;
+            return probability >= CONFIDENCE_THRESHOLD;
         }
     }
 

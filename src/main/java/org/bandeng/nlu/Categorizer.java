@@ -11,13 +11,13 @@ import java.util.regex.Pattern;
 final class Categorizer {
 
     /** The probability from which the character model decides alone. */
-    private static final double TELLING = 0.95;
+    private static final double CHARACTER_MODEL_THRESHOLD = 0.95;
 
     /** The weight of the character model against the embeddings; chosen among 0.4, 0.5, 0.6 and 0.7. */
-    private static final double CHARACTERS = 0.5;
+    private static final double CHARACTER_MODEL_WEIGHT = 0.5;
 
     /** The share of character pairs that must occur in the examples. Less familiar text cannot be classified. */
-    private static final double FAMILIAR = 0.2;
+    private static final double MIN_KNOWN_SHARE = 0.2;
 
     /** Menu keys and other bare numbers have no category. */
     private static final Pattern NUMBER = Pattern.compile("[0-9]*");
@@ -47,7 +47,7 @@ final class Categorizer {
     /** All categories, the most probable first. */
     Guesses guess(String words) {
         Map<String, Double> byCharacters = characters.probabilities(words);
-        if (NUMBER.matcher(PlainText.of(words)).matches() || characters.known(words) < FAMILIAR) {
+        if (NUMBER.matcher(PlainText.of(words)).matches() || characters.knownPairShare(words) < MIN_KNOWN_SHARE) {
             byCharacters.replaceAll((category, probability) -> 1.0 / byCharacters.size());
             return new Guesses(ordered(byCharacters), Analysis.Stage.VERBATIM, List.of(words));
         }
@@ -56,16 +56,16 @@ final class Categorizer {
             byCharacters.replaceAll((category, probability) -> category.equals(said) ? 1.0 : 0.0);
             return new Guesses(ordered(byCharacters), Analysis.Stage.VERBATIM, List.of(words));
         }
-        if (byCharacters.values().stream().anyMatch(probability -> probability >= TELLING)) {
-            return new Guesses(ordered(byCharacters), Analysis.Stage.CHARACTERS, requests.in(words));
+        if (byCharacters.values().stream().anyMatch(probability -> probability >= CHARACTER_MODEL_THRESHOLD)) {
+            return new Guesses(ordered(byCharacters), Analysis.Stage.CHARACTERS, requests.split(words));
         }
         Map<String, Double> byMeaning = meanings.probabilities(words);
-        byCharacters.replaceAll((category, probability) ->
-                Math.pow(probability, CHARACTERS) * Math.pow(byMeaning.getOrDefault(category, 0.0), 1 - CHARACTERS));
+        byCharacters.replaceAll((category, probability) -> Math.pow(probability, CHARACTER_MODEL_WEIGHT)
+                * Math.pow(byMeaning.getOrDefault(category, 0.0), 1 - CHARACTER_MODEL_WEIGHT));
         double sum =
                 byCharacters.values().stream().mapToDouble(Double::doubleValue).sum();
         byCharacters.replaceAll((category, probability) -> probability / sum);
-        return new Guesses(ordered(byCharacters), Analysis.Stage.MEANING, requests.in(words));
+        return new Guesses(ordered(byCharacters), Analysis.Stage.MEANING, requests.split(words));
     }
 
     private static List<Analysis.Guess> ordered(Map<String, Double> probabilities) {

@@ -144,8 +144,8 @@ final class CharacterModel {
     }
 
     /** Returns the share of the text's character pairs that occur in the examples, from 0 to 1. */
-    double known(String text) {
-        return margins.known(PlainText.withoutAddress(text));
+    double knownPairShare(String text) {
+        return margins.knownPairShare(PlainText.withoutAddress(text));
     }
 
     void write(DataOutputStream out) throws IOException {

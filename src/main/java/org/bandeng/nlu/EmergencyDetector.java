@@ -30,10 +30,10 @@ final class EmergencyDetector {
      * The probability from which staff on duty are alerted. It is chosen so that no emergency in several sets of messages is
      * missed.
      */
-    private static final double ENOUGH = 0.44;
+    private static final double ALARM_THRESHOLD = 0.44;
 
     /** Below this probability, the character model alone rules out an emergency. */
-    private static final double NEAR = 0.05;
+    private static final double CERTAINLY_SAFE = 0.05;
 
     /**
      * The typical length of an emergency phrase, in characters. Windows are scored separately so that surrounding text does not
@@ -50,10 +50,10 @@ final class EmergencyDetector {
             "我是[^，,。\\s]{0,10}?(?:业主|住户|租户|租客|居民|邻居)|(?:物业|管家|社区|师傅)?(?:[你您]好|在吗)|我?要?反映一?[个下](?:情况|问题|事)?|(?:麻烦|请)(?:尽快)?(?:处理|解决)一?下?|地址[是在：:][^，,。\\s]{0,20}[0-9元室楼栋](?![^，,。\\s])");
 
     /** Above this probability, the character model alone confirms an emergency. */
-    private static final double TELLING = 0.97;
+    private static final double CERTAINLY_DANGER = 0.97;
 
     /** The probability that a single clause must reach. */
-    private static final double PLAIN = 0.93;
+    private static final double CLAUSE_THRESHOLD = 0.93;
 
     /** The probability reported when only one clause indicates an emergency. */
     private static final double BY_ONE_CLAUSE = 0.7;
@@ -64,7 +64,7 @@ final class EmergencyDetector {
 
     private static final int LONGEST_PIECE = 60;
 
-    private static final int REMEMBERED = 2_000;
+    private static final int CACHE_SIZE = 2_000;
 
     private static final Pattern CLAUSE = Pattern.compile("(?<=[，,。！!？?；;\\n])");
 
@@ -73,7 +73,7 @@ final class EmergencyDetector {
             "(?:没有?|无|未)(?:困|夹|伤|压|砸)(?:着|到|住)?人?|(?:里面|里头|里边)(?:也|都)?没有?人|没有?人(?:在)?(?:里面|里头|被困|受伤|困)|没有?困住");
 
     /** Shorter text cannot be classified and must equal an example. */
-    private static final int SHORT = 3;
+    private static final int MIN_LENGTH = 3;
 
     private final Map<String, String> verbatim = new HashMap<>();
     private final CharacterModel danger = TrainedModels.shipped().named(DANGER);
@@ -83,13 +83,13 @@ final class EmergencyDetector {
 
     /** Caches results, because each message is analysed several times. */
     private final Cache<String, Danger> recent =
-            Caffeine.newBuilder().maximumSize(REMEMBERED).build();
+            Caffeine.newBuilder().maximumSize(CACHE_SIZE).build();
 
     /** @param examples messages by emergency type; {@code -} means no emergency */
     private EmergencyDetector(Map<String, List<String>> examples) {
         examples.forEach((kind, sentences) -> sentences.stream()
                 .map(EmergencyDetector::normalized)
-                .filter(plain -> !kind.equals(NONE) || plain.length() < SHORT)
+                .filter(plain -> !kind.equals(NONE) || plain.length() < MIN_LENGTH)
                 .forEach(plain -> verbatim.put(plain, kind.equals(NONE) ? "" : kind)));
         kinds = TrainedModels.shipped().get(kinds(examples), true);
         meanings = new NearestExamples(byDanger(examples));
@@ -142,41 +142,42 @@ final class EmergencyDetector {
     }
 
     /** Detects a current emergency in the text. */
-    Danger in(String words) {
-        Danger whole = inWhole(words);
+    Danger detect(String words) {
+        Danger whole = detectInText(words);
         String rest = COURTESY.matcher(
-                        FORMALITIES.matcher(PersonalData.without(words)).replaceAll(""))
+                        FORMALITIES.matcher(PersonalData.remove(words)).replaceAll(""))
                 .replaceAll("");
-        Danger beside = rest.equals(words) || rest.isBlank() ? Danger.NONE : inWhole(rest);
+        Danger beside = rest.equals(words) || rest.isBlank() ? Danger.NONE : detectInText(rest);
         return beside.probability() > whole.probability() ? beside : whole;
     }
 
-    private Danger inWhole(String words) {
+    private Danger detectInText(String words) {
 
         return pieces(words).stream()
-                .map(piece -> recent.get(piece, this::inPiece))
+                .map(piece -> recent.get(piece, this::detectInPiece))
                 .filter(found -> !found.kind().isEmpty())
                 .max(Comparator.comparingDouble(Danger::probability))
-                .orElseGet(() -> inOneClause(words));
+                .orElseGet(() -> detectInClause(words));
     }
 
     /**
      * Detects an emergency that one clause states clearly, unless the message says that it is past or hypothetical:
      * 电梯年检过期了，我被困住了，按钮也不灵.
      */
-    private Danger inOneClause(String words) {
+    private Danger detectInClause(String words) {
         if (NOT_NOW.matcher(words).find()) {
             return Danger.NONE;
         }
         return SENTENCE_PART
                 .splitAsStream(words)
                 .map(EmergencyDetector::normalized)
-                .filter(clause -> clause.length() >= SHORT
+                .filter(clause -> clause.length() >= MIN_LENGTH
                         && (verbatim.containsKey(clause)
-                                || clause.length() >= SHORTEST_CLAUSE && byCharacters(clause) >= PLAIN))
-                .map(clause -> recent.get(clause, this::inPiece))
+                                || clause.length() >= SHORTEST_CLAUSE && byCharacters(clause) >= CLAUSE_THRESHOLD))
+                .map(clause -> recent.get(clause, this::detectInPiece))
                 // Many ordinary complaints start with 救命啊.
-                .filter(found -> found.probability() >= PLAIN && !found.kind().equals("help"))
+                .filter(found ->
+                        found.probability() >= CLAUSE_THRESHOLD && !found.kind().equals("help"))
                 .findFirst()
                 .map(found -> new Danger(found.kind(), BY_ONE_CLAUSE))
                 .orElse(Danger.NONE);
@@ -201,8 +202,8 @@ final class EmergencyDetector {
      * Combines up to three scores with equal weight: the character model on the whole piece, the same on its highest-scoring
      * window and, in doubt, the embedding.
      */
-    private Danger inPiece(String piece) {
-        if (piece.length() < SHORT || verbatim.containsKey(piece)) {
+    private Danger detectInPiece(String piece) {
+        if (piece.length() < MIN_LENGTH || verbatim.containsKey(piece)) {
             String kind = verbatim.getOrDefault(piece, "");
             return new Danger(kind, kind.isEmpty() ? 0 : 1);
         }
@@ -210,10 +211,10 @@ final class EmergencyDetector {
         double whole = byCharacters(piece);
         double worst = byCharacters(window);
         double probability = pooled(whole, worst);
-        if (probability >= NEAR && probability <= TELLING) {
+        if (probability >= CERTAINLY_SAFE && probability <= CERTAINLY_DANGER) {
             probability = pooled(whole, worst, Math.max(byMeaning(piece), byMeaning(window)));
         }
-        return probability >= ENOUGH ? new Danger(kind(piece, window), probability) : Danger.NONE;
+        return probability >= ALARM_THRESHOLD ? new Danger(kind(piece, window), probability) : Danger.NONE;
     }
 
     private String worstWindow(String piece) {

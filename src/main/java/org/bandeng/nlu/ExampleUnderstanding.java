@@ -33,36 +33,36 @@ import org.jspecify.annotations.Nullable;
 public final class ExampleUnderstanding implements Understanding {
 
     /** The number of recent sentences cached, because residents often send the same text. */
-    private static final int REMEMBERED = 1_000;
+    private static final int CACHE_SIZE = 1_000;
 
     /** The most characters analysed, which limits the cost of a message. The request comes first; the rest is detail. */
-    private static final int READ_AT_MOST = 300;
+    private static final int MAX_LENGTH = 300;
 
     /** Matches an opening clause about a solved problem: 灯是修好了 可是包装盒丢在楼道 is not about the lamp. */
     private static final Pattern SETTLED =
             Pattern.compile("^.{0,20}(?:[修换弄]好了|没毛病|没问题).{0,4}(?:可是|但是|不过|就是)(?=[^又]{8})");
 
-    private static final Cache<UUID, Learned> LEARNED =
+    private static final Cache<UUID, Models> LEARNED =
             Caffeine.newBuilder().weakValues().build();
 
     /** Keeps the latest models from being garbage collected, for the next message to the same draft. */
-    private static final AtomicReference<@Nullable Learned> LATEST = new AtomicReference<>();
+    private static final AtomicReference<@Nullable Models> LATEST = new AtomicReference<>();
 
-    private record Learned(
+    private record Models(
             CharacterModel characters, Categorizer categorizer, TextVectorizer vectorizer, FaqMatcher answers) {}
 
     private final Map<String, List<String>> examples;
     private final Set<String> requests;
 
-    private volatile @Nullable Learned learned;
+    private volatile @Nullable Models learned;
 
     private final UUID content;
     private final Cache<String, Categorizer.Guesses> recent =
-            Caffeine.newBuilder().maximumSize(REMEMBERED).build();
+            Caffeine.newBuilder().maximumSize(CACHE_SIZE).build();
 
     /** Caches texts without personal data, because each message is analysed several times. */
     private final Cache<String, String> impersonal =
-            Caffeine.newBuilder().maximumSize(REMEMBERED).build();
+            Caffeine.newBuilder().maximumSize(CACHE_SIZE).build();
 
     private final String questions;
     private final Faq faq;
@@ -87,8 +87,8 @@ public final class ExampleUnderstanding implements Understanding {
         this.questions = questions;
         this.faq = faq;
         this.taught = taught;
-        this.directories = Caffeine.newBuilder().weakKeys().build(taught::with);
-        this.examples = Map.copyOf(taught.with(examples));
+        this.directories = Caffeine.newBuilder().weakKeys().build(taught::applyTo);
+        this.examples = Map.copyOf(taught.applyTo(examples));
         this.requests = Set.copyOf(requests);
         this.content = UUID.nameUUIDFromBytes(
                 (new TreeMap<>(this.examples) + "" + new TreeSet<>(requests) + faq).getBytes(StandardCharsets.UTF_8));
@@ -99,15 +99,15 @@ public final class ExampleUnderstanding implements Understanding {
         return examples;
     }
 
-    private Learned learned() {
-        Learned known = learned;
+    private Models learned() {
+        Models known = learned;
         return known != null ? known : learn(() -> TrainedModels.shipped().get(examples, false));
     }
 
     /** Trains one model at a time, because two trainings do not fit into a 256 MB heap. */
-    private Learned learn(Supplier<CharacterModel> training) {
+    private Models learn(Supplier<CharacterModel> training) {
         synchronized (LEARNED) {
-            Learned known = LEARNED.get(content, unknown -> {
+            Models known = LEARNED.get(content, unknown -> {
                 LATEST.set(null);
                 return learned(training.get());
             });
@@ -117,12 +117,12 @@ public final class ExampleUnderstanding implements Understanding {
         }
     }
 
-    private Learned learned(CharacterModel characters) {
+    private Models learned(CharacterModel characters) {
         CompletableFuture<TextVectorizer> beside =
                 CompletableFuture.supplyAsync(() -> new TextVectorizer(examples.values()));
         Categorizer categorizer = new Categorizer(examples, characters, requests);
         TextVectorizer vectorizer = beside.join();
-        return new Learned(
+        return new Models(
                 characters,
                 categorizer,
                 vectorizer,
@@ -134,23 +134,24 @@ public final class ExampleUnderstanding implements Understanding {
     }
 
     @Override
-    public Optional<Faq.Entry> answer(String words) {
-        return learned().answers().find(matter(words));
+    public Optional<Faq.Entry> findFaqEntry(String words) {
+        return learned().answers().find(classifierInput(words));
     }
 
     /** Truncates the text and removes personal data, which is irrelevant to classification. */
-    private String matter(String words) {
-        return impersonal.get(words, each -> PersonalData.without(head(each)));
+    private String classifierInput(String words) {
+        return impersonal.get(words, each -> PersonalData.remove(truncate(each)));
     }
 
     @Override
     public Prediction<Intent> intent(String words, Set<Intent> possible) {
-        return MessageClassifier.intents().predict(matter(words), possible);
+        return MessageClassifier.intents().predict(classifierInput(words), possible);
     }
 
     @Override
     public Prediction<EmergencyReply> emergencyReply(String words) {
-        return MessageClassifier.emergencyReplies().predict(matter(words), EnumSet.allOf(EmergencyReply.class));
+        return MessageClassifier.emergencyReplies()
+                .predict(classifierInput(words), EnumSet.allOf(EmergencyReply.class));
     }
 
     @Override
@@ -159,13 +160,13 @@ public final class ExampleUnderstanding implements Understanding {
     }
 
     @Override
-    public String alarm(String words, double certainty) {
-        EmergencyDetector.Danger danger = EmergencyDetector.shipped().in(words);
+    public String detectEmergency(String words, double certainty) {
+        EmergencyDetector.Danger danger = EmergencyDetector.shipped().detect(words);
         return danger.probability() >= certainty ? danger.kind() : "";
     }
 
-    private static String head(String words) {
-        return words.length() <= READ_AT_MOST ? words : words.substring(0, READ_AT_MOST);
+    private static String truncate(String words) {
+        return words.length() <= MAX_LENGTH ? words : words.substring(0, MAX_LENGTH);
     }
 
     @Override
@@ -174,7 +175,7 @@ public final class ExampleUnderstanding implements Understanding {
     }
 
     private Categorizer.Guesses guesses(String words) {
-        return recent.get(matter(words), this::guess);
+        return recent.get(classifierInput(words), this::guess);
     }
 
     private Categorizer.Guesses guess(String words) {
@@ -187,15 +188,15 @@ public final class ExampleUnderstanding implements Understanding {
 
     @Override
     public PlaceReading place(String words, PlaceDirectory directory) {
-        return new PlaceReader(named(directory)).read(head(words), null);
+        return new PlaceReader(withAliases(directory)).read(truncate(words), null);
     }
 
     @Override
-    public PlaceReading at(Position position, PlaceDirectory directory) {
-        return new PlaceReader(named(directory)).at(position);
+    public PlaceReading placeAt(Position position, PlaceDirectory directory) {
+        return new PlaceReader(withAliases(directory)).at(position);
     }
 
-    private PlaceDirectory named(PlaceDirectory directory) {
+    private PlaceDirectory withAliases(PlaceDirectory directory) {
         return taught.aliases().isEmpty() ? directory : directories.get(directory);
     }
 
@@ -208,22 +209,22 @@ public final class ExampleUnderstanding implements Understanding {
             MessageClassifier.emergencyReplies();
         });
         boolean trainedForDraft = LEARNED.getIfPresent(content) != null;
-        Learned known = learn(() -> TrainedModels.shipped().get(examples, false, trained));
+        Models known = learn(() -> TrainedModels.shipped().get(examples, false, trained));
         if (trainedForDraft) {
-            TrainedModels.shipped().keep(examples, known.characters, trained);
+            TrainedModels.shipped().save(examples, known.characters, trained);
         }
         beside.join();
     }
 
     @Override
     public Analysis understand(String words, PlaceDirectory directory, @Nullable Place within, LocalDateTime now) {
-        String head = head(words);
+        String head = truncate(words);
         Categorizer.Guesses guesses = guesses(words);
-        EmergencyDetector.Danger danger = EmergencyDetector.shipped().in(words);
+        EmergencyDetector.Danger danger = EmergencyDetector.shipped().detect(words);
         return new Analysis(
                 guesses.guesses(),
                 guesses.stage(),
-                new PlaceReader(named(directory)).read(head, within),
+                new PlaceReader(withAliases(directory)).read(head, within),
                 new TimeReader(now, head).read().orElse(null),
                 danger.kind(),
                 danger.probability(),

@@ -9,7 +9,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.bandeng.yaml.Nearest;
+import org.bandeng.yaml.ClosestName;
 import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.YamlFile;
 import org.bandeng.yaml.YamlMap;
@@ -29,9 +29,9 @@ public record Faq(List<Entry> entries, List<String> unanswered) {
     private static final int LONGEST_ANSWER = 370;
 
     /** The placeholders that an answer may use. */
-    private static final Set<String> GIVEN = Set.of("office.hours", "office.next", "community.name");
+    private static final Set<String> PLACEHOLDERS = Set.of("office.hours", "office.next", "community.name");
 
-    private static final Pattern BLANK = Pattern.compile("\\{([^{}]*)}");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{([^{}]*)}");
 
     public Faq {
         entries = List.copyOf(entries);
@@ -61,25 +61,26 @@ public record Faq(List<Entry> entries, List<String> unanswered) {
             this(questions, answer, source, null, false);
         }
 
-        public boolean isGoodOn(LocalDate day) {
+        public boolean isValidOn(LocalDate day) {
             return until == null || !day.isAfter(until);
         }
 
         /** Returns a copy with the answer's placeholders filled. */
         public Entry filled(UnaryOperator<String> values) {
-            String whole =
-                    BLANK.matcher(answer).replaceAll(blank -> Matcher.quoteReplacement(values.apply(blank.group(1))));
+            String whole = PLACEHOLDER
+                    .matcher(answer)
+                    .replaceAll(blank -> Matcher.quoteReplacement(values.apply(blank.group(1))));
             return new Entry(questions, whole, source, until, own);
         }
     }
 
     /** Returns the entries that the office wrote. */
-    public List<Entry> own() {
+    public List<Entry> officeEntries() {
         return entries.stream().filter(Entry::own).toList();
     }
 
     /** Returns a copy with the office's entries added. */
-    public Faq with(Faq office) {
+    public Faq withOfficeEntries(Faq office) {
         Stream<Entry> written = office.entries.stream()
                 .map(each -> new Entry(each.questions, each.answer, each.source, each.until, true));
         return new Faq(Stream.concat(entries.stream(), written).toList(), unanswered);
@@ -123,14 +124,15 @@ public record Faq(List<Entry> entries, List<String> unanswered) {
                     "answer",
                     "an answer has at most %d characters; this one has %d".formatted(LONGEST_ANSWER, answer.length()));
         }
-        BLANK.matcher(answer)
+        PLACEHOLDER
+                .matcher(answer)
                 .results()
                 .map(blank -> blank.group(1))
-                .filter(name -> !GIVEN.contains(name))
+                .filter(name -> !PLACEHOLDERS.contains(name))
                 .forEach(name -> map.problemAt(
                         "answer",
                         "an answer cannot speak of \"%s\"; did you mean \"%s\"?"
-                                .formatted(name, Nearest.to(name, GIVEN))));
+                                .formatted(name, ClosestName.to(name, PLACEHOLDERS))));
         return new Entry(questions, answer, map.text("source"), until(map), false);
     }
 

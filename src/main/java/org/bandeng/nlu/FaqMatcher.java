@@ -14,23 +14,23 @@ import java.util.stream.Collectors;
 final class FaqMatcher {
 
     /** The score that a match must exceed. */
-    private static final double SURE = 0.66;
+    private static final double MIN_SCORE = 0.66;
 
     /** The lead that a match needs over the next entry. */
-    private static final double APART = 0.02;
+    private static final double MIN_LEAD = 0.02;
 
     /** How much more similar another training example may be. */
-    private static final double AS_NEAR = 0.01;
+    private static final double OTHER_EXAMPLE_TOLERANCE = 0.01;
 
     /** How much lower an office's entry may score. An office writes one wording of a question where a packaged entry has ten. */
-    private static final double OWN_AHEAD = 0.08;
+    private static final double OFFICE_TOLERANCE = 0.08;
 
     /** The weight of lexical similarity, which separates 居住证 from 身份证. */
-    private static final double WORDS = 0.15;
+    private static final double LEXICAL_WEIGHT = 0.15;
 
-    private static final int REMEMBERED = 1_000;
+    private static final int CACHE_SIZE = 1_000;
 
-    private final List<Known> known;
+    private final List<IndexedEntry> known;
     private final TextVectorizer vectorizer;
     private final NearestExamples others;
     private final String category;
@@ -38,11 +38,11 @@ final class FaqMatcher {
 
     /** Caches results, because questions repeat and each message is looked up several times. */
     private final Cache<String, Optional<Faq.Entry>> found =
-            Caffeine.newBuilder().maximumSize(REMEMBERED).build();
+            Caffeine.newBuilder().maximumSize(CACHE_SIZE).build();
 
-    private record Known(Faq.Entry entry, List<TextVector> questions) {}
+    private record IndexedEntry(Faq.Entry entry, List<TextVector> questions) {}
 
-    private record Fit(Faq.Entry entry, double score, double meaning) {}
+    private record ScoredEntry(Faq.Entry entry, double score, double meaning) {}
 
     /**
      * @param category the category of questions
@@ -53,7 +53,7 @@ final class FaqMatcher {
         this.vectorizer = vectorizer;
         this.others = others;
         known = faq.entries().stream()
-                .map(entry -> new Known(
+                .map(entry -> new IndexedEntry(
                         entry,
                         entry.questions().stream().map(vectorizer::vector).toList()))
                 .toList();
@@ -66,39 +66,40 @@ final class FaqMatcher {
 
     private Optional<Faq.Entry> search(String words) {
         TextVector asked = vectorizer.vector(words);
-        List<Fit> fits = known.stream()
+        List<ScoredEntry> fits = known.stream()
                 .map(each -> fit(asked, each))
                 .sorted((a, b) -> Double.compare(b.score(), a.score()))
                 .toList();
-        List<Fit> near = fits.stream()
-                .filter(fit -> fits.get(0).score() - fit.score() <= APART)
+        List<ScoredEntry> near = fits.stream()
+                .filter(fit -> fits.get(0).score() - fit.score() <= MIN_LEAD)
                 .toList();
-        List<Fit> office = fits.stream()
-                .filter(fit ->
-                        fit.entry().own() && fit.score() > SURE && fits.get(0).score() - fit.score() <= OWN_AHEAD)
+        List<ScoredEntry> office = fits.stream()
+                .filter(fit -> fit.entry().own()
+                        && fit.score() > MIN_SCORE
+                        && fits.get(0).score() - fit.score() <= OFFICE_TOLERANCE)
                 .toList();
-        List<Fit> own = office.stream()
-                .filter(fit -> office.get(0).score() - fit.score() <= APART)
+        List<ScoredEntry> own = office.stream()
+                .filter(fit -> office.get(0).score() - fit.score() <= MIN_LEAD)
                 .toList();
         // The office's entries take precedence over packaged ones.
-        List<Fit> meant = own.isEmpty() ? near : own;
-        Fit best = meant.get(0);
-        return best.score() > SURE
+        List<ScoredEntry> meant = own.isEmpty() ? near : own;
+        ScoredEntry best = meant.get(0);
+        return best.score() > MIN_SCORE
                         && meant.size() == 1
-                        && best.meaning() + (own.isEmpty() ? AS_NEAR : OWN_AHEAD)
+                        && best.meaning() + (own.isEmpty() ? OTHER_EXAMPLE_TOLERANCE : OFFICE_TOLERANCE)
                                 > others.closestOutside(category, unanswered, asked.meaning())
                 ? Optional.of(best.entry())
                 : Optional.empty();
     }
 
-    private static Fit fit(TextVector asked, Known known) {
+    private static ScoredEntry fit(TextVector asked, IndexedEntry known) {
         double score = 0;
         double meaning = 0;
         for (TextVector question : known.questions()) {
-            double means = asked.meansLike(question);
+            double means = asked.semanticSimilarity(question);
             meaning = Math.max(meaning, means);
-            score = Math.max(score, WORDS * asked.wordedLike(question) + (1 - WORDS) * means);
+            score = Math.max(score, LEXICAL_WEIGHT * asked.lexicalSimilarity(question) + (1 - LEXICAL_WEIGHT) * means);
         }
-        return new Fit(known.entry(), score, meaning);
+        return new ScoredEntry(known.entry(), score, meaning);
     }
 }

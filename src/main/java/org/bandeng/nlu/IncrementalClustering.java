@@ -17,10 +17,10 @@ import java.util.Map;
 public final class IncrementalClustering {
 
     /** The similarity above which a text joins a group. */
-    public static final double JOIN = 0.35;
+    public static final double JOIN_THRESHOLD = 0.35;
 
     /** The similarity above which two groups merge. */
-    private static final double MERGE = 0.40;
+    private static final double MERGE_THRESHOLD = 0.40;
 
     /** The number of most similar members that are averaged. */
     private static final int CLOSEST = 3;
@@ -39,39 +39,39 @@ public final class IncrementalClustering {
      *
      * @param groups the best match first; empty if the text starts a new group; several groups are to be merged
      */
-    public record Place(List<Long> groups) {
-        public Place {
+    public record GroupAssignment(List<Long> groups) {
+        public GroupAssignment {
             groups = List.copyOf(groups);
         }
     }
 
     /** Assigns a text to the groups of the given candidates. */
-    public static Place place(TextVector text, Collection<Member> others) {
+    public static GroupAssignment assign(TextVector text, Collection<Member> others) {
         Map<Long, List<TextVector>> members = new LinkedHashMap<>();
         others.forEach(other ->
                 members.computeIfAbsent(other.group(), key -> new ArrayList<>()).add(other.vector()));
         Map<Long, Double> fits = new LinkedHashMap<>();
         members.forEach((group, vectors) -> fits.put(group, closeness(text, vectors)));
         List<Long> fitting = fits.entrySet().stream()
-                .filter(each -> each.getValue() > JOIN)
+                .filter(each -> each.getValue() > JOIN_THRESHOLD)
                 .sorted(Map.Entry.<Long, Double>comparingByValue(Comparator.reverseOrder())
                         .thenComparing(Map.Entry.comparingByKey()))
                 .map(Map.Entry::getKey)
                 .toList();
         if (fitting.isEmpty()) {
-            return new Place(List.of());
+            return new GroupAssignment(List.of());
         }
         List<Long> one = new ArrayList<>(fitting.subList(0, 1));
         List<TextVector> whole = new ArrayList<>(members.getOrDefault(fitting.get(0), List.of()));
         whole.add(text);
         for (Long group : fitting.subList(1, fitting.size())) {
             List<TextVector> vectors = members.getOrDefault(group, List.of());
-            if (closeness(whole, vectors) > MERGE) {
+            if (closeness(whole, vectors) > MERGE_THRESHOLD) {
                 one.add(group);
                 whole.addAll(vectors);
             }
         }
-        return new Place(one);
+        return new GroupAssignment(one);
     }
 
     private static double closeness(Collection<TextVector> some, Collection<TextVector> others) {

@@ -48,7 +48,7 @@ public record LearnedExamples(List<Example> examples, List<Alias> aliases) {
     }
 
     /** Adds the learned examples to the scripts' examples, replacing those with the same text. */
-    Map<String, List<String>> with(Map<String, List<String>> scripts) {
+    Map<String, List<String>> applyTo(Map<String, List<String>> scripts) {
         Map<String, Example> lessons = new LinkedHashMap<>();
         examples.stream()
                 .filter(example -> scripts.containsKey(example.category()))
@@ -68,7 +68,7 @@ public record LearnedExamples(List<Example> examples, List<Alias> aliases) {
     }
 
     /** Returns the directory with the learned aliases added. */
-    PlaceDirectory with(PlaceDirectory directory) {
+    PlaceDirectory applyTo(PlaceDirectory directory) {
         if (aliases.isEmpty()) {
             return directory;
         }
@@ -77,7 +77,7 @@ public record LearnedExamples(List<Example> examples, List<Alias> aliases) {
         Collection<Place> places = directory.places();
         return new PlaceDirectory(
                 places.stream()
-                        .map(place -> place.with(Stream.concat(
+                        .map(place -> place.withAliases(Stream.concat(
                                         place.aliases().stream(),
                                         names.entrySet().stream()
                                                 .filter(each -> each.getValue().equals(place.id()))

@@ -80,7 +80,7 @@ final class LinearModel {
      * index gives all zeros.
      */
     double[] weightsFor(TfIdf vocabulary, int output) {
-        int[] rows = terms.numbersOf(vocabulary);
+        int[] rows = terms.indexesOf(vocabulary);
         double[] weights = new double[rows.length + 1];
         if (output >= 0) {
             for (int i = 0; i < rows.length; i++) {
@@ -94,8 +94,8 @@ final class LinearModel {
     }
 
     /** Returns the share of the text's character pairs that are known, from 0 to 1. */
-    double known(String text) {
-        return terms.known(text);
+    double knownPairShare(String text) {
+        return terms.knownPairShare(text);
     }
 
     void write(DataOutputStream out) throws IOException {

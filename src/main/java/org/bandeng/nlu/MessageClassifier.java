@@ -18,12 +18,12 @@ final class MessageClassifier<K extends Enum<K>> {
     static final String EMERGENCY_REPLIES = "understanding/emergency-replies.tsv";
 
     /** Results are cached because several components classify the same message. */
-    private static final int REMEMBERED = 1_000;
+    private static final int CACHE_SIZE = 1_000;
 
     private final Class<K> kinds;
     private final Categorizer categorizer;
     private final LoadingCache<String, List<Prediction<K>>> recent =
-            Caffeine.newBuilder().maximumSize(REMEMBERED).build(this::read);
+            Caffeine.newBuilder().maximumSize(CACHE_SIZE).build(this::read);
 
     private MessageClassifier(Class<K> kinds, String examples) {
         this.kinds = kinds;

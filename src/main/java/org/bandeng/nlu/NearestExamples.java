@@ -14,22 +14,22 @@ import java.util.stream.Stream;
 final class NearestExamples {
 
     /** The number of neighbours that vote; chosen among 8, 10, 12 and 16. */
-    private static final int NEAREST = 12;
+    private static final int NEIGHBOURS = 12;
 
     /** Controls how fast a vote decays with distance; chosen among 0.02, 0.04, 0.05 and 0.06. */
-    private static final double REACH = 0.05;
+    private static final double TEMPERATURE = 0.05;
 
     /** The initial vote for every label, so that a few neighbours cannot give certainty. */
-    private static final double DOUBT = 0.05;
+    private static final double PRIOR_VOTE = 0.05;
 
     /** Class balancing as in {@link CharacterModel}: 0 weights all examples equally, 1 weights all labels equally. */
     private static final double BALANCE = 0.5;
 
     /** The number of example groups searched. This finds nearly all nearest neighbours in a fraction of the time. */
-    private static final int GROUPS = 32;
+    private static final int SEARCHED_GROUPS = 32;
 
     /** The number of leading dimensions used to choose a group. */
-    private static final int ROUGH = 32;
+    private static final int GROUPING_DIMENSIONS = 32;
 
     private final List<Group> groups;
     private final Map<String, Double> weights = new HashMap<>();
@@ -43,7 +43,7 @@ final class NearestExamples {
     /** @param middle the centre; each member is nearer to it than to any other group's centre */
     private record Group(SentenceEmbedding middle, List<Example> members) {}
 
-    private record Near(String label, float similarity) {}
+    private record Neighbour(String label, float similarity) {}
 
     /** @param sentences by label */
     NearestExamples(Map<String, List<String>> sentences) {
@@ -66,10 +66,10 @@ final class NearestExamples {
         int size = (int) Math.ceil(Math.sqrt(examples.size()));
         List<Group> groups = new ArrayList<>();
         for (int i = 0; i < examples.size(); i += size) {
-            groups.add(new Group(examples.get(i).vector().leading(ROUGH), new ArrayList<>()));
+            groups.add(new Group(examples.get(i).vector().leading(GROUPING_DIMENSIONS), new ArrayList<>()));
         }
         for (Example example : examples) {
-            SentenceEmbedding rough = example.vector().leading(ROUGH);
+            SentenceEmbedding rough = example.vector().leading(GROUPING_DIMENSIONS);
             Group nearest = groups.get(0);
             float closest = -1;
             for (Group group : groups) {
@@ -88,13 +88,14 @@ final class NearestExamples {
 
     /** Returns the probability of each label; they sum to 1. */
     Map<String, Double> probabilities(String sentence) {
-        PriorityQueue<Near> nearest = nearest(SentenceEncoder.shipped().encode(PlainText.withoutAddress(sentence)));
-        double best = nearest.stream().mapToDouble(Near::similarity).max().orElse(0);
+        PriorityQueue<Neighbour> nearest =
+                nearest(SentenceEncoder.shipped().encode(PlainText.withoutAddress(sentence)));
+        double best = nearest.stream().mapToDouble(Neighbour::similarity).max().orElse(0);
         Map<String, Double> says = new HashMap<>();
-        weights.keySet().forEach(label -> says.put(label, DOUBT));
+        weights.keySet().forEach(label -> says.put(label, PRIOR_VOTE));
         nearest.forEach(each -> says.merge(
                 each.label(),
-                weights.getOrDefault(each.label(), 1.0) * Math.exp((each.similarity() - best) / REACH),
+                weights.getOrDefault(each.label(), 1.0) * Math.exp((each.similarity() - best) / TEMPERATURE),
                 Double::sum));
         double sum = says.values().stream().mapToDouble(Double::doubleValue).sum();
         says.replaceAll((label, say) -> say / sum);
@@ -121,18 +122,18 @@ final class NearestExamples {
     }
 
     /** Returns the nearest neighbours, the least similar first. */
-    private PriorityQueue<Near> nearest(SentenceEmbedding vector) {
-        PriorityQueue<Near> nearest = new PriorityQueue<>((a, b) -> Float.compare(a.similarity(), b.similarity()));
-        groupsNear(vector.leading(ROUGH))
+    private PriorityQueue<Neighbour> nearest(SentenceEmbedding vector) {
+        PriorityQueue<Neighbour> nearest = new PriorityQueue<>((a, b) -> Float.compare(a.similarity(), b.similarity()));
+        groupsNear(vector.leading(GROUPING_DIMENSIONS))
                 .flatMap(group -> group.members().stream())
                 .forEach(example -> {
                     float similarity = vector.similarity(example.vector());
-                    Near farthest = nearest.peek();
-                    if (farthest == null || nearest.size() < NEAREST) {
-                        nearest.add(new Near(example.label(), similarity));
+                    Neighbour farthest = nearest.peek();
+                    if (farthest == null || nearest.size() < NEIGHBOURS) {
+                        nearest.add(new Neighbour(example.label(), similarity));
                     } else if (similarity > farthest.similarity()) {
                         nearest.poll();
-                        nearest.add(new Near(example.label(), similarity));
+                        nearest.add(new Neighbour(example.label(), similarity));
                     }
                 });
         return nearest;
@@ -146,7 +147,7 @@ final class NearestExamples {
         return IntStream.range(0, similarities.length)
                 .boxed()
                 .sorted((a, b) -> Float.compare(similarities[b], similarities[a]))
-                .limit(GROUPS)
+                .limit(SEARCHED_GROUPS)
                 .map(groups::get);
     }
 }

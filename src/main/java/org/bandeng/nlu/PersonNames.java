@@ -89,7 +89,7 @@ final class PersonNames {
 
     private PersonNames() {}
 
-    static List<PersonalData.Found> in(String narrow) {
+    static List<PersonalData.Found> find(String narrow) {
         List<PersonalData.Found> found = new ArrayList<>();
         Matcher dotted = DOTTED.matcher(narrow);
         while (dotted.find()) {

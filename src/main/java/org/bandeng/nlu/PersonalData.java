@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 public final class PersonalData {
 
     /** Only this many characters are searched. Masked text is cut off there. */
-    private static final int READ_AT_MOST = 600;
+    private static final int MAX_LENGTH = 600;
 
     private static final Pattern MOBILE = Pattern.compile(
             "(?<![0-9A-Za-z])(?:(?:\\(?\\+86\\)?|0086)[-\\s]?)?1[-\\s.]?[3-9](?:[-\\s.]?[0-9]){9}(?![-.]?[0-9])");
@@ -46,7 +46,7 @@ public final class PersonalData {
     private static final Pattern CUES =
             Pattern.compile("我叫|我是|名叫|叫做?|姓名|本人|联系人|联系|我姓|免贵姓|业主|户主|电话|手机|号码?|身份证|座机|微信|打|找|请|的|是|为|先生|女士|阿姨|师傅");
 
-    private static final int TELLING = 2;
+    private static final int MIN_CONTENT_LENGTH = 2;
 
     private static final char FIRST_WIDE = 0x80;
 
@@ -73,15 +73,15 @@ public final class PersonalData {
     }
 
     /** Finds all personal data, in text order. */
-    public static List<Found> in(String text) {
-        String narrow = narrow(text.length() <= READ_AT_MOST ? text : text.substring(0, READ_AT_MOST));
+    public static List<Found> find(String text) {
+        String narrow = toHalfWidth(text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH));
         List<Found> found = new ArrayList<>();
         add(Kind.IDENTITY, IDENTITY.matcher(narrow), found);
         add(Kind.PHONE, MOBILE.matcher(narrow), found);
         add(Kind.PHONE, SPOKEN.matcher(narrow), found);
         add(Kind.PHONE, LANDLINE.matcher(narrow), found);
         add(Kind.PLATE, PLATE.matcher(narrow), found);
-        PersonNames.in(narrow).forEach(name -> add(name, found));
+        PersonNames.find(narrow).forEach(name -> add(name, found));
         found.sort(Comparator.comparingInt(Found::from));
         return List.copyOf(found);
     }
@@ -99,26 +99,26 @@ public final class PersonalData {
     }
 
     /** Converts to half-width one character at a time, so that indexes do not change. */
-    private static String narrow(String text) {
+    private static String toHalfWidth(String text) {
         StringBuilder narrow = new StringBuilder(text.length());
         for (int i = 0; i < text.length(); i++) {
             char sign = text.charAt(i);
             boolean plain = sign < FIRST_WIDE || Character.isIdeographic(sign);
-            String each = plain ? "" : PlainText.narrow(String.valueOf(sign));
+            String each = plain ? "" : PlainText.toHalfWidth(String.valueOf(sign));
             narrow.append(each.length() == 1 ? each.charAt(0) : sign);
         }
         return narrow.toString();
     }
 
     /** Removes personal data and the clauses that contain nothing else. Returns the masked text if nothing would remain. */
-    public static String without(String text) {
-        List<Found> found = in(text);
+    public static String remove(String text) {
+        List<Found> found = find(text);
         String rest = CLAUSE.matcher(text)
                 .results()
                 .map(clause -> withoutPeople(clause, found))
                 .collect(Collectors.joining())
                 .strip();
-        return rest.isEmpty() ? masked(text).strip() : rest;
+        return rest.isEmpty() ? mask(text).strip() : rest;
     }
 
     private static String withoutPeople(MatchResult clause, List<Found> found) {
@@ -133,20 +133,20 @@ public final class PersonalData {
             rest.delete(inside.get(i).from() - clause.start(), inside.get(i).to() - clause.start());
         }
         boolean telling =
-                PlainText.withoutAddress(CUES.matcher(rest).replaceAll("")).length() >= TELLING;
+                PlainText.withoutAddress(CUES.matcher(rest).replaceAll("")).length() >= MIN_CONTENT_LENGTH;
         return telling ? rest.toString() : "";
     }
 
     /** Removes personal data and building and room numbers, so that the text may leave the system. */
-    public static String anonymous(String text) {
-        return PlainText.withoutAddress(without(text));
+    public static String anonymize(String text) {
+        return PlainText.withoutAddress(remove(text));
     }
 
     /** Replaces most characters of each item with asterisks: 138****5678, 王**. */
-    public static String masked(String text) {
+    public static String mask(String text) {
         StringBuilder masked =
-                new StringBuilder(text.length() <= READ_AT_MOST ? text : text.substring(0, READ_AT_MOST) + "…");
-        for (Found each : in(text)) {
+                new StringBuilder(text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH) + "…");
+        for (Found each : find(text)) {
             int length = each.to() - each.from();
             int shown = each.kind() == Kind.NAME ? 1 : Math.min(3, length - 1);
             int last = each.kind() == Kind.PHONE && length >= 11 ? 4 : each.kind() == Kind.IDENTITY ? 2 : 0;

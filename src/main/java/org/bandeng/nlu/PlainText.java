@@ -18,7 +18,7 @@ public final class PlainText {
     /** Keeps only letters and digits, in half-width lower case. */
     static String of(String text) {
         // Start-up reads 70,000 examples, so run a pattern only if it can match.
-        String narrow = narrow(text).toLowerCase(Locale.ROOT);
+        String narrow = toHalfWidth(text).toLowerCase(Locale.ROOT);
         String named = hasAny(narrow, "市县省镇区") ? ANONYMOUS.matcher(narrow).replaceAll("") : narrow;
         StringBuilder plain = new StringBuilder(named.length());
         for (int i = 0; i < named.length(); ) {
@@ -47,7 +47,7 @@ public final class PlainText {
     }
 
     /** Converts full-width characters to half-width. */
-    public static String narrow(String text) {
+    public static String toHalfWidth(String text) {
         return Normalizer.normalize(text, Normalizer.Form.NFKC);
     }
 }

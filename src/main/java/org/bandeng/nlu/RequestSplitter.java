@@ -18,14 +18,14 @@ final class RequestSplitter {
             Pattern.compile("[，,。！!？?；;\\n]+|(?=(?:还有|另外|顺便|顺嘴|再就是|再一个|再有|对了|第[二三](?![天次层排回])))|\\s+");
 
     /** Connectives that introduce another request, such as 一是 or 2. */
-    private static final Pattern JOINT = Pattern.compile(
+    private static final Pattern CONNECTIVE = Pattern.compile(
             "^(?:(?=[^也]{1,5}也(?:不(?:亮|通|热|转|动|走|出水|制冷|能用)|没[水电气]|坏|堵|漏|停|掉|裂|烂|松|破|锈))|还有|另外|顺便|顺带|顺嘴(?:提一句)?|再就是|再一个|再有|再说|对了|首先|其次|第[一二三][件个]?|一个是|[一二三]是|[一二三1-3][、.．]|(?:也|又)还?)");
 
     /**
      * The probability that a clause without a connective must reach. Such a clause usually adds detail (半夜过车咣咣响), unless it
      * names its own place. A first clause may only express anger (你们死哪去了).
      */
-    private static final double PLAIN = 0.92;
+    private static final double THRESHOLD_WITHOUT_CONNECTIVE = 0.92;
 
     private static final Pattern PLACE = Pattern.compile("[0-9一二三四五六七八九十]{1,3}(?:号楼|栋|幢|单元)|[东南西北]门|车库|地库|广场|[棚廊园亭]的");
 
@@ -36,7 +36,7 @@ final class RequestSplitter {
     /** The 1. of 1.12号楼路灯坏 is no part of the address. */
     private static final Pattern LIST_NUMBER = Pattern.compile("(?<![^\\s，,；;。：:])[1-9][.．、]");
 
-    private static final double AFTER_A_JOINT = 0.5;
+    private static final double THRESHOLD_AFTER_CONNECTIVE = 0.5;
 
     /** The minimum length of a clause that can be a request. */
     private static final int SHORTEST = 6;
@@ -44,7 +44,7 @@ final class RequestSplitter {
     /** The minimum length of a first clause or of one after a connective: 电梯坏了 is enough. */
     private static final int SHORTEST_JOINED = 4;
 
-    private static final int MOST = 3;
+    private static final int MAX_REQUESTS = 3;
 
     private final CharacterModel characters;
     private final Set<String> requests;
@@ -56,7 +56,7 @@ final class RequestSplitter {
     }
 
     /** Returns the text of each request, or the whole message if it has only one. */
-    List<String> in(String words) {
+    List<String> split(String words) {
         Map<String, StringBuilder> byCategory = new LinkedHashMap<>();
         StringBuilder before = new StringBuilder();
         StringBuilder at = before;
@@ -64,7 +64,7 @@ final class RequestSplitter {
         boolean announced = SEVERAL.matcher(words).find();
         boolean listed = LIST_NUMBER.matcher(words).results().count() > 1;
         for (String clause : clauses(words)) {
-            if (JOINT.matcher(clause).replaceFirst("").isBlank()) {
+            if (CONNECTIVE.matcher(clause).replaceFirst("").isBlank()) {
                 joint = true;
                 continue;
             }
@@ -82,7 +82,7 @@ final class RequestSplitter {
             at.append(at.length() == 0 ? "" : "，")
                     .append(listed ? LIST_NUMBER.matcher(clause).replaceFirst("") : clause);
         }
-        if (byCategory.size() < 2 || byCategory.size() > MOST) {
+        if (byCategory.size() < 2 || byCategory.size() > MAX_REQUESTS) {
             return List.of(words);
         }
         List<String> several = new ArrayList<>();
@@ -102,7 +102,7 @@ final class RequestSplitter {
 
     /** Returns the category of a clause, or an empty string if it has no clear one. */
     private String category(String clause, boolean first, boolean afterJoint) {
-        Matcher joint = JOINT.matcher(clause);
+        Matcher joint = CONNECTIVE.matcher(clause);
         boolean found = joint.find();
         boolean joined = found || afterJoint;
         if (!first && !joined && !PLACE.matcher(clause).find()) {
@@ -112,7 +112,7 @@ final class RequestSplitter {
         if (PlainText.of(rest).length() < (joined || first ? SHORTEST_JOINED : SHORTEST)) {
             return "";
         }
-        double needed = joined ? AFTER_A_JOINT : PLAIN;
+        double needed = joined ? THRESHOLD_AFTER_CONNECTIVE : THRESHOLD_WITHOUT_CONNECTIVE;
         return characters.probabilities(rest).entrySet().stream()
                 .filter(each -> each.getValue() >= needed)
                 .map(Map.Entry::getKey)

@@ -13,18 +13,18 @@ public record TextVector(long[] grams, float[] weights, SentenceEmbedding meanin
      * The weight of lexical similarity. It outweighs meaning because names of things and places distinguish two problems of one
      * kind.
      */
-    private static final double WORDS = 0.6;
+    private static final double LEXICAL_WEIGHT = 0.6;
 
     /** Returns the similarity: near 0 for unrelated texts, 1 for equal ones. */
     public double similarity(TextVector other) {
-        return WORDS * wordedLike(other) + (1 - WORDS) * meansLike(other);
+        return LEXICAL_WEIGHT * lexicalSimilarity(other) + (1 - LEXICAL_WEIGHT) * semanticSimilarity(other);
     }
 
-    double meansLike(TextVector other) {
+    double semanticSimilarity(TextVector other) {
         return meaning.similarity(other.meaning);
     }
 
-    double wordedLike(TextVector other) {
+    double lexicalSimilarity(TextVector other) {
         double words = 0;
         int ours = 0;
         int theirs = 0;

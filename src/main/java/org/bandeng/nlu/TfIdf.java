@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
-import org.bandeng.chinese.Sounds;
+import org.bandeng.chinese.FuzzyPinyin;
 
 /**
  * Computes unit-length TF-IDF vectors over characters and character pairs.
@@ -20,7 +20,7 @@ final class TfIdf {
     private static final long TRIPLE = 1L << 48;
 
     /** The maximum distance between the characters of a pair with a gap, so that 关在里头 and 关在电梯里 share terms. */
-    private static final int FARTHEST = 3;
+    private static final int MAX_PAIR_DISTANCE = 3;
 
     private static final long GAP = 1L << 33;
 
@@ -107,14 +107,14 @@ final class TfIdf {
     }
 
     /** Maps each term of another vocabulary to its index here, which is negative if the term is unknown. */
-    int[] numbersOf(TfIdf other) {
+    int[] indexesOf(TfIdf other) {
         return Arrays.stream(other.terms)
                 .mapToInt(term -> Arrays.binarySearch(terms, term))
                 .toArray();
     }
 
     /** Returns the share of the text's character pairs that are known, from 0 to 1. */
-    double known(String text) {
+    double knownPairShare(String text) {
         int known = 0;
         for (int i = 1; i < text.length(); i++) {
             known += Arrays.binarySearch(terms, pair(text, i)) >= 0 ? 1 : 0;
@@ -125,7 +125,7 @@ final class TfIdf {
     /** Every term of a text as often as it occurs, ascending. */
     private static long[] terms(String text, boolean extended) {
         int length = text.length();
-        long[] terms = new long[length * (extended ? 3 + FARTHEST : 2)];
+        long[] terms = new long[length * (extended ? 3 + MAX_PAIR_DISTANCE : 2)];
         int count = 0;
         long syllable = 0;
         for (int i = 0; i < length; i++) {
@@ -137,11 +137,11 @@ final class TfIdf {
                 if (i > 1) {
                     terms[count++] = TRIPLE | (long) text.charAt(i - 2) << 2 * Character.SIZE | both(text, i - 1, i);
                 }
-                for (int first = Math.max(0, i - FARTHEST); first < i - 1; first++) {
+                for (int first = Math.max(0, i - MAX_PAIR_DISTANCE); first < i - 1; first++) {
                     terms[count++] = GAP | both(text, first, i);
                 }
                 long before = syllable;
-                syllable = Sounds.one(text.charAt(i)).hashCode() & Integer.MAX_VALUE;
+                syllable = FuzzyPinyin.primarySyllable(text.charAt(i)).hashCode() & Integer.MAX_VALUE;
                 if (i > 0) {
                     terms[count++] = SYLLABLES | before << SYLLABLE_BITS | syllable;
                 }

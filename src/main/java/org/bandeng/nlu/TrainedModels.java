@@ -96,23 +96,23 @@ final class TrainedModels {
         if (has(examples, extended)) {
             return get(examples, extended);
         }
-        TrainedModels before = kept(file);
+        TrainedModels before = load(file);
         if (before.has(examples, extended)) {
             return before.get(examples, extended);
         }
         CharacterModel model = get(examples, extended);
-        keep(Map.of(key(examples, extended), model), file);
+        save(Map.of(key(examples, extended), model), file);
         return model;
     }
 
     /** Saves a category model for the next start-up, unless it is a packaged one. */
-    void keep(Map<String, List<String>> examples, CharacterModel model, Path file) {
+    void save(Map<String, List<String>> examples, CharacterModel model, Path file) {
         if (!has(examples, false)) {
-            keep(Map.of(key(examples, false), model), file);
+            save(Map.of(key(examples, false), model), file);
         }
     }
 
-    private static TrainedModels kept(Path file) {
+    private static TrainedModels load(Path file) {
         if (!Files.exists(file)) {
             return new TrainedModels(Map.of());
         }
@@ -124,7 +124,7 @@ final class TrainedModels {
         }
     }
 
-    private static void keep(Map<UUID, CharacterModel> models, Path file) {
+    private static void save(Map<UUID, CharacterModel> models, Path file) {
         try {
             write(models, file);
         } catch (IOException e) {

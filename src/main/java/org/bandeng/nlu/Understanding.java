@@ -28,7 +28,7 @@ public interface Understanding {
     List<Analysis.Guess> categories(String words);
 
     /** Finds the FAQ entry for a question. Returns empty if none matches clearly. */
-    Optional<Faq.Entry> answer(String words);
+    Optional<Faq.Entry> findFaqEntry(String words);
 
     /**
      * Predicts the intent.
@@ -49,13 +49,13 @@ public interface Understanding {
      * @param certainty the minimum probability, from 0 to 1; the detector's own threshold also applies
      * @return the emergency type, or an empty string
      */
-    String alarm(String words, double certainty);
+    String detectEmergency(String words, double certainty);
 
     /** Finds the place in the text, without conversation context. */
     PlaceReading place(String words, PlaceDirectory directory);
 
     /** Finds the place at a shared position. The result has several places if it is ambiguous, and none if nothing is near. */
-    PlaceReading at(Position position, PlaceDirectory directory);
+    PlaceReading placeAt(Position position, PlaceDirectory directory);
 
     /**
      * Loads or trains the models in advance, so that no message has to wait. Training takes a few seconds on one core.

@@ -4,5 +4,5 @@ import java.time.LocalTime;
 
 /** The hours in which broadcasts are sent. */
 public interface BroadcastHours {
-    boolean isDay(LocalTime now);
+    boolean allowsBroadcastAt(LocalTime now);
 }

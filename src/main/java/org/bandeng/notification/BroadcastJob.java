@@ -58,7 +58,7 @@ class BroadcastJob {
 
     @DueJob
     Mono<Void> send() {
-        return Mono.defer(() -> hours.isDay(LocalTime.now(clock)) ? claim() : Mono.empty())
+        return Mono.defer(() -> hours.allowsBroadcastAt(LocalTime.now(clock)) ? claim() : Mono.empty())
                 .delayUntil(broadcast -> sendBatch(broadcast)
                         .as(transaction::transactional)
                         .doOnError(

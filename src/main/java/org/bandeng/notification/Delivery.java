@@ -46,7 +46,7 @@ public interface Delivery {
         record Unavailable(String problem, Duration after) implements Outcome {}
 
         /** WeChat accepts no messages for this resident on this route. */
-        record Closed(String problem, MessageQuota.Closed why) implements Outcome {}
+        record Closed(String problem, MessageQuota.ClosedReason why) implements Outcome {}
 
         /** The message has failed permanently on this route. */
         record Failed(String problem) implements Outcome {}

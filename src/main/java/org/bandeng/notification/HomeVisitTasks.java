@@ -24,7 +24,7 @@ public class HomeVisitTasks {
     public record Task(long messageId, String text) {}
 
     /** Returns the open tasks for a resident, oldest first. */
-    public Flux<Task> open(ResidentId resident) {
+    public Flux<Task> findOpen(ResidentId resident) {
         return sql.query(
                 Task.class,
                 "select t.message_id, m.content as text from doorstep_task t join message m on m.id = t.message_id where t.resident_id = $1 and t.done_at is null order by m.id",
@@ -40,7 +40,7 @@ public class HomeVisitTasks {
     }
 
     /** Records that staff delivered the message in person, so that it is no longer sent. */
-    public Mono<Void> told(long messageId, StaffId staff) {
+    public Mono<Void> markDelivered(long messageId, StaffId staff) {
         return sql.execute("""
                         with done as (
                             update doorstep_task set done_at = $1, staff_id = $2
@@ -49,14 +49,14 @@ public class HomeVisitTasks {
                         from done where d.message_id = done.message_id and d.status in ('held', 'failed', 'unconfirmed', 'pending')""", clock.instant(), staff, messageId);
     }
 
-    Mono<Void> needed(PendingMessage message) {
+    Mono<Void> create(PendingMessage message) {
         return sql.execute("""
                         insert into doorstep_task (message_id, resident_id, created_at) values ($1, $2, $3)
                         on conflict (message_id) do update set done_at = null where doorstep_task.staff_id is null""", message.messageId(), message.resident(), clock.instant());
     }
 
     /** Closes the task because the message was delivered after all. */
-    Mono<Void> noLongerNeeded(PendingMessage message) {
+    Mono<Void> close(PendingMessage message) {
         return sql.execute(
                 "update doorstep_task set done_at = $1 where message_id = $2 and done_at is null",
                 clock.instant(),

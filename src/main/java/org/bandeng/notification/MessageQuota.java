@@ -31,7 +31,7 @@ public class MessageQuota {
     }
 
     /** Returns the resident's current quota. */
-    public Mono<QuotaStatus> of(ResidentId resident) {
+    public Mono<QuotaStatus> statusOf(ResidentId resident) {
         return sql.query(Row.class, """
                         select r.followed, w.remaining, w.until, c.template_id, c.remaining as subscriptions, c.refused
                         from resident r
@@ -42,7 +42,7 @@ public class MessageQuota {
                         left join template_consent c on c.resident_id = r.id
                         where r.id = $1""", resident, clock.instant())
                 .map(Row::toStatus)
-                .reduce(QuotaStatus::and)
+                .reduce(QuotaStatus::merge)
                 .defaultIfEmpty(new QuotaStatus(false, 0, null, Map.of(), Set.of()));
     }
 
@@ -65,20 +65,20 @@ public class MessageQuota {
     }
 
     /** Opens or renews a messaging window after an interaction. */
-    Mono<Void> interacted(ResidentId resident, MessagingWindow messagingWindow, Instant at) {
+    Mono<Void> openWindow(ResidentId resident, MessagingWindow messagingWindow, Instant at) {
         if (messagingWindow == MessagingWindow.NONE) {
             return Mono.empty();
         }
         return sql.execute(
                 OPEN_WINDOW.formatted("values ($1, $2, $3, $4)"),
                 resident,
-                messagingWindow.stored(),
+                messagingWindow.code(),
                 at.plus(messagingWindow.window()),
                 messagingWindow.messages());
     }
 
     /** Records that the resident accepted one more message with a template, or refused the template. */
-    public Mono<Void> consented(ResidentId resident, String templateId, boolean accepted) {
+    public Mono<Void> recordConsent(ResidentId resident, String templateId, boolean accepted) {
         return sql.execute("""
                         insert into template_consent (resident_id, template_id, remaining, refused)
                         values ($1, $2, case when $3 then 1 else 0 end, not $3)
@@ -91,7 +91,7 @@ public class MessageQuota {
      *
      * @return false if the quota is used up
      */
-    Mono<Boolean> take(ResidentId resident, DeliveryRoute route) {
+    Mono<Boolean> consume(ResidentId resident, DeliveryRoute route) {
         return switch (route.channel()) {
             case SERVICE ->
                 change(
@@ -108,7 +108,7 @@ public class MessageQuota {
     }
 
     /** Refunds the quota of a message that WeChat definitely did not accept. */
-    Mono<Boolean> giveBack(ResidentId resident, DeliveryRoute route) {
+    Mono<Boolean> refund(ResidentId resident, DeliveryRoute route) {
         return switch (route.channel()) {
             case SERVICE ->
                 change(
@@ -127,13 +127,13 @@ public class MessageQuota {
     }
 
     /** Corrects the stored quota after WeChat has reported a route as closed. */
-    Mono<Boolean> closed(ResidentId resident, DeliveryRoute route, Closed why) {
+    Mono<Boolean> markClosed(ResidentId resident, DeliveryRoute route, ClosedReason why) {
         return switch (why) {
             case UNFOLLOWED -> change("update resident set followed = false where id = $1", resident);
             case USED_UP ->
                 route.channel() == Channel.SERVICE
                         ? change("update service_window set remaining = 0 where resident_id = $1", resident)
-                        : consented(resident, route.templateId(), false).thenReturn(true);
+                        : recordConsent(resident, route.templateId(), false).thenReturn(true);
             case WINDOW ->
                 change(
                         "update service_window set until = $2, remaining = 0 where resident_id = $1",
@@ -142,7 +142,7 @@ public class MessageQuota {
             case REFUSED ->
                 route.templateId().isEmpty()
                         ? change("update service_window set remaining = 0 where resident_id = $1", resident)
-                        : consented(resident, route.templateId(), false).thenReturn(true);
+                        : recordConsent(resident, route.templateId(), false).thenReturn(true);
         };
     }
 
@@ -151,7 +151,7 @@ public class MessageQuota {
     }
 
     /** The reason why a route to a resident is closed. */
-    public enum Closed {
+    public enum ClosedReason {
         /** The resident does not follow the account. */
         UNFOLLOWED,
         /** The messaging window has expired. */

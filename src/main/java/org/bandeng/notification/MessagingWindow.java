@@ -31,7 +31,7 @@ public enum MessagingWindow {
     }
 
     /** Returns the name used in the database. */
-    public String stored() {
+    public String code() {
         return name().toLowerCase(java.util.Locale.ROOT);
     }
 }

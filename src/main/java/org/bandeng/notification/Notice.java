@@ -38,7 +38,7 @@ public record Notice(
         return new Notice(name, facts, question, 0, confidential);
     }
 
-    public Notice inConfidence() {
+    public Notice asConfidential() {
         return new Notice(name, facts, question, reserve, true);
     }
 }

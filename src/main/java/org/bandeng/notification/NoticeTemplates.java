@@ -6,5 +6,5 @@ import java.util.List;
 public interface NoticeTemplates {
 
     /** Returns the routes for a notice other than the customer-service message, best first. */
-    List<DeliveryRoute> waysFor(String notice);
+    List<DeliveryRoute> routesFor(String notice);
 }

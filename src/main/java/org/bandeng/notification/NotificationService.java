@@ -10,7 +10,7 @@ import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.data.Sql;
-import org.bandeng.dialog.Rating;
+import org.bandeng.dialog.RatingParser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import reactor.core.publisher.Flux;
@@ -58,22 +58,22 @@ public class NotificationService {
     public Mono<Boolean> sendToStaff(@Nullable StaffId colleague, Notice notice) {
         return weChatOf(colleague)
                 .delayUntil(resident -> send(List.of(resident), notice))
-                .flatMap(quota::of)
-                .map(status -> !status.open(templates.waysFor(notice.name()), notice.reserve())
+                .flatMap(quota::statusOf)
+                .map(status -> !status.open(templates.routesFor(notice.name()), notice.reserve())
                         .isEmpty())
                 .defaultIfEmpty(false);
     }
     /** Returns whether a template can deliver the notice to a colleague who has not written for 48 hours. */
     public Mono<Boolean> alwaysReaches(StaffId colleague, String notice) {
         return weChatOf(colleague)
-                .flatMap(quota::of)
-                .flatMapIterable(status -> status.open(templates.waysFor(notice)))
+                .flatMap(quota::statusOf)
+                .flatMapIterable(status -> status.open(templates.routesFor(notice)))
                 .any(route -> route.channel() == Channel.TEMPLATE);
     }
 
     private Mono<ResidentId> weChatOf(@Nullable StaffId colleague) {
         return Mono.justOrEmpty(colleague)
-                .filterWhen(staff::isHere)
+                .filterWhen(staff::isActive)
                 .flatMap(staff::find)
                 .mapNotNull(StaffMember::weChat);
     }
@@ -123,13 +123,13 @@ public class NotificationService {
                                             i -> (i + 1) + ". " + options.get(i).caption())
                                     .toList());
         }
-        return new Notification(complete, texts.notices().sayFilledLines(complete.name(), complete.facts()));
+        return new Notification(complete, texts.notices().renderFilledLines(complete.name(), complete.facts()));
     }
 
     private List<ChatQuestion.Option> options(ChatQuestion question) {
         if (question.type() == ChatQuestion.Type.RATING) {
             return Stream.of(5, 4, 3, 2, 1)
-                    .map(score -> ChatQuestion.Option.of(score, Rating.CAPTIONS.getOrDefault(score, "")))
+                    .map(score -> ChatQuestion.Option.of(score, RatingParser.CAPTIONS.getOrDefault(score, "")))
                     .toList();
         }
         if (question.type() != ChatQuestion.Type.SINGLE_CHOICE
@@ -137,7 +137,7 @@ public class NotificationService {
             return question.options();
         }
         List<String> lines = texts.notices()
-                .say(question.command() + "-options", Map.of())
+                .render(question.command() + "-options", Map.of())
                 .lines()
                 .toList();
         return IntStream.range(0, lines.size())

@@ -133,7 +133,7 @@ public class Outbox {
                                         clock.instant().plus(question == null ? Duration.ZERO : question.lifetime()))
                                 .with("reserve", notice.reserve())
                                 .with("text", notification.text())
-                                .with("choices", OutgoingMessage.stored(notification.choices()))
+                                .with("choices", OutgoingMessage.serializeChoices(notification.choices()))
                                 .with("notice", notice.name())
                                 .with("facts", json.writeValueAsString(notice.facts()))
                                 .with("now", clock.instant()))
@@ -181,7 +181,7 @@ public class Outbox {
     }
 
     /** Makes all scheduled retries due now, after an outage has ended. */
-    public Mono<Void> tryNow() {
+    public Mono<Void> retryNow() {
         return sql.execute(
                         "update delivery set due_at = $1 where status = 'pending' and channel is not null",
                         clock.instant())
@@ -279,7 +279,7 @@ public class Outbox {
      * @param repeatable how long WeChat detects duplicates
      * @return the number of messages left to staff
      */
-    Mono<Long> giveUpLapsed(Duration repeatable) {
+    Mono<Long> recoverExpiredClaims(Duration repeatable) {
         Instant now = Instant.now(clock);
         return sql.execute("""
                         update delivery set status = 'pending', due_at = $1
@@ -299,7 +299,7 @@ public class Outbox {
     }
 
     /** Records the route that a message is about to use. */
-    Mono<Void> goes(long messageId, DeliveryRoute route) {
+    Mono<Void> recordRoute(long messageId, DeliveryRoute route) {
         String repeatable = route.channel() == Channel.TEMPLATE ? route.templateId() : null;
         return sql.execute("""
                         update delivery set channel = $1, template_id = $2,
@@ -312,7 +312,8 @@ public class Outbox {
      *
      * @param templateId the template to retry with; empty if the attempt was definitely not accepted
      */
-    Mono<Void> record(PendingMessage pendingMessage, String status, String problem, Duration wait, String templateId) {
+    Mono<Void> recordStatus(
+            PendingMessage pendingMessage, String status, String problem, Duration wait, String templateId) {
         Instant now = Instant.now(clock);
         return sql.execute(
                 """
@@ -331,7 +332,7 @@ public class Outbox {
     }
 
     /** Holds a message that WeChat accepted but then reported as undelivered. */
-    Mono<Void> didNotArrive(long messageId, String problem) {
+    Mono<Void> markUndelivered(long messageId, String problem) {
         return sql.execute("""
                         update delivery set status = 'held', problem = $1
                         where message_id = $2 and status in ('sent', 'unconfirmed')""", problem, messageId);

@@ -28,10 +28,10 @@ public class OutboxRelay implements SmartLifecycle {
     private static final Duration LEASE = Duration.ofMinutes(4);
 
     private static final Duration POLL_WHILE_STOPPING = Duration.ofMillis(20);
-    private static final int AT_ONCE = 8;
+    private static final int BATCH_SIZE = 8;
 
     /** About an hour and a half of retries. After that, an important message also gets a home visit task. */
-    private static final int TRIES_BEFORE_THE_DOOR = 16;
+    private static final int ATTEMPTS_BEFORE_HOME_VISIT = 16;
 
     /**
      * WeChat drops duplicate template messages for 10 minutes ("模板消息 client_msg_id", WeChat docs). Retries end well before
@@ -39,13 +39,13 @@ public class OutboxRelay implements SmartLifecycle {
      */
     private static final int REPEATS = 6;
 
-    private static final Duration REPEATABLE = Duration.ofMinutes(8);
+    private static final Duration DEDUPLICATION_WINDOW = Duration.ofMinutes(8);
 
     private static final Duration FIRST_WAIT = Duration.ofSeconds(2);
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(10);
 
     private final Outbox outbox;
-    private final Attempts attempts;
+    private final DeliveryAttemptRepository attempts;
     private final MessageQuota messageQuota;
     private final HomeVisitTasks homeVisitTasks;
     private final NoticeTemplates templates;
@@ -58,7 +58,7 @@ public class OutboxRelay implements SmartLifecycle {
 
     OutboxRelay(
             Outbox outbox,
-            Attempts attempts,
+            DeliveryAttemptRepository attempts,
             MessageQuota messageQuota,
             HomeVisitTasks homeVisitTasks,
             NoticeTemplates templates,
@@ -81,7 +81,7 @@ public class OutboxRelay implements SmartLifecycle {
      * Makes one best-effort attempt to send a text that cannot be stored. This last resort keeps the resident from waiting for
      * a reply that never comes.
      */
-    public Mono<Void> tellUnrecorded(OpenId resident, String text) {
+    public Mono<Void> sendUnrecorded(OpenId resident, String text) {
         return delivery.deliver(PendingMessage.unrecorded(resident, text), DeliveryRoute.SERVICE)
                 .doOnNext(outcome -> LOG.warn("A resident was told without any record: {}", outcome))
                 .then();
@@ -89,7 +89,7 @@ public class OutboxRelay implements SmartLifecycle {
 
     /** Returns whether WeChat currently allows the named notification to a recipient. Its delivery can still fail. */
     public Mono<Boolean> canReach(ResidentId recipient, String notice) {
-        return messageQuota.of(recipient).map(quota -> !quota.open(templates.waysFor(notice))
+        return messageQuota.statusOf(recipient).map(quota -> !quota.open(templates.routesFor(notice))
                 .isEmpty());
     }
 
@@ -105,12 +105,12 @@ public class OutboxRelay implements SmartLifecycle {
         running.set(Flux.merge(ticks, outbox.wakeUps())
                 .takeUntilOther(stopping.asMono())
                 .onBackpressureLatest()
-                .concatMap(tick -> drain().onErrorResume(this::logged), 1)
+                .concatMap(tick -> drain().onErrorResume(this::logAndWait), 1)
                 .doFinally(end -> running.set(null))
                 .subscribe());
     }
 
-    private Mono<Void> logged(Throwable problem) {
+    private Mono<Void> logAndWait(Throwable problem) {
         LOG.warn("The outbox could not be read, trying again", problem);
         return Mono.delay(interval).then();
     }
@@ -119,12 +119,12 @@ public class OutboxRelay implements SmartLifecycle {
     Mono<Void> drain() {
         // Avoid recursion: under steady load there is always more to send, and each call would keep the previous one in
         // memory.
-        return Mono.defer(this::sendSome).repeat().takeUntil(sent -> sent == 0).then();
+        return Mono.defer(this::sendBatch).repeat().takeUntil(sent -> sent == 0).then();
     }
 
     /** Sends one batch and returns the number of processed messages. */
-    private Mono<Long> sendSome() {
-        return outbox.giveUpLapsed(REPEATABLE)
+    private Mono<Long> sendBatch() {
+        return outbox.recoverExpiredClaims(DEDUPLICATION_WINDOW)
                 .doOnNext(lapsed -> {
                     if (lapsed > 0) {
                         LOG.warn(
@@ -132,12 +132,12 @@ public class OutboxRelay implements SmartLifecycle {
                                 lapsed);
                     }
                 })
-                .thenMany(outbox.claim(AT_ONCE, LEASE).flatMap(this::sendAlone, AT_ONCE))
+                .thenMany(outbox.claim(BATCH_SIZE, LEASE).flatMap(this::sendIsolated, BATCH_SIZE))
                 .count();
     }
 
     /** Sends one message and logs errors, so that they do not cancel the rest of the batch. */
-    private Mono<Long> sendAlone(PendingMessage message) {
+    private Mono<Long> sendIsolated(PendingMessage message) {
         return send(message).onErrorResume(problem -> {
             LOG.warn("Message {} could not be written down while it was sent", message.messageId(), problem);
             return Mono.empty();
@@ -145,10 +145,10 @@ public class OutboxRelay implements SmartLifecycle {
     }
 
     private Mono<Long> send(PendingMessage message) {
-        return ways(message)
-                .flatMap(open -> tryWays(message, open.ways, open.otherwise))
-                .flatMap(end -> conclude(message, end))
-                .then(Mono.defer(() -> live.changed(message.resident())))
+        return openRoutes(message)
+                .flatMap(open -> tryRoutes(message, open.ways, open.otherwise))
+                .flatMap(end -> recordResult(message, end))
+                .then(Mono.defer(() -> live.publish(message.resident())))
                 .thenReturn(message.messageId());
     }
 
@@ -157,29 +157,29 @@ public class OutboxRelay implements SmartLifecycle {
      *
      * @param templateId the template to retry with; empty if there is no unconfirmed attempt to repeat
      */
-    private record Standing(String status, String problem, Duration after, String templateId) {
-        static Standing of(String status, String problem) {
-            return new Standing(status, problem, Duration.ZERO, "");
+    private record SendResult(String status, String problem, Duration after, String templateId) {
+        static SendResult of(String status, String problem) {
+            return new SendResult(status, problem, Duration.ZERO, "");
         }
     }
 
-    private record Open(List<DeliveryRoute> ways, Standing otherwise) {}
+    private record OpenRoutes(List<DeliveryRoute> ways, SendResult otherwise) {}
 
     /** Returns the open routes for a message. After an unconfirmed attempt, returns only that attempt's route. */
-    private Mono<Open> ways(PendingMessage message) {
+    private Mono<OpenRoutes> openRoutes(PendingMessage message) {
         if (!message.templateId().isEmpty()) {
             DeliveryRoute again = new DeliveryRoute(Channel.TEMPLATE, message.templateId());
             return Mono.just(
-                    new Open(List.of(again), Standing.of("unconfirmed", "it is not known whether it arrived")));
+                    new OpenRoutes(List.of(again), SendResult.of("unconfirmed", "it is not known whether it arrived")));
         }
-        List<DeliveryRoute> declared = message.media() == null ? templates.waysFor(message.notice()) : List.of();
+        List<DeliveryRoute> declared = message.media() == null ? templates.routesFor(message.notice()) : List.of();
         return messageQuota
-                .of(message.resident())
-                .map(reachable -> new Open(
-                        reachable.open(declared, message.reserve()), Standing.of("held", reachable.whyClosed())));
+                .statusOf(message.resident())
+                .map(reachable -> new OpenRoutes(
+                        reachable.open(declared, message.reserve()), SendResult.of("held", reachable.whyClosed())));
     }
 
-    private Mono<Standing> tryWays(PendingMessage message, List<DeliveryRoute> ways, Standing otherwise) {
+    private Mono<SendResult> tryRoutes(PendingMessage message, List<DeliveryRoute> ways, SendResult otherwise) {
         if (ways.isEmpty()) {
             return Mono.just(otherwise);
         }
@@ -187,45 +187,46 @@ public class OutboxRelay implements SmartLifecycle {
         List<DeliveryRoute> others = ways.subList(1, ways.size());
         return attempts.begin(message, route)
                 .flatMap(attempt -> delivery.deliver(message, route).flatMap(outcome -> attempts.end(attempt, outcome)
-                        .then(Mono.defer(() -> after(message, route, outcome, others, otherwise)))))
-                .switchIfEmpty(Mono.defer(() -> tryWays(message, others, otherwise)));
+                        .then(Mono.defer(() -> handleOutcome(message, route, outcome, others, otherwise)))))
+                .switchIfEmpty(Mono.defer(() -> tryRoutes(message, others, otherwise)));
     }
 
-    private Mono<Standing> after(
+    private Mono<SendResult> handleOutcome(
             PendingMessage message,
             DeliveryRoute route,
             Delivery.Outcome outcome,
             List<DeliveryRoute> others,
-            Standing otherwise) {
+            SendResult otherwise) {
         String problem = outcome.problem();
         if (outcome instanceof Delivery.Outcome.Retry retry) {
             Duration wait = longer(retry.after(), backoff(message.attempt()));
             return messageQuota
-                    .giveBack(message.resident(), route)
-                    .thenReturn(new Standing("pending", problem, wait, message.templateId()));
+                    .refund(message.resident(), route)
+                    .thenReturn(new SendResult("pending", problem, wait, message.templateId()));
         }
         if (outcome instanceof Delivery.Outcome.Unavailable unavailable) {
-            Standing later = new Standing("pending", problem, unavailable.after(), message.templateId());
-            return messageQuota.giveBack(message.resident(), route).then(tryWays(message, others, later));
+            SendResult later = new SendResult("pending", problem, unavailable.after(), message.templateId());
+            return messageQuota.refund(message.resident(), route).then(tryRoutes(message, others, later));
         }
         if (outcome instanceof Delivery.Outcome.Closed closed) {
-            Standing next = otherwise.status.equals("held") ? Standing.of("held", problem) : otherwise;
+            SendResult next = otherwise.status.equals("held") ? SendResult.of("held", problem) : otherwise;
             return messageQuota
-                    .closed(message.resident(), route, closed.why())
-                    .then(tryWays(message, closed.why() == MessageQuota.Closed.UNFOLLOWED ? List.of() : others, next));
+                    .markClosed(message.resident(), route, closed.why())
+                    .then(tryRoutes(
+                            message, closed.why() == MessageQuota.ClosedReason.UNFOLLOWED ? List.of() : others, next));
         }
         if (outcome instanceof Delivery.Outcome.Failed) {
-            Standing next = otherwise.status.equals("held") ? Standing.of("failed", problem) : otherwise;
-            return tryWays(message, others, next);
+            SendResult next = otherwise.status.equals("held") ? SendResult.of("failed", problem) : otherwise;
+            return tryRoutes(message, others, next);
         }
         if (outcome instanceof Delivery.Outcome.Unconfirmed unconfirmed) {
             boolean again = unconfirmed.repeatable() && message.attempt() <= REPEATS;
             return Mono.just(
                     again
-                            ? new Standing("pending", problem, backoff(message.attempt()), route.templateId())
-                            : Standing.of("unconfirmed", problem));
+                            ? new SendResult("pending", problem, backoff(message.attempt()), route.templateId())
+                            : SendResult.of("unconfirmed", problem));
         }
-        return Mono.just(Standing.of("sent", ""));
+        return Mono.just(SendResult.of("sent", ""));
     }
 
     private static Duration backoff(int attempt) {
@@ -237,18 +238,18 @@ public class OutboxRelay implements SmartLifecycle {
         return one.compareTo(other) > 0 ? one : other;
     }
 
-    private Mono<Void> conclude(PendingMessage message, Standing end) {
+    private Mono<Void> recordResult(PendingMessage message, SendResult end) {
         if (!end.problem.isEmpty()) {
             LOG.warn("Message {} is {}: {}", message.messageId(), end.status, end.problem);
         }
         meters.counter("bandeng.messages.sent", "status", end.status).increment();
-        Mono<Void> recorded = outbox.record(message, end.status, end.problem, end.after, end.templateId);
-        boolean soon = end.status.equals("pending") && message.attempt() < TRIES_BEFORE_THE_DOOR;
+        Mono<Void> recorded = outbox.recordStatus(message, end.status, end.problem, end.after, end.templateId);
+        boolean soon = end.status.equals("pending") && message.attempt() < ATTEMPTS_BEFORE_HOME_VISIT;
         if (soon || !message.important()) {
             return recorded;
         }
         return recorded.then(
-                end.status.equals("sent") ? homeVisitTasks.noLongerNeeded(message) : homeVisitTasks.needed(message));
+                end.status.equals("sent") ? homeVisitTasks.close(message) : homeVisitTasks.create(message));
     }
 
     /** Stops after the messages in flight have been sent. */

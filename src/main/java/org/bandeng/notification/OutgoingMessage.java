@@ -123,11 +123,11 @@ public record OutgoingMessage(
     }
 
     @Nullable String storedChoices() {
-        return stored(options.choices());
+        return serializeChoices(options.choices());
     }
 
     /** Serializes tappable answers for the database. Returns null if there are none. */
-    public static @Nullable String stored(Map<String, String> choices) {
+    public static @Nullable String serializeChoices(Map<String, String> choices) {
         List<String> lines = choices.entrySet().stream()
                 .map(each -> each.getKey() + "\t" + each.getValue())
                 .toList();

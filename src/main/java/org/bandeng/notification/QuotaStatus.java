@@ -31,7 +31,7 @@ public record QuotaStatus(
     }
 
     /** Returns a copy that also has the templates of another status. */
-    QuotaStatus and(QuotaStatus other) {
+    QuotaStatus merge(QuotaStatus other) {
         Map<String, Integer> left = new HashMap<>(subscriptions);
         left.putAll(other.subscriptions);
         Set<String> none = new HashSet<>(refused);
@@ -40,7 +40,7 @@ public record QuotaStatus(
     }
 
     /** Returns whether free text can be sent now. */
-    public boolean takesText() {
+    public boolean allowsText() {
         return followed && serviceLeft > 0;
     }
 

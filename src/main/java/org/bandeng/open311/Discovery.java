@@ -11,7 +11,7 @@ final class Discovery {
 
     private Discovery() {}
 
-    static Answer of(URI asked) {
+    static Open311Response of(URI asked) {
         String base = asked.resolve("/open311/v2").toString();
         Map<String, @Nullable Object> endpoint = new LinkedHashMap<>();
         endpoint.put("specification", "http://wiki.open311.org/GeoReport_v2");
@@ -19,6 +19,6 @@ final class Discovery {
         endpoint.put("changeset", "2026-11-26T00:00:00+08:00");
         endpoint.put("type", "production");
         endpoint.put("formats", "text/xml, application/json");
-        return Answer.of("discovery", "endpoint", List.of(endpoint));
+        return Open311Response.of("discovery", "endpoint", List.of(endpoint));
     }
 }

@@ -43,21 +43,21 @@ class Open311Controller {
     private static final Logger LOG = LoggerFactory.getLogger(Open311Controller.class);
 
     /** "Default query limit is a span of 90 days or first 1000 requests returned, whichever is smallest." */
-    private static final Duration LONGEST_SPAN = Duration.ofDays(90);
+    private static final Duration MAX_PERIOD = Duration.ofDays(90);
 
-    private static final int MOST = 1000;
+    private static final int MAX_RESULTS = 1000;
     private static final Set<String> STATUSES = Set.of("open", "closed");
 
-    private final OpenData data;
-    private final Reports reports;
+    private final OpenDataMapper data;
+    private final Open311ReportService reports;
     private final TicketRepository tickets;
     private final TicketQueries lists;
     private final PlaceRepository places;
     private final Clock clock;
 
     Open311Controller(
-            OpenData data,
-            Reports reports,
+            OpenDataMapper data,
+            Open311ReportService reports,
             TicketRepository tickets,
             TicketQueries lists,
             PlaceRepository places,
@@ -71,10 +71,10 @@ class Open311Controller {
     }
 
     /** Rejects a request with a description and a status from the specification's error table. */
-    static final class Refused extends RuntimeException {
+    static final class Open311Exception extends RuntimeException {
         private final HttpStatus status;
 
-        Refused(HttpStatus status, String description) {
+        Open311Exception(HttpStatus status, String description) {
             super(description);
             this.status = status;
         }
@@ -82,9 +82,9 @@ class Open311Controller {
 
     @GetMapping("/open311/v2/services.{format}")
     Mono<ResponseEntity<String>> services(@PathVariable String format) {
-        return answered(
+        return respond(
                 format,
-                () -> Mono.just(Answer.of(
+                () -> Mono.just(Open311Response.of(
                         "services",
                         "service",
                         data.services().stream().map(data::row).toList())));
@@ -93,10 +93,11 @@ class Open311Controller {
     /** Always returns 404, because no service has fields beyond the standard ones. */
     @GetMapping("/open311/v2/services/{code}.{format}")
     Mono<ResponseEntity<String>> definition(@PathVariable String code, @PathVariable String format) {
-        return answered(format, () -> {
+        return respond(format, () -> {
             Script service = data.service(code)
-                    .orElseThrow(() -> new Refused(HttpStatus.NOT_FOUND, "service_code was not found: " + code));
-            return Mono.error(new Refused(
+                    .orElseThrow(
+                            () -> new Open311Exception(HttpStatus.NOT_FOUND, "service_code was not found: " + code));
+            return Mono.error(new Open311Exception(
                     HttpStatus.NOT_FOUND,
                     "service_code " + service.name() + " has no definition: its metadata is false"));
         });
@@ -105,56 +106,57 @@ class Open311Controller {
     @GetMapping("/open311/v2/requests.{format}")
     Mono<ResponseEntity<String>> requests(
             @PathVariable String format, @RequestParam MultiValueMap<String, String> given) {
-        return answered(format, () -> {
-            List<String> ids = listed(given, "service_request_id");
-            Flux<Ticket> found = ids.isEmpty() ? lists.opened(query(given)) : numbered(ids);
+        return respond(format, () -> {
+            List<String> ids = parameterValues(given, "service_request_id");
+            Flux<Ticket> found = ids.isEmpty() ? lists.opened(query(given)) : byNumbers(ids);
             return rows(found);
         });
     }
 
-    private Flux<Ticket> numbered(List<String> ids) {
-        return Flux.fromIterable(ids.subList(0, Math.min(MOST, ids.size())))
+    private Flux<Ticket> byNumbers(List<String> ids) {
+        return Flux.fromIterable(ids.subList(0, Math.min(MAX_RESULTS, ids.size())))
                 .flatMap(id -> Mono.justOrEmpty(TicketNumber.parse(id)))
                 .concatMap(tickets::byNumber)
-                .filter(this::isToBeSeen);
+                .filter(this::isPublic);
     }
 
-    private boolean isToBeSeen(Ticket ticket) {
+    private boolean isPublic(Ticket ticket) {
         return ticket.status() != TicketStatus.WITHDRAWN
                 && data.service(ticket.category()).isPresent();
     }
 
-    private Mono<Answer> rows(Flux<Ticket> found) {
+    private Mono<Open311Response> rows(Flux<Ticket> found) {
         return places.directory().flatMap(directory -> found.map(ticket -> row(ticket, directory))
                 .collectList()
-                .map(rows -> Answer.of("service_requests", "request", rows)));
+                .map(rows -> Open311Response.of("service_requests", "request", rows)));
     }
 
     private Map<String, @Nullable Object> row(Ticket ticket, PlaceDirectory directory) {
         return data.row(ticket, directory);
     }
 
-    private TicketQueries.Opened query(MultiValueMap<String, String> given) {
+    private TicketQueries.PeriodQuery query(MultiValueMap<String, String> given) {
         Instant now = Instant.now(clock);
         Optional<Instant> start = time(given, "start_date");
         Optional<Instant> end = time(given, "end_date");
         Instant until = end.orElseGet(
-                () -> start.map(from -> earlier(from.plus(LONGEST_SPAN), now)).orElse(now));
-        Instant from = start.orElseGet(() -> until.minus(LONGEST_SPAN));
-        if (Duration.between(from, until).compareTo(LONGEST_SPAN) > 0) {
-            throw new Refused(HttpStatus.BAD_REQUEST, "start_date and end_date may not span more than 90 days");
+                () -> start.map(from -> earlier(from.plus(MAX_PERIOD), now)).orElse(now));
+        Instant from = start.orElseGet(() -> until.minus(MAX_PERIOD));
+        if (Duration.between(from, until).compareTo(MAX_PERIOD) > 0) {
+            throw new Open311Exception(
+                    HttpStatus.BAD_REQUEST, "start_date and end_date may not span more than 90 days");
         }
-        Set<String> status = Set.copyOf(listed(given, "status"));
+        Set<String> status = Set.copyOf(parameterValues(given, "status"));
         if (!STATUSES.containsAll(status)) {
-            throw new Refused(HttpStatus.BAD_REQUEST, "status is open or closed");
+            throw new Open311Exception(HttpStatus.BAD_REQUEST, "status is open or closed");
         }
-        Set<String> wanted = Set.copyOf(listed(given, "service_code"));
+        Set<String> wanted = Set.copyOf(parameterValues(given, "service_code"));
         Set<String> shown = data.services().stream()
                 .map(Script::name)
                 .filter(name -> wanted.isEmpty() || wanted.contains(name))
                 .collect(Collectors.toSet());
-        int size = number(given, "page_size", MOST);
-        return new TicketQueries.Opened(
+        int size = number(given, "page_size", MAX_RESULTS);
+        return new TicketQueries.PeriodQuery(
                 shown,
                 from,
                 until,
@@ -177,7 +179,7 @@ class Open311Controller {
             return Optional.of(
                     OffsetDateTime.parse(text.strip().replace(' ', '+')).toInstant());
         } catch (DateTimeException e) {
-            throw new Refused(HttpStatus.BAD_REQUEST, name + " must be like 2026-01-01T00:00:00Z");
+            throw new Open311Exception(HttpStatus.BAD_REQUEST, name + " must be like 2026-01-01T00:00:00Z");
         }
     }
 
@@ -186,14 +188,15 @@ class Open311Controller {
         if (text == null || text.isBlank()) {
             return otherwise;
         }
-        if (!text.matches("[1-9][0-9]{0,3}") || Integer.parseInt(text) > MOST) {
-            throw new Refused(HttpStatus.BAD_REQUEST, "%s is a number from 1 to %d".formatted(name, MOST));
+        if (!text.matches("[1-9][0-9]{0,3}") || Integer.parseInt(text) > MAX_RESULTS) {
+            throw new Open311Exception(
+                    HttpStatus.BAD_REQUEST, "%s is a number from 1 to %d".formatted(name, MAX_RESULTS));
         }
         return Integer.parseInt(text);
     }
 
     /** Returns the values of a repeated or comma-separated parameter. */
-    private static List<String> listed(MultiValueMap<String, String> given, String name) {
+    private static List<String> parameterValues(MultiValueMap<String, String> given, String name) {
         return given.getOrDefault(name, List.of()).stream()
                 .flatMap(each -> Stream.of(each.split(",", -1)))
                 .map(String::strip)
@@ -203,20 +206,21 @@ class Open311Controller {
 
     @GetMapping("/open311/v2/requests/{id}.{format}")
     Mono<ResponseEntity<String>> request(@PathVariable String id, @PathVariable String format) {
-        return answered(format, () -> numbered(List.of(id))
+        return respond(format, () -> byNumbers(List.of(id))
                 .next()
-                .switchIfEmpty(
-                        Mono.error(() -> new Refused(HttpStatus.NOT_FOUND, "service_request_id was not found: " + id)))
+                .switchIfEmpty(Mono.error(
+                        () -> new Open311Exception(HttpStatus.NOT_FOUND, "service_request_id was not found: " + id)))
                 .flatMap(ticket -> rows(Flux.just(ticket))));
     }
 
     /** Resolves a token. Every report gets its ticket number at once, so the token is that number. */
     @GetMapping("/open311/v2/tokens/{token}.{format}")
     Mono<ResponseEntity<String>> token(@PathVariable String token, @PathVariable String format) {
-        return answered(format, () -> numbered(List.of(token))
+        return respond(format, () -> byNumbers(List.of(token))
                 .next()
-                .switchIfEmpty(Mono.error(() -> new Refused(HttpStatus.NOT_FOUND, "token was not found: " + token)))
-                .map(ticket -> Answer.of(
+                .switchIfEmpty(
+                        Mono.error(() -> new Open311Exception(HttpStatus.NOT_FOUND, "token was not found: " + token)))
+                .map(ticket -> Open311Response.of(
                         "service_requests",
                         "request",
                         List.of(Map.of("service_request_id", ticket.number().toString(), "token", token)))));
@@ -224,32 +228,34 @@ class Open311Controller {
 
     @PostMapping("/open311/v2/requests.{format}")
     Mono<ResponseEntity<String>> report(@PathVariable String format, ServerWebExchange exchange) {
-        return answered(format, () -> exchange.getFormData().flatMap(reports::take));
+        return respond(format, () -> exchange.getFormData().flatMap(reports::create));
     }
 
     @GetMapping("/open311/v2/discovery.{format}")
     Mono<ResponseEntity<String>> discovery(@PathVariable String format, ServerWebExchange exchange) {
-        return answered(
+        return respond(
                 format, () -> Mono.just(Discovery.of(exchange.getRequest().getURI())));
     }
 
     /** Renders the result or error in the format named by the URL suffix. */
-    private static Mono<ResponseEntity<String>> answered(String format, Supplier<Mono<Answer>> work) {
-        Optional<Answer.Format> known = Stream.of(Answer.Format.values())
+    private static Mono<ResponseEntity<String>> respond(String format, Supplier<Mono<Open311Response>> work) {
+        Optional<Open311Response.Format> known = Stream.of(Open311Response.Format.values())
                 .filter(each -> each.name().toLowerCase(Locale.ROOT).equals(format))
                 .findFirst();
         if (known.isEmpty()) {
-            return Mono.just(Answer.error(HttpStatus.NOT_FOUND, "the formats are xml and json")
-                    .in(Answer.Format.XML));
+            return Mono.just(Open311Response.error(HttpStatus.NOT_FOUND, "the formats are xml and json")
+                    .render(Open311Response.Format.XML));
         }
         return Mono.defer(work)
                 .onErrorResume(
-                        Refused.class,
-                        refused -> Mono.just(Answer.error(refused.status, String.valueOf(refused.getMessage()))))
+                        Open311Exception.class,
+                        refused ->
+                                Mono.just(Open311Response.error(refused.status, String.valueOf(refused.getMessage()))))
                 .onErrorResume(problem -> {
                     LOG.warn("A call of Open311 could not be answered", problem);
-                    return Mono.just(Answer.error(HttpStatus.BAD_REQUEST, "General service error; please tell us"));
+                    return Mono.just(
+                            Open311Response.error(HttpStatus.BAD_REQUEST, "General service error; please tell us"));
                 })
-                .map(answer -> answer.in(known.get()));
+                .map(answer -> answer.render(known.get()));
     }
 }

@@ -57,7 +57,8 @@ final class Backup {
         Path part = file.resolveSibling(file.getFileName() + ".part");
         Files.createDirectories(part.toAbsolutePath().getParent());
         Files.deleteIfExists(part);
-        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(ownOnly(part)), StandardCharsets.UTF_8)) {
+        try (ZipOutputStream zip =
+                new ZipOutputStream(Files.newOutputStream(createOwnerOnly(part)), StandardCharsets.UTF_8)) {
             // Read all tables from one snapshot.
             connection.setAutoCommit(false);
             connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
@@ -65,11 +66,11 @@ final class Backup {
             add(zip, VERSION, version(connection));
             for (String table : tables(connection)) {
                 zip.putNextEntry(new ZipEntry(TABLES + table));
-                copy(connection).copyOut("copy \"%s\" to stdout".formatted(table), open(zip));
+                copyManager(connection).copyOut("copy \"%s\" to stdout".formatted(table), nonClosing(zip));
                 zip.closeEntry();
             }
             // Sequences ignore the snapshot. Read them after the tables, so that no saved id is issued again.
-            add(zip, SEQUENCES, String.join("\n", strings(connection, SEQUENCE_STATES)));
+            add(zip, SEQUENCES, String.join("\n", queryStrings(connection, SEQUENCE_STATES)));
             connection.rollback();
             if (withFiles) {
                 addFiles(zip, dataDirectory, dataDirectory.resolve("media"));
@@ -83,7 +84,7 @@ final class Backup {
         Files.move(part, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    private static Path ownOnly(Path file) throws IOException {
+    private static Path createOwnerOnly(Path file) throws IOException {
         return Files.getFileStore(file.toAbsolutePath().getParent()).supportsFileAttributeView("posix")
                 ? Files.createFile(
                         file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))
@@ -117,7 +118,7 @@ final class Backup {
     }
 
     /** Shields a stream from the driver, which closes what it writes to. */
-    private static OutputStream open(OutputStream out) {
+    private static OutputStream nonClosing(OutputStream out) {
         return new FilterOutputStream(out) {
             @Override
             public void write(byte[] bytes, int from, int length) throws IOException {
@@ -131,7 +132,7 @@ final class Backup {
         };
     }
 
-    static CopyManager copy(Connection connection) throws SQLException {
+    static CopyManager copyManager(Connection connection) throws SQLException {
         return connection.unwrap(PGConnection.class).getCopyAPI();
     }
 
@@ -139,20 +140,20 @@ final class Backup {
     static String version(Connection connection) throws SQLException {
         return String.join(
                 "",
-                strings(
+                queryStrings(
                         connection,
                         "select version from %s where success and version is not null order by installed_rank desc limit 1"
                                 .formatted(HISTORY)));
     }
 
     static List<String> tables(Connection connection) throws SQLException {
-        return strings(
+        return queryStrings(
                 connection,
                 "select tablename from pg_tables where schemaname = current_schema() and tablename <> '%s' order by 1"
                         .formatted(HISTORY));
     }
 
-    static List<String> strings(Connection connection, String sql) throws SQLException {
+    static List<String> queryStrings(Connection connection, String sql) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(sql)) {
             List<String> all = new ArrayList<>();

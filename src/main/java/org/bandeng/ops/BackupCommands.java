@@ -19,15 +19,15 @@ import org.springframework.core.env.Environment;
 /** Runs {@code backup FILE} and {@code restore FILE}. They load only the settings and the stores. */
 public final class BackupCommands {
 
-    private static final int DONE = 0;
-    private static final int FAILED = 1;
-    private static final int NOT_UNDERSTOOD = 2;
+    private static final int EXIT_OK = 0;
+    private static final int EXIT_FAILURE = 1;
+    private static final int EXIT_USAGE = 2;
     private static final String REPLACE = "--replace";
 
     private BackupCommands() {}
 
     /** An empty configuration, so that no application beans start. */
-    private static final class Nothing {}
+    private static final class EmptyConfiguration {}
 
     /**
      * Runs the backup or restore command in the arguments.
@@ -42,7 +42,7 @@ public final class BackupCommands {
         }
         if (words.size() != 2) {
             out.println("Say which file: java -jar bandeng.jar %s bandeng.zip".formatted(words.get(0)));
-            return Optional.of(NOT_UNDERSTOOD);
+            return Optional.of(EXIT_USAGE);
         }
         Path file = Path.of(words.get(1)).toAbsolutePath().normalize();
         String[] settings = Stream.concat(
@@ -50,7 +50,7 @@ public final class BackupCommands {
                         // Use the running instance's embedded stores and require no fixed port.
                         Stream.of("--" + Commands.PROPERTY + "=" + words.get(0), "--server.port=0"))
                 .toArray(String[]::new);
-        try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Nothing.class)
+        try (ConfigurableApplicationContext context = new SpringApplicationBuilder(EmptyConfiguration.class)
                 .web(WebApplicationType.NONE)
                 .run(settings)) {
             return Optional.of(
@@ -63,7 +63,7 @@ public final class BackupCommands {
                                     out));
         } catch (IOException | SQLException | Restore.RefusedException e) {
             out.println("That did not work: " + e.getMessage());
-            return Optional.of(FAILED);
+            return Optional.of(EXIT_FAILURE);
         }
     }
 
@@ -79,14 +79,14 @@ public final class BackupCommands {
         }
         out.println("Everything is in %s, %d MB. Whoever has this file can read all of it: keep it safe."
                 .formatted(file, Files.size(file) / 1_000_000));
-        return DONE;
+        return EXIT_OK;
     }
 
     private static int restore(Environment environment, Path file, boolean replace, PrintStream out)
             throws IOException, SQLException {
-        new Restore(flyway(environment), dataDirectory(environment)).read(file, replace);
+        new Restore(flyway(environment), dataDirectory(environment)).restore(file, replace);
         out.println("Restored from %s. Start Bandeng, or start it again if it runs.".formatted(file));
-        return DONE;
+        return EXIT_OK;
     }
 
     static Path dataDirectory(Environment environment) {

@@ -31,7 +31,7 @@ public class Commands {
     }
 
     /** Finds the command in the arguments; empty for a normal start. */
-    public static Optional<String> in(String... arguments) {
+    public static Optional<String> parse(String... arguments) {
         List<String> words = List.of(arguments).stream()
                 .filter(argument -> !argument.startsWith("-"))
                 .toList();
@@ -47,9 +47,9 @@ public class Commands {
         }
         Mono<String> work = environment.getProperty("bandeng.wechat.app-id", "").isBlank()
                 ? Mono.error(new IllegalStateException("no official account is set; the sandbox needs no commands"))
-                : work(command);
-        int exit = work.map(said -> say(said, 0))
-                .onErrorResume(problem -> Mono.just(say("That did not work: " + problem.getMessage(), 1)))
+                : execute(command);
+        int exit = work.map(said -> printResult(said, 0))
+                .onErrorResume(problem -> Mono.just(printResult("That did not work: " + problem.getMessage(), 1)))
                 .blockOptional()
                 .orElse(1);
         Thread end = new Thread(
@@ -59,14 +59,14 @@ public class Commands {
         end.start();
     }
 
-    private Mono<String> work(String command) {
+    private Mono<String> execute(String command) {
         return command.equals("menu publish")
                 ? menu.publish().thenReturn("The menu is published; phones show it within five minutes.")
-                : codes.makeMissing().map(made -> made + " QR codes were made; print them at /inbox/qr.");
+                : codes.createMissing().map(made -> made + " QR codes were made; print them at /inbox/qr.");
     }
 
     @SuppressWarnings("java:S106")
-    private static int say(String words, int exit) {
+    private static int printResult(String words, int exit) {
         System.out.println(words);
         return exit;
     }

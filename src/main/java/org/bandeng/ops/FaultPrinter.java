@@ -19,10 +19,10 @@ import org.springframework.context.ApplicationListener;
  */
 public final class FaultPrinter implements StackTracePrinter, ApplicationListener<ApplicationStartingEvent> {
 
-    private static final int MOST_FAULTS = 1_000;
+    private static final int MAX_FAULTS = 1_000;
     private static final StackTracePrinter WHOLE = StandardStackTracePrinter.rootLast();
     private static final Cache<String, Boolean> SEEN =
-            Caffeine.newBuilder().maximumSize(MOST_FAULTS).build();
+            Caffeine.newBuilder().maximumSize(MAX_FAULTS).build();
 
     /** Registers the {@code %fault} conversion word before logging starts. */
     @Override

@@ -49,7 +49,7 @@ final class Restore {
      * @param replace whether existing tickets may be discarded
      * @throws RefusedException if tickets exist and may not be discarded, or the backup is from a newer release
      */
-    void read(Path file, boolean replace) throws IOException, SQLException {
+    void restore(Path file, boolean replace) throws IOException, SQLException {
         try (ZipFile zip = new ZipFile(file.toFile(), StandardCharsets.UTF_8)) {
             prepare(MigrationVersion.fromVersion(text(zip, Backup.VERSION)), replace);
             try (Connection connection =
@@ -59,7 +59,7 @@ final class Restore {
                 connection.commit();
             }
             flyway.migrate();
-            files(zip);
+            restoreFiles(zip);
         }
     }
 
@@ -81,7 +81,7 @@ final class Restore {
         }
         try (Connection connection = flyway.getConfiguration().getDataSource().getConnection()) {
             boolean empty = !Backup.tables(connection).contains("ticket")
-                    || Backup.strings(connection, "select 'any' from ticket limit 1")
+                    || Backup.queryStrings(connection, "select 'any' from ticket limit 1")
                             .isEmpty();
             if (!empty && !replace) {
                 throw new RefusedException(
@@ -90,7 +90,7 @@ final class Restore {
             boolean same = !Backup.tables(connection).isEmpty()
                     && Backup.version(connection).equals(version.getVersion());
             if (!same) {
-                alone(connection);
+                requireNoOtherConnections(connection);
                 execute(
                         connection,
                         "drop schema if exists \"%1$s\" cascade; create schema \"%1$s\"".formatted(schema(connection)));
@@ -109,8 +109,8 @@ final class Restore {
     }
 
     /** Refuses if other clients are connected. A running instance would write to a schema that it does not expect. */
-    private static void alone(Connection connection) throws SQLException {
-        List<String> others = Backup.strings(
+    private static void requireNoOtherConnections(Connection connection) throws SQLException {
+        List<String> others = Backup.queryStrings(
                 connection,
                 "select application_name from pg_stat_activity where datname = current_database() and pid <> pg_backend_pid() and client_addr is not null");
         if (!others.isEmpty()) {
@@ -123,8 +123,8 @@ final class Restore {
     private static void load(Connection connection, ZipFile zip) throws SQLException, IOException {
         List<String> tables = Backup.tables(connection);
         // Foreign keys form cycles, so no load order would satisfy them.
-        List<String> drop = Backup.strings(connection, "select " + FOREIGN_KEY_DROPPED + FOREIGN_KEYS);
-        List<String> add = Backup.strings(connection, "select " + FOREIGN_KEY_ADDED + FOREIGN_KEYS);
+        List<String> drop = Backup.queryStrings(connection, "select " + FOREIGN_KEY_DROPPED + FOREIGN_KEYS);
+        List<String> add = Backup.queryStrings(connection, "select " + FOREIGN_KEY_ADDED + FOREIGN_KEYS);
         for (String each : drop) {
             execute(connection, each);
         }
@@ -133,7 +133,7 @@ final class Restore {
             ZipEntry entry = zip.getEntry(Backup.TABLES + table);
             if (entry != null) {
                 try (InputStream rows = zip.getInputStream(entry)) {
-                    Backup.copy(connection).copyIn("copy \"%s\" from stdin".formatted(table), rows);
+                    Backup.copyManager(connection).copyIn("copy \"%s\" from stdin".formatted(table), rows);
                 }
             }
         }
@@ -141,7 +141,7 @@ final class Restore {
             execute(connection, each);
         }
         for (String each : text(zip, Backup.SEQUENCES).lines().toList()) {
-            Backup.strings(connection, each);
+            Backup.queryStrings(connection, each);
         }
     }
 
@@ -151,7 +151,7 @@ final class Restore {
         }
     }
 
-    private void files(ZipFile zip) throws IOException {
+    private void restoreFiles(ZipFile zip) throws IOException {
         Enumeration<? extends ZipEntry> entries = zip.entries();
         while (entries.hasMoreElements()) {
             ZipEntry entry = entries.nextElement();

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.bandeng.embedded.Embedded;
+import org.bandeng.embedded.EmbeddedStoreInfo;
 import org.bandeng.web.FirstAccount;
 import org.bandeng.wechat.WeChatProperties;
 import org.slf4j.Logger;
@@ -21,11 +21,12 @@ class StartupBanner {
     private static final Logger LOG = LoggerFactory.getLogger(StartupBanner.class);
 
     private final Environment environment;
-    private final Embedded embedded;
+    private final EmbeddedStoreInfo embedded;
     private final FirstAccount firstAccount;
     private final WeChatProperties weChat;
 
-    StartupBanner(Environment environment, Embedded embedded, FirstAccount firstAccount, WeChatProperties weChat) {
+    StartupBanner(
+            Environment environment, EmbeddedStoreInfo embedded, FirstAccount firstAccount, WeChatProperties weChat) {
         this.environment = environment;
         this.embedded = embedded;
         this.firstAccount = firstAccount;

@@ -4,8 +4,8 @@ import java.time.Duration;
 import org.bandeng.community.CommunityProperties;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.StaffRepository;
-import org.bandeng.community.importer.DirectoryImport;
-import org.bandeng.embedded.Embedded;
+import org.bandeng.community.importer.DirectoryImportService;
+import org.bandeng.embedded.EmbeddedStoreInfo;
 import org.bandeng.portal.SignedTokens;
 import org.bandeng.visit.VisitRepository;
 import org.bandeng.web.FirstAccount;
@@ -17,9 +17,9 @@ import org.springframework.stereotype.Component;
 @Component
 class StartupTasks implements SmartInitializingSingleton {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    private final DirectoryImport directory;
+    private final DirectoryImportService directory;
     private final CommunityProperties community;
     private final WeChatProperties weChat;
     private final StaffRepository accounts;
@@ -27,10 +27,10 @@ class StartupTasks implements SmartInitializingSingleton {
     private final SignedTokens signedTokens;
     private final PhoneContacts phoneContacts;
     private final VisitRepository visits;
-    private final Embedded embedded;
+    private final EmbeddedStoreInfo embedded;
 
     StartupTasks(
-            DirectoryImport directory,
+            DirectoryImportService directory,
             CommunityProperties community,
             WeChatProperties weChat,
             StaffRepository accounts,
@@ -38,7 +38,7 @@ class StartupTasks implements SmartInitializingSingleton {
             SignedTokens signedTokens,
             PhoneContacts phoneContacts,
             VisitRepository visits,
-            Embedded embedded) {
+            EmbeddedStoreInfo embedded) {
         this.directory = directory;
         this.community = community;
         this.weChat = weChat;
@@ -58,11 +58,11 @@ class StartupTasks implements SmartInitializingSingleton {
                 && community.importFiles().isEmpty()
                 && embedded.portByName().containsKey("PostgreSQL");
         (demo ? directory.importDemo() : directory.importConfigured())
-                .then(accounts.ready())
-                .then(firstAccount.ensure())
-                .then(signedTokens.ready())
-                .then(phoneContacts.ready())
+                .then(accounts.initialize())
+                .then(firstAccount.createIfMissing())
+                .then(signedTokens.loadKey())
+                .then(phoneContacts.initialize())
                 .then(visits.ready())
-                .block(PATIENCE);
+                .block(TIMEOUT);
     }
 }

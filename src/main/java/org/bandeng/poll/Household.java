@@ -39,6 +39,6 @@ public record Household(String key) {
     public static boolean isDoor(Place place, PlaceDirectory directory) {
         return place.kind() == Place.Kind.UNIT
                 || place.kind() == Place.Kind.BUILDING
-                        && directory.inside(place).stream().noneMatch(each -> each.kind() == Place.Kind.UNIT);
+                        && directory.childrenOf(place).stream().noneMatch(each -> each.kind() == Place.Kind.UNIT);
     }
 }

@@ -19,7 +19,7 @@ import reactor.core.publisher.Mono;
 public class ParticipationService implements ChatFeature {
 
     /** This many lines of each kind fit into one WeChat message. */
-    private static final int IN_CHAT = 7;
+    private static final int MAX_CHAT_LINES = 7;
 
     private final List<ParticipationSource> sources;
     private final TicketRepository tickets;
@@ -62,9 +62,9 @@ public class ParticipationService implements ChatFeature {
     }
 
     private Mono<Notice> list(ResidentId resident) {
-        return tickets.concerning(resident, IN_CHAT)
+        return tickets.reportedOrFollowedBy(resident, MAX_CHAT_LINES)
                 .map(ticket -> text("reported", ticket.number() + " " + ticket.title()))
-                .concatWith(of(resident).take(IN_CHAT).map(Line::text))
+                .concatWith(of(resident).take(MAX_CHAT_LINES).map(Line::text))
                 .collectList()
                 .map(lines -> Notice.of(lines.isEmpty() ? "mine-nothing" : "mine")
                         .with("list", lines)

@@ -11,26 +11,26 @@ class ResidentUploads implements UploadPermission {
 
     private static final String TICKET = "/r/t/";
 
-    private final Links links;
+    private final TicketLinkService links;
     private final WeChatLoginController login;
 
-    ResidentUploads(Links links, WeChatLoginController login) {
+    ResidentUploads(TicketLinkService links, WeChatLoginController login) {
         this.links = links;
         this.login = login;
     }
 
     @Override
-    public String path() {
+    public String pathPrefix() {
         return "/r/";
     }
 
     @Override
-    public Mono<Boolean> isGiven(ServerWebExchange exchange) {
+    public Mono<Boolean> isAllowed(ServerWebExchange exchange) {
         String path = exchange.getRequest().getPath().value();
         boolean known = path.startsWith(TICKET)
-                ? links.open(path.substring(TICKET.length()).replaceFirst("/.*", ""))
+                ? links.verify(path.substring(TICKET.length()).replaceFirst("/.*", ""))
                         .isPresent()
-                : login.whose(exchange).isPresent();
+                : login.currentOpenId(exchange).isPresent();
         return Mono.just(known);
     }
 }

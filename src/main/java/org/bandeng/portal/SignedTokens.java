@@ -37,7 +37,7 @@ public class SignedTokens {
     }
 
     /** Loads the key, creating it if there is none. Must complete before any token is signed or verified. */
-    public Mono<Void> ready() {
+    public Mono<Void> loadKey() {
         return secrets.key("seals", KEY_BYTES)
                 .doOnNext(kept -> key.set(new SecretKeySpec(kept, ALGORITHM)))
                 .then();
@@ -49,7 +49,7 @@ public class SignedTokens {
      * @param purpose the only purpose for which the token is valid
      * @return a token of letters, digits, - and _
      */
-    String seal(String purpose, String text, Duration life) {
+    String sign(String purpose, String text, Duration life) {
         byte[] words = text.getBytes(StandardCharsets.UTF_8);
         byte[] sealed = ByteBuffer.allocate(TIME_BYTES + words.length)
                 .putLong(Instant.now(clock).plus(life).getEpochSecond())
@@ -64,7 +64,7 @@ public class SignedTokens {
     }
 
     /** Returns the token's text, or empty if the token is invalid or expired. */
-    Optional<String> open(String purpose, String token) {
+    Optional<String> verify(String purpose, String token) {
         byte[] all;
         try {
             all = Base64.getUrlDecoder().decode(token);

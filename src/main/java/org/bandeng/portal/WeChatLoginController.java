@@ -8,7 +8,7 @@ import org.bandeng.community.OpenId;
 import org.bandeng.data.RandomCodes;
 import org.bandeng.web.PublicAddress;
 import org.bandeng.wechat.WeChatLogin;
-import org.bandeng.wechat.WeChatLogin.Who;
+import org.bandeng.wechat.WeChatLogin.LoginResult;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpCookie;
@@ -34,7 +34,7 @@ public class WeChatLoginController {
     private static final Duration STATE_LIFE = Duration.ofMinutes(10);
 
     /** The maximum number of redirects to WeChat per login. */
-    private static final int TRIES = 2;
+    private static final int MAX_ATTEMPTS = 2;
 
     private final WeChatLogin weChat;
     private final SignedTokens signedTokens;
@@ -50,26 +50,26 @@ public class WeChatLoginController {
     }
 
     /** Returns the logged-in resident's openid, or empty if nobody is logged in. */
-    public Optional<OpenId> whose(ServerWebExchange exchange) {
+    public Optional<OpenId> currentOpenId(ServerWebExchange exchange) {
         return cookie(exchange, RESIDENT)
-                .flatMap(token -> signedTokens.open(PURPOSE, token))
+                .flatMap(token -> signedTokens.verify(PURPOSE, token))
                 .map(OpenId::new);
     }
 
     /** Returns a CSRF token for the logged-in resident's forms, or an empty string if nobody is logged in. */
     public String formToken(ServerWebExchange exchange) {
-        return whose(exchange)
-                .map(openId -> signedTokens.seal(FORM, openId.value(), properties.loginLife()))
+        return currentOpenId(exchange)
+                .map(openId -> signedTokens.sign(FORM, openId.value(), properties.loginLife()))
                 .orElse("");
     }
 
     /** Returns whether the CSRF token matches the current login. Also true if there is neither a login nor a valid token. */
-    public boolean isOwnForm(ServerWebExchange exchange, String token) {
-        return signedTokens.open(FORM, token).map(OpenId::new).equals(whose(exchange));
+    public boolean matchesFormToken(ServerWebExchange exchange, String token) {
+        return signedTokens.verify(FORM, token).map(OpenId::new).equals(currentOpenId(exchange));
     }
 
     /** Redirects to WeChat's login, which then returns to the requested page. */
-    public String ask(ServerWebExchange exchange, int tries) {
+    public String redirectToLogin(ServerWebExchange exchange, int tries) {
         Optional<String> here = address.get();
         if (here.isEmpty()) {
             LOG.warn("A resident wanted to log in, but bandeng.public-url is not set");
@@ -77,13 +77,14 @@ public class WeChatLoginController {
         }
         String state = RandomCodes.hex(16);
         exchange.getResponse()
-                .addCookie(cookie(exchange, STATE, "%s.%d.%s".formatted(state, tries, wanted(exchange)), STATE_LIFE));
-        return "redirect:" + weChat.authorize(here.get() + "/r/oauth", state);
+                .addCookie(cookie(
+                        exchange, STATE, "%s.%d.%s".formatted(state, tries, requestedPage(exchange)), STATE_LIFE));
+        return "redirect:" + weChat.authorizationUrl(here.get() + "/r/oauth", state);
     }
 
     /** Handles WeChat's OAuth callback. */
     @GetMapping("/r/oauth")
-    Mono<String> back(
+    Mono<String> callback(
             @RequestParam(defaultValue = "") String code,
             @RequestParam(defaultValue = "") String state,
             ServerWebExchange exchange,
@@ -93,30 +94,30 @@ public class WeChatLoginController {
             // The state is another person's or has expired. Start again from the resident's own page.
             return Mono.just("redirect:/r/me");
         }
-        int tries = "1".equals(expected[1]) ? 1 : TRIES;
-        return weChat.who(code, state)
-                .map(who -> answer(who, tries, exchange, model))
+        int tries = "1".equals(expected[1]) ? 1 : MAX_ATTEMPTS;
+        return weChat.identify(code, state)
+                .map(who -> completeLogin(who, tries, exchange, model))
                 .onErrorResume(problem -> {
                     LOG.warn("WeChat did not say whose phone it is", problem);
                     return Mono.just("portal/sorry");
                 });
     }
 
-    private String answer(Who who, int tries, ServerWebExchange exchange, Model model) {
-        if (who instanceof Who.Known known) {
-            String token = signedTokens.seal(PURPOSE, known.openId().value(), properties.loginLife());
+    private String completeLogin(LoginResult who, int tries, ServerWebExchange exchange, Model model) {
+        if (who instanceof LoginResult.Known known) {
+            String token = signedTokens.sign(PURPOSE, known.openId().value(), properties.loginLife());
             exchange.getResponse().addCookie(cookie(exchange, RESIDENT, token, properties.loginLife()));
-            return "redirect:/r/" + wanted(exchange);
+            return "redirect:/r/" + requestedPage(exchange);
         }
-        if (who instanceof Who.Again && tries < TRIES) {
-            return ask(exchange, TRIES);
+        if (who instanceof LoginResult.InvalidCode && tries < MAX_ATTEMPTS) {
+            return redirectToLogin(exchange, MAX_ATTEMPTS);
         }
-        model.addAttribute("preview", who instanceof Who.Preview);
+        model.addAttribute("preview", who instanceof LoginResult.Preview);
         return "portal/sorry";
     }
 
     /** Returns the page requested before the login. It is always a portal page, even if the cookie was tampered with. */
-    private static String wanted(ServerWebExchange exchange) {
+    private static String requestedPage(ServerWebExchange exchange) {
         String path = exchange.getRequest().getPath().value();
         boolean back = path.endsWith("/oauth");
         String page =

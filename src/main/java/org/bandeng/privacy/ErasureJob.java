@@ -5,7 +5,7 @@ import org.bandeng.community.ResidentId;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.data.DueJob;
 import org.bandeng.data.PersonalDataStore;
-import org.bandeng.media.Media;
+import org.bandeng.media.MediaService;
 import org.bandeng.notification.NotificationService;
 import org.bandeng.ticket.TicketDataStore;
 import org.slf4j.Logger;
@@ -24,7 +24,7 @@ class ErasureJob {
     private final ResidentRepository residents;
     private final TicketDataStore tickets;
     private final NotificationService notifications;
-    private final Media media;
+    private final MediaService media;
     private final List<PersonalDataStore> stores;
     private final TransactionalOperator transaction;
 
@@ -32,7 +32,7 @@ class ErasureJob {
             ResidentRepository residents,
             TicketDataStore tickets,
             NotificationService notifications,
-            Media media,
+            MediaService media,
             List<PersonalDataStore> stores,
             TransactionalOperator transaction) {
         this.residents = residents;
@@ -46,7 +46,7 @@ class ErasureJob {
     @DueJob
     Mono<Void> eraseDue() {
         return Flux.defer(residents::dueForErasure)
-                .concatMap(resident -> alone(residents
+                .concatMap(resident -> inOwnTransaction(residents
                         .lockIfDue(resident)
                         .delayUntil(this::eraseRows)
                         .delayUntil(residents::anonymize)
@@ -54,7 +54,7 @@ class ErasureJob {
                         .then()))
                 .thenMany(tickets.withWordsToErase())
                 // Messages about an open ticket may have been written after its resident was erased.
-                .concatMap(ticket -> alone(tickets.eraseWords(ticket)
+                .concatMap(ticket -> inOwnTransaction(tickets.eraseWords(ticket)
                         .then(notifications.eraseCopies(ticket.id(), ticket.number()))
                         .then(eraseRows(ticket.residentId()))))
                 .then()
@@ -63,7 +63,7 @@ class ErasureJob {
     }
 
     /** Runs one erasure in its own transaction, so that a failure does not block the others. */
-    private Mono<Void> alone(Mono<Void> work) {
+    private Mono<Void> inOwnTransaction(Mono<Void> work) {
         return transaction
                 .transactional(work)
                 .doOnError(problem -> LOG.error("Somebody could not be forgotten, trying again", problem))

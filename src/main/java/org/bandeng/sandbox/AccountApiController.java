@@ -33,12 +33,13 @@ class AccountApiController {
 
     private static final int MAX_BYTES = 10 * 1024 * 1024;
 
-    private final Platform platform;
-    private final Account account;
-    private final Pictures pictures;
+    private final SimulatedPlatform platform;
+    private final SimulatedAccount account;
+    private final SimulatedMediaStore pictures;
     private final Phones phones;
 
-    AccountApiController(Platform platform, Account account, Pictures pictures, Phones phones) {
+    AccountApiController(
+            SimulatedPlatform platform, SimulatedAccount account, SimulatedMediaStore pictures, Phones phones) {
         this.platform = platform;
         this.account = account;
         this.pictures = pictures;
@@ -51,10 +52,10 @@ class AccountApiController {
         return platform.call(token, () -> {
             JsonNode menu = platform.read(body);
             if (menu.path("button").isEmpty() || menu.path("button").size() > 3) {
-                return Platform.answer(47001);
+                return SimulatedPlatform.response(47001);
             }
             account.menu(menu);
-            return Platform.answer(0);
+            return SimulatedPlatform.response(0);
         });
     }
 
@@ -62,7 +63,7 @@ class AccountApiController {
     Mono<Map<String, Object>> menu(@RequestParam(name = "access_token", defaultValue = "") String token) {
         return platform.call(token, () -> account.menu()
                 .map(menu -> Map.<String, Object>of("menu", menu))
-                .orElseGet(() -> Platform.answer(46003)));
+                .orElseGet(() -> SimulatedPlatform.response(46003)));
     }
 
     @PostMapping("/cgi-bin/qrcode/create")
@@ -73,7 +74,7 @@ class AccountApiController {
             String scene =
                     request.path("action_info").path("scene").path("scene_str").asString("");
             if (scene.isEmpty() || scene.length() > 64) {
-                return Platform.answer(47001);
+                return SimulatedPlatform.response(47001);
             }
             Map<String, Object> code = new LinkedHashMap<>();
             code.put(
@@ -89,7 +90,7 @@ class AccountApiController {
             @RequestParam(name = "access_token", defaultValue = "") String token,
             @RequestPart("media") FilePart media) {
         return Uploads.read(media, MAX_BYTES)
-                .flatMap(bytes -> platform.callLater(token, () -> pictures.keep(bytes)
+                .flatMap(bytes -> platform.callAsync(token, () -> pictures.store(bytes)
                         .map(mediaId -> Map.<String, Object>of("type", "image", "media_id", mediaId))));
     }
 
@@ -97,7 +98,7 @@ class AccountApiController {
     Mono<ResponseEntity<?>> media(
             @RequestParam(name = "access_token", defaultValue = "") String token,
             @RequestParam(name = "media_id", defaultValue = "") String mediaId) {
-        return platform.call(token, () -> Platform.answer(0)).flatMap(allowed -> {
+        return platform.call(token, () -> SimulatedPlatform.response(0)).flatMap(allowed -> {
             if (!Integer.valueOf(0).equals(allowed.get("errcode"))) {
                 return Mono.just(ResponseEntity.ok(allowed));
             }
@@ -105,7 +106,7 @@ class AccountApiController {
                     .<ResponseEntity<?>>map(bytes -> ResponseEntity.ok()
                             .contentType(MediaType.APPLICATION_OCTET_STREAM)
                             .body(bytes))
-                    .defaultIfEmpty(ResponseEntity.ok(Platform.answer(40007)));
+                    .defaultIfEmpty(ResponseEntity.ok(SimulatedPlatform.response(40007)));
         });
     }
 
@@ -129,7 +130,7 @@ class AccountApiController {
     }
 
     @GetMapping("/sns/oauth2/access_token")
-    Map<String, Object> whose(@RequestParam String code) {
+    Map<String, Object> exchangeLoginCode(@RequestParam String code) {
         Optional<String> openId = account.useLoginCode(code);
         return openId.<Map<String, Object>>map(each -> Map.of(
                         "access_token",
@@ -140,6 +141,6 @@ class AccountApiController {
                         each,
                         "scope",
                         "snsapi_base"))
-                .orElseGet(() -> Platform.answer(40163));
+                .orElseGet(() -> SimulatedPlatform.response(40163));
     }
 }

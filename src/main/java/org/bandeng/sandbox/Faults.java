@@ -14,20 +14,20 @@ import org.springframework.stereotype.Component;
 class Faults {
 
     /** Longer than any client timeout. */
-    static final Duration NO_ANSWER = Duration.ofSeconds(20);
+    static final Duration TIMEOUT_DELAY = Duration.ofSeconds(20);
 
-    private final Set<Fault> on = ConcurrentHashMap.newKeySet();
+    private final Set<Fault> active = ConcurrentHashMap.newKeySet();
 
     boolean has(Fault fault) {
-        return on.contains(fault);
+        return active.contains(fault);
     }
 
     Set<Fault> all() {
-        return on.isEmpty() ? EnumSet.noneOf(Fault.class) : EnumSet.copyOf(on);
+        return active.isEmpty() ? EnumSet.noneOf(Fault.class) : EnumSet.copyOf(active);
     }
 
     void set(Set<Fault> faults) {
-        on.retainAll(faults);
-        on.addAll(faults);
+        active.retainAll(faults);
+        active.addAll(faults);
     }
 }

@@ -22,14 +22,15 @@ import tools.jackson.databind.JsonNode;
 @Conditional(SandboxMode.class)
 class MessageApiController {
 
-    private final Platform platform;
+    private final SimulatedPlatform platform;
     private final Faults faults;
     private final Phones phones;
     private final WebhookClient webhookClient;
     private final Clock clock;
     private final AtomicLong lastMsgId;
 
-    MessageApiController(Platform platform, Faults faults, Phones phones, WebhookClient webhookClient, Clock clock) {
+    MessageApiController(
+            SimulatedPlatform platform, Faults faults, Phones phones, WebhookClient webhookClient, Clock clock) {
         this.platform = platform;
         this.faults = faults;
         this.phones = phones;
@@ -40,19 +41,19 @@ class MessageApiController {
 
     @PostMapping("/stable_token")
     Map<String, Object> token(@RequestBody String body) {
-        return platform.token(platform.read(body));
+        return platform.issueToken(platform.read(body));
     }
 
     @PostMapping("/message/custom/send")
     Mono<Map<String, Object>> send(
             @RequestParam(name = "access_token", defaultValue = "") String token, @RequestBody String body) {
-        return platform.call(token, () -> to(platform.read(body), this::show));
+        return platform.call(token, () -> deliver(platform.read(body), this::show));
     }
 
     @PostMapping("/message/custom/typing")
     Mono<Map<String, Object>> typing(
             @RequestParam(name = "access_token", defaultValue = "") String token, @RequestBody String body) {
-        return platform.call(token, () -> to(platform.read(body), (phone, message) -> 0));
+        return platform.call(token, () -> deliver(platform.read(body), (phone, message) -> 0));
     }
 
     /** Sends a template message. Like WeChat, it reports the delivery later in an event. */
@@ -61,26 +62,26 @@ class MessageApiController {
             @RequestParam(name = "access_token", defaultValue = "") String token, @RequestBody String body) {
         long msgId = lastMsgId.incrementAndGet();
         JsonNode message = platform.read(body);
-        return platform.call(token, () -> with(to(message, this::showTemplate), msgId))
+        return platform.call(token, () -> withMsgId(deliver(message, this::showTemplate), msgId))
                 .doOnNext(answer -> {
                     if (Integer.valueOf(0).equals(answer.get("errcode"))) {
-                        report(message.path("touser").asString(""), msgId);
+                        reportDelivery(message.path("touser").asString(""), msgId);
                     }
                 });
     }
 
-    private static Map<String, Object> with(Map<String, Object> answer, long msgId) {
+    private static Map<String, Object> withMsgId(Map<String, Object> answer, long msgId) {
         answer.put("msgid", msgId);
         return answer;
     }
 
-    private void report(String openId, long msgId) {
+    private void reportDelivery(String openId, long msgId) {
         Map<String, String> elements = new LinkedHashMap<>();
         elements.put("Event", "TEMPLATESENDJOBFINISH");
         elements.put("MsgID", String.valueOf(msgId));
         elements.put("Status", "success");
         phones.find(openId)
-                .ifPresent(phone -> webhookClient.event(phone, elements).subscribe());
+                .ifPresent(phone -> webhookClient.sendEvent(phone, elements).subscribe());
     }
 
     /** Sends a subscription message. Each one uses up a consent that the resident gave in the simulator. */
@@ -89,22 +90,22 @@ class MessageApiController {
             @RequestParam(name = "access_token", defaultValue = "") String token, @RequestBody String body) {
         return platform.call(
                 token,
-                () -> to(platform.read(body), (phone, message) -> {
-                    if (!phone.takeConsent(message.path("template_id").asString(""))) {
+                () -> deliver(platform.read(body), (phone, message) -> {
+                    if (!phone.consumeConsent(message.path("template_id").asString(""))) {
                         return 43101;
                     }
                     return showTemplate(phone, message);
                 }));
     }
 
-    private interface Showing {
-        int on(Phone phone, JsonNode message);
+    private interface MessageHandler {
+        int handle(Phone phone, JsonNode message);
     }
 
-    private Map<String, Object> to(JsonNode message, Showing showing) {
+    private Map<String, Object> deliver(JsonNode message, MessageHandler showing) {
         return phones.find(message.path("touser").asString(""))
-                .map(phone -> Platform.answer(showing.on(phone, message)))
-                .orElseGet(() -> Platform.answer(40003));
+                .map(phone -> SimulatedPlatform.response(showing.handle(phone, message)))
+                .orElseGet(() -> SimulatedPlatform.response(40003));
     }
 
     private int show(Phone phone, JsonNode message) {
@@ -115,22 +116,23 @@ class MessageApiController {
         if (faults.has(Fault.USED_UP)) {
             return 45047;
         }
-        int refused = phone.takeMessage(Instant.now(clock));
+        int refused = phone.consumeQuota(Instant.now(clock));
         if (refused != 0) {
             return refused;
         }
         JsonNode content = message.path(type);
         switch (type) {
-            case "text" -> phones.accountSaid(phone, content.path("content").asString(""), Map.of());
+            case "text" -> phones.addAccountText(phone, content.path("content").asString(""), Map.of());
             case "msgmenu" -> {
                 Map<String, String> choices = new LinkedHashMap<>();
                 content.path("list")
                         .forEach(item -> choices.put(
                                 item.path("id").asString(""),
                                 item.path("content").asString("")));
-                phones.accountSaid(phone, content.path("head_content").asString(""), choices);
+                phones.addAccountText(phone, content.path("head_content").asString(""), choices);
             }
-            case "image" -> phones.accountShowed(phone, content.path("media_id").asString(""));
+            case "image" ->
+                phones.addAccountPicture(phone, content.path("media_id").asString(""));
             default -> {
                 return 40008;
             }
@@ -155,7 +157,7 @@ class MessageApiController {
                 .collect(Collectors.joining("\n"));
         String url = message.path("url").asString(message.path("page").asString(""));
         String link = url.isEmpty() ? "" : "\n<a href=\"%s\">查看详情</a>".formatted(url);
-        phones.templateCame(phone, "【服务通知】\n" + lines + link);
+        phones.addTemplateMessage(phone, "【服务通知】\n" + lines + link);
         return 0;
     }
 }

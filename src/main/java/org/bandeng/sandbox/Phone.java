@@ -10,7 +10,7 @@ import java.util.Map;
 final class Phone {
 
     /** More lines would slow the page, and nobody scrolls that far. */
-    private static final int LINES_KEPT = 300;
+    private static final int MAX_LINES = 300;
 
     /** The message quota and window that an interaction grants ("客服消息", WeChat docs, since 2023). */
     enum Interaction {
@@ -70,18 +70,18 @@ final class Phone {
         return following;
     }
 
-    synchronized void follow(boolean follows) {
+    synchronized void setFollowing(boolean follows) {
         following = follows;
     }
 
     synchronized void add(Line line) {
         lines.add(line);
-        if (lines.size() > LINES_KEPT) {
+        if (lines.size() > MAX_LINES) {
             lines.remove(0);
         }
     }
 
-    synchronized void interacted(Interaction interaction, Instant now) {
+    synchronized void renewQuota(Interaction interaction, Instant now) {
         allowances.put(interaction, new Allowance(interaction, now));
     }
 
@@ -91,14 +91,14 @@ final class Phone {
     }
 
     /** Uses up one consent; false if there is none. */
-    synchronized boolean takeConsent(String templateId) {
+    synchronized boolean consumeConsent(String templateId) {
         int left = consents.getOrDefault(templateId, 0);
         consents.put(templateId, Math.max(left - 1, 0));
         return left > 0;
     }
 
     /** Uses up one message of the quota. Returns 0 if the message may be sent, otherwise WeChat's errcode. */
-    synchronized int takeMessage(Instant now) {
+    synchronized int consumeQuota(Instant now) {
         if (!following) {
             return 43004;
         }

@@ -50,28 +50,26 @@ class Phones {
 
     /** Returns the phone with this openid, creating it if needed. Returns empty if the openid is not in the sandbox's format. */
     Optional<Phone> find(String openId) {
-        return openId.matches(OPEN_ID)
-                ? Optional.of(byOpenId.computeIfAbsent(openId, this::remembered))
-                : Optional.empty();
+        return openId.matches(OPEN_ID) ? Optional.of(byOpenId.computeIfAbsent(openId, this::load)) : Optional.empty();
     }
 
-    void iSaid(Phone phone, String text, String picture) {
+    void addResidentMessage(Phone phone, String text, String picture) {
         add(phone, new Phone.Line(now(), "me", text, picture, Map.of()));
     }
 
-    void accountSaid(Phone phone, String text, Map<String, String> choices) {
+    void addAccountText(Phone phone, String text, Map<String, String> choices) {
         add(phone, new Phone.Line(now(), "account", text, "", choices));
     }
 
-    void accountShowed(Phone phone, String picture) {
+    void addAccountPicture(Phone phone, String picture) {
         add(phone, new Phone.Line(now(), "account", "", picture, Map.of()));
     }
 
-    void templateCame(Phone phone, String text) {
+    void addTemplateMessage(Phone phone, String text) {
         add(phone, new Phone.Line(now(), "template", text, "", Map.of()));
     }
 
-    void weChatSaid(Phone phone, String text) {
+    void addSystemNotice(Phone phone, String text) {
         add(phone, new Phone.Line(now(), "notice", text, "", Map.of()));
     }
 
@@ -105,7 +103,7 @@ class Phones {
      * Loads a phone from its file. Quotas are not stored, so a phone with a chat gets a full quota, as if the resident had just
      * written.
      */
-    private Phone remembered(String openId) {
+    private Phone load(String openId) {
         List<Phone.Line> lines = List.of();
         if (Files.exists(file(openId))) {
             try (Stream<String> stored = Files.lines(file(openId))) {
@@ -122,7 +120,7 @@ class Phones {
                 .isPresent();
         Phone phone = new Phone(openId, lines, !lines.isEmpty() && !unfollowed);
         if (!lines.isEmpty()) {
-            phone.interacted(Phone.Interaction.WROTE, Instant.now(clock));
+            phone.renewQuota(Phone.Interaction.WROTE, Instant.now(clock));
         }
         return phone;
     }

@@ -24,7 +24,7 @@ class SandboxConfiguration {
     WeChatAccount weChatAccount(Environment environment) {
         String appId = "wxsandbox" + secret().substring(0, 9);
         MessageCrypto crypto = new MessageCrypto(MessageCrypto.randomKey(), appId);
-        Supplier<URI> platform = () -> URI.create(here(environment) + "/sandbox");
+        Supplier<URI> platform = () -> URI.create(loopbackUrl(environment) + "/sandbox");
         return new WeChatAccount(
                 appId, secret(), List.of(secret()), List.of(crypto), platform, () -> URI.create("/sandbox"));
     }
@@ -32,23 +32,23 @@ class SandboxConfiguration {
     /** Lets simulated phones upload pictures without logging in. */
     @Bean
     UploadPermission simulatorUploads() {
-        return new Anybody("/simulator/");
+        return new PermitAll("/simulator/");
     }
 
     @Bean
     UploadPermission platformUploads() {
-        return new Anybody("/sandbox/");
+        return new PermitAll("/sandbox/");
     }
 
-    private record Anybody(String path) implements UploadPermission {
+    private record PermitAll(String pathPrefix) implements UploadPermission {
         @Override
-        public Mono<Boolean> isGiven(ServerWebExchange exchange) {
+        public Mono<Boolean> isAllowed(ServerWebExchange exchange) {
             return Mono.just(true);
         }
     }
 
     /** Returns this application's loopback URL. */
-    static String here(Environment environment) {
+    static String loopbackUrl(Environment environment) {
         return "http://127.0.0.1:" + environment.getRequiredProperty("local.server.port");
     }
 

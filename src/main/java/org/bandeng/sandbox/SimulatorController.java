@@ -52,25 +52,25 @@ class SimulatorController {
     /** WeChat's limit for pictures. */
     private static final int MAX_PICTURE_BYTES = 10 * 1024 * 1024;
 
-    private static final Safelist WHAT_WECHAT_SHOWS =
+    private static final Safelist ALLOWED_HTML =
             Safelist.none().addTags("a").addAttributes("a", "href").addProtocols("a", "href", "https", "http");
 
     /** An empty response that tells the page to reload the chat. */
-    private static final ResponseEntity<Void> GROWN =
+    private static final ResponseEntity<Void> CHAT_CHANGED =
             ResponseEntity.noContent().header("HX-Trigger", "changed").build();
 
     private final Phones phones;
-    private final Pictures pictures;
+    private final SimulatedMediaStore pictures;
     private final WebhookClient webhookClient;
-    private final Account account;
+    private final SimulatedAccount account;
     private final Faults faults;
     private final Clock clock;
 
     SimulatorController(
             Phones phones,
-            Pictures pictures,
+            SimulatedMediaStore pictures,
             WebhookClient webhookClient,
-            Account account,
+            SimulatedAccount account,
             Faults faults,
             Clock clock) {
         this.account = account;
@@ -84,13 +84,13 @@ class SimulatorController {
     /** A chat bubble with sanitized HTML. Only links remain, as in WeChat. */
     record Bubble(String from, String html, String picture, Map<String, String> choices) {
         static Bubble of(Phone.Line line) {
-            String html = Jsoup.clean(line.text(), "", WHAT_WECHAT_SHOWS, new OutputSettings().prettyPrint(false));
+            String html = Jsoup.clean(line.text(), "", ALLOWED_HTML, new OutputSettings().prettyPrint(false));
             return new Bubble(line.from(), html, line.picture(), line.choices());
         }
     }
 
     /** The form data of a sent message. */
-    record Said(
+    record MessageForm(
             @Nullable String text,
             @Nullable String choice,
             @Nullable String as) {}
@@ -129,22 +129,22 @@ class SimulatorController {
     }
 
     @PostMapping("/messages")
-    ResponseEntity<Void> say(@CookieValue(COOKIE) String cookie, @ModelAttribute Said said) {
-        Phone phone = following(cookie);
+    ResponseEntity<Void> say(@CookieValue(COOKIE) String cookie, @ModelAttribute MessageForm said) {
+        Phone phone = ensureFollowing(cookie);
         String text = said.text() == null ? "" : said.text().strip();
         if (!text.isEmpty()) {
             Message message = Message.of(text, said);
-            phone.interacted(message.interaction, Instant.now(clock));
-            phones.iSaid(phone, message.shown, "");
-            inBackground(webhookClient.message(phone, message.type, message.elements));
+            phone.renewQuota(message.interaction, Instant.now(clock));
+            phones.addResidentMessage(phone, message.shown, "");
+            inBackground(webhookClient.sendMessage(phone, message.type, message.elements));
         }
-        return GROWN;
+        return CHAT_CHANGED;
     }
 
     /** A submitted message in WeChat's format. */
     private record Message(String type, Map<String, String> elements, String shown, Phone.Interaction interaction) {
 
-        static Message of(String text, Said said) {
+        static Message of(String text, MessageForm said) {
             if (said.choice() != null && !said.choice().isEmpty()) {
                 return new Message(
                         "text",
@@ -153,11 +153,11 @@ class SimulatorController {
                         Phone.Interaction.TAPPED_OR_FOLLOWED);
             }
             return switch (said.as() == null ? "" : said.as()) {
-                case "mute" -> wrote("voice", ordered("MediaId", Pictures.VOICE, "Format", "amr"), "🔊 语音");
+                case "mute" -> wrote("voice", ordered("MediaId", SimulatedMediaStore.VOICE, "Format", "amr"), "🔊 语音");
                 case "voice" ->
                     wrote(
                             "voice",
-                            ordered("MediaId", Pictures.VOICE, "Format", "amr", "Recognition", text),
+                            ordered("MediaId", SimulatedMediaStore.VOICE, "Format", "amr", "Recognition", text),
                             "🔊 " + text);
                 case "location" ->
                     wrote(
@@ -175,25 +175,25 @@ class SimulatorController {
 
     @PostMapping("/pictures")
     Mono<ResponseEntity<Void>> picture(@CookieValue(COOKIE) String cookie, @RequestPart("picture") FilePart file) {
-        Phone phone = following(cookie);
+        Phone phone = ensureFollowing(cookie);
         return Uploads.read(file, MAX_PICTURE_BYTES)
-                .flatMap(bytes -> pictures.keep(bytes).map(mediaId -> {
-                    phone.interacted(Phone.Interaction.WROTE, Instant.now(clock));
-                    boolean video = Pictures.isVideo(bytes);
-                    phones.iSaid(phone, video ? "🎬 视频" : "", video ? "" : mediaId);
+                .flatMap(bytes -> pictures.store(bytes).map(mediaId -> {
+                    phone.renewQuota(Phone.Interaction.WROTE, Instant.now(clock));
+                    boolean video = SimulatedMediaStore.isVideo(bytes);
+                    phones.addResidentMessage(phone, video ? "🎬 视频" : "", video ? "" : mediaId);
                     String url = "http://127.0.0.1/simulator/pictures/" + mediaId;
                     inBackground(
                             video
-                                    ? webhookClient.message(
+                                    ? webhookClient.sendMessage(
                                             phone, "video", ordered("MediaId", mediaId, "ThumbMediaId", mediaId))
-                                    : webhookClient.message(
+                                    : webhookClient.sendMessage(
                                             phone, "image", ordered("PicUrl", url, "MediaId", mediaId)));
-                    return GROWN;
+                    return CHAT_CHANGED;
                 }));
     }
 
     @GetMapping("/pictures/{mediaId}")
-    Mono<ResponseEntity<byte[]>> shown(@PathVariable String mediaId) {
+    Mono<ResponseEntity<byte[]>> downloadPicture(@PathVariable String mediaId) {
         return pictures.find(mediaId)
                 .map(bytes -> ResponseEntity.ok()
                         .contentType(MediaType.APPLICATION_OCTET_STREAM)
@@ -203,22 +203,23 @@ class SimulatorController {
     }
 
     /** The form data of a tap on the account's menu. */
-    record Tapped(
+    record MenuForm(
             @Nullable String type,
             @Nullable String key,
             @Nullable String url) {}
 
     @PostMapping("/menu")
-    ResponseEntity<Void> menu(@CookieValue(COOKIE) String cookie, @ModelAttribute Tapped tapped) {
-        Phone phone = following(cookie);
+    ResponseEntity<Void> menu(@CookieValue(COOKIE) String cookie, @ModelAttribute MenuForm tapped) {
+        Phone phone = ensureFollowing(cookie);
         if ("view".equals(tapped.type())) {
             String url = String.valueOf(tapped.url());
-            inBackground(webhookClient.event(phone, ordered("Event", "VIEW", "EventKey", url)));
+            inBackground(webhookClient.sendEvent(phone, ordered("Event", "VIEW", "EventKey", url)));
             return ResponseEntity.noContent().header("HX-Redirect", url).build();
         }
-        phone.interacted(Phone.Interaction.TAPPED_OR_FOLLOWED, Instant.now(clock));
-        inBackground(webhookClient.event(phone, ordered("Event", "CLICK", "EventKey", String.valueOf(tapped.key()))));
-        return GROWN;
+        phone.renewQuota(Phone.Interaction.TAPPED_OR_FOLLOWED, Instant.now(clock));
+        inBackground(
+                webhookClient.sendEvent(phone, ordered("Event", "CLICK", "EventKey", String.valueOf(tapped.key()))));
+        return CHAT_CHANGED;
     }
 
     /** Simulates scanning a QR code. A resident who does not follow the account yet becomes a follower. */
@@ -228,11 +229,11 @@ class SimulatorController {
         if (phone == null) {
             return "redirect:/simulator";
         }
-        Account.sceneOf(code).ifPresent(scene -> {
-            phones.weChatSaid(phone, "扫了二维码");
+        SimulatedAccount.sceneOf(code).ifPresent(scene -> {
+            phones.addSystemNotice(phone, "扫了二维码");
             if (phone.isFollowing()) {
-                phone.interacted(Phone.Interaction.TAPPED_OR_FOLLOWED, Instant.now(clock));
-                inBackground(webhookClient.event(phone, ordered("Event", "SCAN", "EventKey", scene)));
+                phone.renewQuota(Phone.Interaction.TAPPED_OR_FOLLOWED, Instant.now(clock));
+                inBackground(webhookClient.sendEvent(phone, ordered("Event", "SCAN", "EventKey", scene)));
             } else {
                 startFollowing(phone, "qrscene_" + scene);
             }
@@ -243,45 +244,45 @@ class SimulatorController {
     /** Simulates the resident's consent to one subscription message with a template. */
     @PostMapping("/consent")
     ResponseEntity<Void> consent(@CookieValue(COOKIE) String cookie, @ModelAttribute Consent consent) {
-        Phone phone = following(cookie);
+        Phone phone = ensureFollowing(cookie);
         String template = String.valueOf(consent.template());
         phone.consent(template);
-        phones.weChatSaid(phone, "同意接收一次通知");
+        phones.addSystemNotice(phone, "同意接收一次通知");
         String nested = "<SubscribeMsgPopupEvent><List>" + MessageXml.element("TemplateId", template)
                 + MessageXml.element("SubscribeStatusString", "accept") + MessageXml.element("PopupScene", "2")
                 + "</List></SubscribeMsgPopupEvent>";
-        inBackground(webhookClient.event(phone, "subscribe_msg_popup_event", nested));
-        return GROWN;
+        inBackground(webhookClient.sendEvent(phone, "subscribe_msg_popup_event", nested));
+        return CHAT_CHANGED;
     }
 
     /** The template that the resident consents to. */
     record Consent(@Nullable String template) {}
 
     /** The faults to switch on; null or empty switches all off. */
-    record Chosen(@Nullable List<String> fault) {}
+    record FaultsForm(@Nullable List<String> fault) {}
 
     @PostMapping("/faults")
-    ResponseEntity<Void> faults(@ModelAttribute Chosen chosen) {
+    ResponseEntity<Void> faults(@ModelAttribute FaultsForm chosen) {
         List<String> codes = chosen.fault() == null ? List.of() : chosen.fault();
         faults.set(Stream.of(Fault.values())
                 .filter(fault -> codes.contains(fault.code()))
                 .collect(Collectors.toSet()));
-        return GROWN;
+        return CHAT_CHANGED;
     }
 
     @PostMapping("/follow")
     ResponseEntity<Void> follow(@CookieValue(COOKIE) String cookie) {
-        following(cookie);
-        return GROWN;
+        ensureFollowing(cookie);
+        return CHAT_CHANGED;
     }
 
     @PostMapping("/unfollow")
     ResponseEntity<Void> unfollow(@CookieValue(COOKIE) String cookie) {
         Phone phone = phone(cookie);
-        phone.follow(false);
-        phones.weChatSaid(phone, Phones.UNFOLLOWED);
-        inBackground(webhookClient.event(phone, ordered("Event", "unsubscribe", "EventKey", "")));
-        return GROWN;
+        phone.setFollowing(false);
+        phones.addSystemNotice(phone, Phones.UNFOLLOWED);
+        inBackground(webhookClient.sendEvent(phone, ordered("Event", "unsubscribe", "EventKey", "")));
+        return CHAT_CHANGED;
     }
 
     private void startFollowing(Phone phone) {
@@ -289,14 +290,14 @@ class SimulatorController {
     }
 
     private void startFollowing(Phone phone, String eventKey) {
-        phone.follow(true);
-        phone.interacted(Phone.Interaction.TAPPED_OR_FOLLOWED, Instant.now(clock));
-        phones.weChatSaid(phone, "已关注");
-        inBackground(webhookClient.event(phone, ordered("Event", "subscribe", "EventKey", eventKey)));
+        phone.setFollowing(true);
+        phone.renewQuota(Phone.Interaction.TAPPED_OR_FOLLOWED, Instant.now(clock));
+        phones.addSystemNotice(phone, "已关注");
+        inBackground(webhookClient.sendEvent(phone, ordered("Event", "subscribe", "EventKey", eventKey)));
     }
 
     /** Returns the phone, first making it follow the account if it does not. */
-    private Phone following(String cookie) {
+    private Phone ensureFollowing(String cookie) {
         Phone phone = phone(cookie);
         if (!phone.isFollowing()) {
             startFollowing(phone);

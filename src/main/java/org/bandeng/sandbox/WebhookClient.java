@@ -27,9 +27,9 @@ import reactor.core.publisher.Mono;
 class WebhookClient {
 
     private static final Logger LOG = LoggerFactory.getLogger(WebhookClient.class);
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
-    private static final int REPEATS = 2;
-    private static final String NOTHING = "success";
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final int RETRIES = 2;
+    private static final String NO_REPLY = "success";
 
     /** The text that real phones show when the webhook fails. */
     private static final String OUT_OF_SERVICE = "该公众号提供的服务出现故障，请稍后再试";
@@ -52,17 +52,17 @@ class WebhookClient {
     }
 
     /** Sends a message and shows the reply on the phone. */
-    Mono<Void> message(Phone phone, String type, Map<String, String> elements) {
+    Mono<Void> sendMessage(Phone phone, String type, Map<String, String> elements) {
         return deliver(phone, body(phone, type, elements) + "<MsgId>" + lastMsgId.incrementAndGet() + "</MsgId></xml>");
     }
 
     /** Sends an event and shows the reply on the phone. */
-    Mono<Void> event(Phone phone, Map<String, String> elements) {
+    Mono<Void> sendEvent(Phone phone, Map<String, String> elements) {
         return deliver(phone, body(phone, "event", elements) + "</xml>");
     }
 
     /** Sends an event with nested XML elements. */
-    Mono<Void> event(Phone phone, String event, String nested) {
+    Mono<Void> sendEvent(Phone phone, String event, String nested) {
         return deliver(phone, body(phone, "event", Map.of("Event", event)) + nested + "</xml>");
     }
 
@@ -78,17 +78,17 @@ class WebhookClient {
 
     private Mono<Void> deliver(Phone phone, String body) {
         return Mono.defer(() -> post(phone, body))
-                .timeout(PATIENCE)
-                .retry(REPEATS)
-                .map(this::text)
+                .timeout(TIMEOUT)
+                .retry(RETRIES)
+                .map(this::replyText)
                 .doOnNext(text -> {
                     if (!text.isEmpty()) {
-                        phones.accountSaid(phone, text, Map.of());
+                        phones.addAccountText(phone, text, Map.of());
                     }
                 })
                 .onErrorResume(problem -> {
                     LOG.warn("The webhook did not take a message of the sandbox", problem);
-                    phones.weChatSaid(phone, OUT_OF_SERVICE);
+                    phones.addSystemNotice(phone, OUT_OF_SERVICE);
                     return Mono.empty();
                 })
                 .then();
@@ -98,7 +98,7 @@ class WebhookClient {
         String timestamp = String.valueOf(clock.instant().getEpochSecond());
         String nonce = UUID.randomUUID().toString().substring(0, 8);
         String encrypt = crypto().encrypt(body);
-        URI uri = UriComponentsBuilder.fromUriString(SandboxConfiguration.here(environment) + "/wechat")
+        URI uri = UriComponentsBuilder.fromUriString(SandboxConfiguration.loopbackUrl(environment) + "/wechat")
                 .queryParam("signature", MessageSignature.of(account.token(), timestamp, nonce))
                 .queryParam("timestamp", timestamp)
                 .queryParam("nonce", nonce)
@@ -126,8 +126,8 @@ class WebhookClient {
      * Returns the text of the webhook's reply. Like WeChat, it rejects a reply unless it is a signed message, "success" or
      * empty.
      */
-    private String text(String answer) {
-        if (answer.equals(NOTHING) || answer.isEmpty()) {
+    private String replyText(String answer) {
+        if (answer.equals(NO_REPLY) || answer.isEmpty()) {
             return "";
         }
         MessageXml sealed = MessageXml.read(answer);

@@ -27,7 +27,7 @@ public record Summary(
         @Nullable Duration untilAccepted,
         @Nullable Duration untilResolved) {
 
-    private static final int CONTENT = 4;
+    private static final int MIN_SATISFIED_RATING = 4;
     private static final double ALL = 100.0;
 
     /** Computes the statistics for these tickets. */
@@ -45,7 +45,11 @@ public record Summary(
                         cases.stream()
                                 .filter(each -> each.resolvedAt() != null || each.late())
                                 .count()),
-                percent(marks.stream().filter(mark -> mark >= CONTENT).count(), marks.size()),
+                percent(
+                        marks.stream()
+                                .filter(mark -> mark >= MIN_SATISFIED_RATING)
+                                .count(),
+                        marks.size()),
                 median(cases, TicketTimes::untilAccepted),
                 median(cases, TicketTimes::untilResolved));
     }

@@ -16,7 +16,7 @@ import reactor.core.publisher.Mono;
 public class TicketStatistics {
 
     /** The row limit, about one year of a large district. */
-    private static final int MOST = 200_000;
+    private static final int MAX_TICKETS = 200_000;
 
     private final Sql sql;
     private final Clock clock;
@@ -46,7 +46,7 @@ public class TicketStatistics {
                         .with("until", until)
                         .with("everywhere", visibility.scope().isEverywhere())
                         .with("seen", visibility.scope().ids())
-                        .with("most", MOST));
+                        .with("most", MAX_TICKETS));
     }
 
     /** Counts open tickets by age: under a day, three days, a week, two weeks, and older. */

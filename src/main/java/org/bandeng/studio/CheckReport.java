@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.dialog.Script;
-import org.bandeng.dialog.check.Report;
+import org.bandeng.dialog.check.ScriptCheckReport;
 import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.ProblemTranslator;
 import tools.jackson.databind.SerializationFeature;
@@ -26,7 +26,7 @@ final class CheckReport {
     private CheckReport() {}
 
     /** Returns the report with an added note for each example that would not start its own script. */
-    static Report withExamples(Report report, DialogRelease release) {
+    static ScriptCheckReport withExamples(ScriptCheckReport report, DialogRelease release) {
         List<Problem> notes = new ArrayList<>(report.notes());
         PlaceDirectory nowhere = new PlaceDirectory(List.of());
         for (Script script : release.scripts().all()) {
@@ -49,27 +49,32 @@ final class CheckReport {
                 }
             }
         }
-        return new Report(report.problems(), notes, report.explored());
+        return new ScriptCheckReport(report.problems(), notes, report.explored());
     }
 
     /**
      * Returns one JSON object with {@code problems}, {@code notes} and {@code explored}. Each problem and note has a file,
      * line, column and message.
      */
-    static String json(Report report) {
+    static String json(ScriptCheckReport report) {
         return MAPPER.writeValueAsString(report);
     }
 
-    static void print(Report report, PrintStream console, Locale language) {
+    static void print(ScriptCheckReport report, PrintStream console, Locale language) {
         Consumer<String> out = line -> console.println(ProblemTranslator.translate(line, language));
-        report.problems().forEach(problem -> console.println(problem.in(language)));
+        report.problems().forEach(problem -> console.println(problem.translated(language)));
         report.notes()
-                .forEach(note ->
-                        console.println(ProblemTranslator.translate("note:", language) + " " + note.in(language)));
-        int states =
-                report.explored().stream().mapToInt(Report.Explored::states).sum();
-        int turns = report.explored().stream().mapToInt(Report.Explored::turns).sum();
-        long whole = report.explored().stream().filter(Report.Explored::whole).count();
+                .forEach(note -> console.println(
+                        ProblemTranslator.translate("note:", language) + " " + note.translated(language)));
+        int states = report.explored().stream()
+                .mapToInt(ScriptCheckReport.Explored::states)
+                .sum();
+        int turns = report.explored().stream()
+                .mapToInt(ScriptCheckReport.Explored::turns)
+                .sum();
+        long whole = report.explored().stream()
+                .filter(ScriptCheckReport.Explored::whole)
+                .count();
         if (report.explored().isEmpty()) {
             out.accept("No script was walked: mend these first.");
         } else {

@@ -12,12 +12,12 @@ import org.bandeng.dialog.Step;
 public final class Coverage {
 
     private final Set<String> steps = new HashSet<>();
-    private final Set<String> moves = new HashSet<>();
+    private final Set<String> transitions = new HashSet<>();
 
-    void saw(List<String> ran) {
+    void recordSteps(List<String> ran) {
         steps.addAll(ran);
         for (int i = 0; i + 1 < ran.size(); i++) {
-            moves.add(ran.get(i) + ">" + ran.get(i + 1));
+            transitions.add(ran.get(i) + ">" + ran.get(i + 1));
         }
     }
 
@@ -31,8 +31,8 @@ public final class Coverage {
                 missing.add("line %d: %s"
                         .formatted(line, step.getClass().getSimpleName().toLowerCase(java.util.Locale.ROOT)));
             } else if (step instanceof Step.Branch branch) {
-                side(script, i, i + 1, "line %d: no story where it holds".formatted(line), missing);
-                side(
+                checkBranch(script, i, i + 1, "line %d: no story where it holds".formatted(line), missing);
+                checkBranch(
                         script,
                         i,
                         branch.otherwise(),
@@ -43,8 +43,8 @@ public final class Coverage {
         return missing;
     }
 
-    private void side(Script script, int from, int to, String otherwise, List<String> missing) {
-        if (!moves.contains("%s:%d>%s:%d".formatted(script.name(), from, script.name(), to))) {
+    private void checkBranch(Script script, int from, int to, String otherwise, List<String> missing) {
+        if (!transitions.contains("%s:%d>%s:%d".formatted(script.name(), from, script.name(), to))) {
             missing.add(otherwise);
         }
     }

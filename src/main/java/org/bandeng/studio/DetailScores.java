@@ -83,7 +83,7 @@ final class DetailScores {
      * @param rows labelled messages; the column marked holds the text with {name:…}, {phone:…}, {id:…} and {plate:…} around
      *     personal data
      */
-    static Map<String, Object> personal(List<Map<String, String>> rows) {
+    static Map<String, Object> personalData(List<Map<String, String>> rows) {
         int meant = 0;
         int found = 0;
         int right = 0;
@@ -91,12 +91,12 @@ final class DetailScores {
         for (Map<String, String> row : rows) {
             String marked = row.getOrDefault("marked", "");
             List<PersonalData.Found> marks = marks(marked);
-            List<PersonalData.Found> seen = PersonalData.in(plain(marked));
+            List<PersonalData.Found> seen = PersonalData.find(stripMarkup(marked));
             meant += marks.size();
             found += seen.size();
             right += (int) marks.stream().filter(seen::contains).count();
             if (!marks.equals(seen)) {
-                String text = plain(marked);
+                String text = stripMarkup(marked);
                 wrong.add("%s: %s"
                         .formatted(
                                 marked,
@@ -127,7 +127,7 @@ final class DetailScores {
     }
 
     /** Removes the markup from a message. */
-    static String plain(String marked) {
+    static String stripMarkup(String marked) {
         return MARK.matcher(marked).replaceAll(mark -> Matcher.quoteReplacement(mark.group(2)));
     }
 }

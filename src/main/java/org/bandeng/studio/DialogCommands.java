@@ -20,11 +20,11 @@ import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.importer.FileDirectory;
 import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.dialog.Script;
-import org.bandeng.dialog.check.Checker;
-import org.bandeng.dialog.check.Report;
+import org.bandeng.dialog.check.ScriptCheckReport;
+import org.bandeng.dialog.check.ScriptChecker;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.dialog.yaml.DialogSchema;
-import org.bandeng.yaml.Nearest;
+import org.bandeng.yaml.ClosestName;
 import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.ProblemTranslator;
 import org.bandeng.yaml.ProblemsException;
@@ -36,9 +36,9 @@ import org.bandeng.yaml.ProblemsException;
  */
 public final class DialogCommands {
 
-    private static final int FINE = 0;
-    private static final int WRONG = 1;
-    private static final int NOT_UNDERSTOOD = 2;
+    private static final int EXIT_OK = 0;
+    private static final int EXIT_PROBLEMS = 1;
+    private static final int EXIT_USAGE = 2;
 
     private static final String USAGE = """
             dialogs check [FOLDER] [--json]                 reads every file, walks every script, tells every mistake
@@ -91,9 +91,9 @@ public final class DialogCommands {
                 .filter(option -> OPTIONS.stream().noneMatch(option::startsWith))
                 .findFirst();
         if (unknown.isPresent()) {
-            say("\"%s\" is not known; did you mean \"%s\"?"
-                    .formatted(unknown.get(), Nearest.to(unknown.get(), OPTIONS)));
-            return NOT_UNDERSTOOD;
+            printTranslated("\"%s\" is not known; did you mean \"%s\"?"
+                    .formatted(unknown.get(), ClosestName.to(unknown.get(), OPTIONS)));
+            return EXIT_USAGE;
         }
         try {
             return switch (command) {
@@ -101,41 +101,41 @@ public final class DialogCommands {
                 case "graph" -> graph(folder, options);
                 case "schema" -> schema();
                 case "test" -> options.contains("--accept") ? accept(folder, options) : test(folder, options);
-                default -> notUnderstood();
+                default -> printUsage();
             };
         } catch (ProblemsException e) {
             if (options.contains("--json")) {
-                out.println(CheckReport.json(new Report(e.problems(), List.of(), List.of())));
+                out.println(CheckReport.json(new ScriptCheckReport(e.problems(), List.of(), List.of())));
             } else {
-                CheckReport.print(new Report(e.problems(), List.of(), List.of()), out, language);
+                CheckReport.print(new ScriptCheckReport(e.problems(), List.of(), List.of()), out, language);
             }
-            return WRONG;
+            return EXIT_PROBLEMS;
         }
     }
 
-    private int notUnderstood() {
+    private int printUsage() {
         out.println(USAGE);
-        return NOT_UNDERSTOOD;
+        return EXIT_USAGE;
     }
 
     private int check(Path path, boolean json) {
-        Report report = Files.isRegularFile(path) ? checkFile(path) : checkFolder(path);
+        ScriptCheckReport report = Files.isRegularFile(path) ? checkFile(path) : checkFolder(path);
         if (json) {
             out.println(CheckReport.json(report));
         } else {
             CheckReport.print(report, out, language);
         }
-        return report.isFine() ? FINE : WRONG;
+        return report.isFine() ? EXIT_OK : EXIT_PROBLEMS;
     }
 
-    private static Report checkFolder(Path folder) {
+    private static ScriptCheckReport checkFolder(Path folder) {
         requireNone(DialogFiles.misnamed(folder));
         DialogRelease release = DialogRelease.read(folder);
         return withWarnings(
-                CheckReport.withExamples(Checker.check(release.scripts()), release), release, script -> true);
+                CheckReport.withExamples(ScriptChecker.check(release.scripts()), release), release, script -> true);
     }
 
-    private static Report checkFile(Path file) {
+    private static ScriptCheckReport checkFile(Path file) {
         Path folder = Objects.requireNonNull(file.getParent());
         String name = String.valueOf(file.getFileName());
         requireNone(DialogFiles.misnamed(folder).stream()
@@ -147,7 +147,7 @@ public final class DialogCommands {
         }
         if (DialogFiles.isScript(name)) {
             // Reading the file alone is fast and finds most errors.
-            DialogFiles.readAlone(folder, name);
+            DialogFiles.validateScript(folder, name);
         }
         DialogRelease release = DialogRelease.read(folder);
         Set<String> changed = release.scripts().all().stream()
@@ -155,11 +155,14 @@ public final class DialogCommands {
                 .filter(script -> !DialogFiles.isScript(name) || name.equals(script + ".yaml"))
                 .collect(Collectors.toSet());
         return withWarnings(
-                Checker.checkChanged(release.scripts(), changed), release, script -> changed.contains(script.name()));
+                ScriptChecker.checkChanged(release.scripts(), changed),
+                release,
+                script -> changed.contains(script.name()));
     }
 
-    private static Report withWarnings(Report report, DialogRelease release, Predicate<Script> wanted) {
-        return new Report(
+    private static ScriptCheckReport withWarnings(
+            ScriptCheckReport report, DialogRelease release, Predicate<Script> wanted) {
+        return new ScriptCheckReport(
                 report.problems(),
                 Stream.concat(
                                 report.notes().stream(),
@@ -176,13 +179,13 @@ public final class DialogCommands {
         }
     }
 
-    private void say(String line) {
+    private void printTranslated(String line) {
         out.println(ProblemTranslator.translate(line, language));
     }
 
     private int schema() {
         out.print(DialogSchema.json());
-        return FINE;
+        return EXIT_OK;
     }
 
     private int graph(Path folder, List<String> options) {
@@ -190,24 +193,25 @@ public final class DialogCommands {
         Optional<String> directory = option(options, "--out=");
         if (directory.isPresent()) {
             release.scripts().all().forEach(script -> draw(script, Path.of(directory.get())));
-            say("%d scripts drawn in %s.".formatted(release.scripts().all().size(), directory.get()));
-            return FINE;
+            printTranslated(
+                    "%d scripts drawn in %s.".formatted(release.scripts().all().size(), directory.get()));
+            return EXIT_OK;
         }
         Optional<String> name = option(options, "--dialog=");
         Optional<Script> script = name.flatMap(release.scripts()::named);
         if (script.isEmpty()) {
             List<String> names =
                     release.scripts().all().stream().map(Script::name).toList();
-            say(
+            printTranslated(
                     name.isEmpty()
                             ? "Say which with --dialog=NAME; there are: " + String.join(", ", names)
                             : "There is no dialog \"%s\"; did you mean \"%s\"?"
-                                    .formatted(name.get(), Nearest.to(name.get(), names)));
-            return NOT_UNDERSTOOD;
+                                    .formatted(name.get(), ClosestName.to(name.get(), names)));
+            return EXIT_USAGE;
         }
         Flowchart chart = Flowchart.of(script.get());
         out.print(options.contains("--svg") ? Svg.of(chart, Map.of()) + "\n" : Mermaid.of(chart));
-        return FINE;
+        return EXIT_OK;
     }
 
     private static void draw(Script script, Path directory) {
@@ -238,17 +242,17 @@ public final class DialogCommands {
         mismatches.forEach(out::println);
         for (Script script : release.scripts().all()) {
             coverage.missing(script)
-                    .forEach(missing ->
-                            say("%s: no story: %s".formatted(script.head().file(), missing)));
+                    .forEach(missing -> printTranslated(
+                            "%s: no story: %s".formatted(script.head().file(), missing)));
         }
         RecoveryScenarios scenarios = new RecoveryScenarios(release, directory(options));
         List<RecoveryScenarios.Failure> failures = scenarios.playAll();
         failures.forEach(out::println);
-        say("%d stories, %d mismatches, %s."
+        printTranslated("%d stories, %d mismatches, %s."
                 .formatted(stories.size(), mismatches.size(), coverage.summary(release.scripts())));
-        say("%d repairs that every script must survive, %d not survived."
+        printTranslated("%d repairs that every script must survive, %d not survived."
                 .formatted(scenarios.played(), failures.size()));
-        return mismatches.isEmpty() && failures.isEmpty() ? FINE : WRONG;
+        return mismatches.isEmpty() && failures.isEmpty() ? EXIT_OK : EXIT_PROBLEMS;
     }
 
     private int accept(Path folder, List<String> options) {
@@ -260,7 +264,7 @@ public final class DialogCommands {
         byFile.values().removeIf(stories -> stories.stream()
                 .allMatch(story -> player.play(story).isEmpty()));
         byFile.forEach((dialog, stories) -> {
-            String yaml = StoryWriter.file(
+            String yaml = StoryWriter.toYaml(
                     stories, stories.stream().map(player::record).toList());
             try {
                 Files.writeString(folder.resolve(dialog + ".test.yaml"), yaml);
@@ -268,8 +272,8 @@ public final class DialogCommands {
                 throw new UncheckedIOException("Cannot write the stories of " + dialog, e);
             }
         });
-        say("%d files written.".formatted(byFile.size()));
-        return FINE;
+        printTranslated("%d files written.".formatted(byFile.size()));
+        return EXIT_OK;
     }
 
     private static PlaceDirectory directory(List<String> options) {

@@ -15,9 +15,9 @@ import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.DialogAction;
-import org.bandeng.dialog.Engine;
+import org.bandeng.dialog.DialogEngine;
+import org.bandeng.dialog.EngineResult;
 import org.bandeng.dialog.Input;
-import org.bandeng.dialog.Result;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Variables;
 import org.bandeng.dialog.json.DialogJson;
@@ -37,9 +37,9 @@ final class DialogSimulator {
     private static final String COMMUNITY = "幸福里社区";
 
     /** The idle times after which the bot first reminds the resident and then pauses the dialog. */
-    private static final Duration REMINDER = Duration.ofMinutes(30);
+    private static final Duration REMIND_AFTER = Duration.ofMinutes(30);
 
-    private static final Duration PUT_BY = Duration.ofHours(12);
+    private static final Duration PAUSE_AFTER = Duration.ofHours(12);
 
     private static final Set<Class<? extends DialogAction>> QUERIES = Set.of(
             DialogAction.FindTickets.class,
@@ -91,12 +91,12 @@ final class DialogSimulator {
      * @param deeds the actions performed, except queries and opening a ticket
      * @param opened the ticket that was opened, or null
      */
-    record Turned(
+    record SimulatedTurn(
             List<String> replies,
             List<String> deeds,
             DialogAction.@Nullable OpenTicket opened,
             List<String> steps,
-            List<Result.Note> notes) {}
+            List<EngineResult.Note> notes) {}
 
     private @Nullable HomeAddress home(String words) {
         Input.Words input =
@@ -126,46 +126,46 @@ final class DialogSimulator {
     }
 
     /** Simulates a text message from the resident. */
-    Turned say(String words) {
-        return take(List.of(interpreter().interpret(words, "", state)));
+    SimulatedTurn say(String words) {
+        return handle(List.of(interpreter().interpret(words, "", state)));
     }
 
     /** Advances the time without a message. */
-    Turned silence(Duration after) {
+    SimulatedTurn silence(Duration after) {
         now = now.plus(after);
         List<Input> inputs = new ArrayList<>();
-        if (after.compareTo(REMINDER) >= 0 && !reminded) {
+        if (after.compareTo(REMIND_AFTER) >= 0 && !reminded) {
             inputs.add(new Input.Silence(false));
         }
         boolean before = reminded;
-        if (after.compareTo(PUT_BY) >= 0) {
+        if (after.compareTo(PAUSE_AFTER) >= 0) {
             inputs.add(new Input.Silence(true));
         }
-        Turned turned = take(inputs);
-        reminded = before || after.compareTo(REMINDER) >= 0;
+        SimulatedTurn turned = handle(inputs);
+        reminded = before || after.compareTo(REMIND_AFTER) >= 0;
         return turned;
     }
 
-    Turned take(Input input) {
-        return take(List.of(input));
+    SimulatedTurn handle(Input input) {
+        return handle(List.of(input));
     }
 
-    private Turned take(List<Input> inputs) {
+    private SimulatedTurn handle(List<Input> inputs) {
         reminded = false;
         List<String> replies = new ArrayList<>();
         List<String> deeds = new ArrayList<>();
         DialogAction.OpenTicket opened = null;
         List<String> steps = new ArrayList<>();
-        List<Result.Note> notes = new ArrayList<>();
+        List<EngineResult.Note> notes = new ArrayList<>();
         for (Input input : inputs) {
-            Variables variables = facts();
+            Variables variables = variables();
             Input next = input;
             while (next != null) {
-                Result result = Engine.turn(release.scripts(), state, next, variables);
-                coverage.saw(result.steps());
+                EngineResult result = DialogEngine.turn(release.scripts(), state, next, variables);
+                coverage.recordSteps(result.steps());
                 steps.addAll(result.steps());
                 notes.addAll(result.notes());
-                state = DialogJson.state(DialogJson.write(result.state()));
+                state = DialogJson.readState(DialogJson.write(result.state()));
                 replies.addAll(result.replies());
                 DialogAction action = result.effect();
                 if (action instanceof DialogAction.OpenTicket open) {
@@ -176,11 +176,11 @@ final class DialogSimulator {
                 next = action == null ? null : outcome(action);
             }
         }
-        return new Turned(replies, deeds, opened, steps, notes);
+        return new SimulatedTurn(replies, deeds, opened, steps, notes);
     }
 
-    private Variables facts() {
-        return release.facts(COMMUNITY, homeAddress == null ? null : candidate(homeAddress), now);
+    private Variables variables() {
+        return release.variables(COMMUNITY, homeAddress == null ? null : candidate(homeAddress), now);
     }
 
     private static Candidate candidate(HomeAddress at) {
@@ -198,7 +198,7 @@ final class DialogSimulator {
             values.putAll(Map.of("similar.number", "", "similar.line", "", "answer", "", "answer.source", ""));
         }
         if (action instanceof DialogAction.FindAnswer find) {
-            release.answer(find.question(), facts())
+            release.answer(find.question(), variables())
                     .ifPresent(
                             entry -> values.putAll(Map.of("answer", entry.answer(), "answer.source", entry.source())));
         }

@@ -20,8 +20,8 @@ import org.bandeng.dialog.DialogFrame;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Step;
-import org.bandeng.dialog.check.Checker;
-import org.bandeng.dialog.check.Report;
+import org.bandeng.dialog.check.ScriptCheckReport;
+import org.bandeng.dialog.check.ScriptChecker;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.ProblemsException;
@@ -51,14 +51,14 @@ public class DraftService {
     }
 
     /** Returns the problems and the warnings of a draft. It trains no model, so it is fast enough for every pause in typing. */
-    public Mono<Report> check(String file, String text) {
+    public Mono<ScriptCheckReport> check(String file, String text) {
         return publisher
-                .draft(file, text)
+                .parseDraft(file, text)
                 .map(release -> {
                     Optional<Script> script =
                             release.scripts().named(nameOf(file)).filter(found -> DialogFiles.isScript(file));
-                    Report report = Checker.checkChanged(release.scripts(), Set.of(nameOf(file)));
-                    return new Report(
+                    ScriptCheckReport report = ScriptChecker.checkChanged(release.scripts(), Set.of(nameOf(file)));
+                    return new ScriptCheckReport(
                             Stream.concat(report.problems().stream(), placeholders(file, text).stream())
                                     .toList(),
                             Stream.concat(
@@ -71,7 +71,7 @@ public class DraftService {
                 })
                 .onErrorResume(
                         ProblemsException.class,
-                        broken -> Mono.just(new Report(broken.problems(), List.of(), List.of())));
+                        broken -> Mono.just(new ScriptCheckReport(broken.problems(), List.of(), List.of())));
     }
 
     public static List<Problem> placeholders(String file, String text) {
@@ -86,14 +86,14 @@ public class DraftService {
     }
 
     /** One message and its result. */
-    public record Turn(String said, DialogSimulator.Turned result, List<RanStep> steps) {}
+    public record Turn(String said, DialogSimulator.SimulatedTurn result, List<ExecutedStep> steps) {}
 
     /**
      * An executed step.
      *
      * @param outcome the suffix of the message key that explains the step; empty if it needs no explanation
      */
-    record RanStep(String file, String title, int line, String source, String outcome) {}
+    record ExecutedStep(String file, String title, int line, String source, String outcome) {}
 
     /** Plays the whole conversation with the draft. Fails with a {@link ProblemsException} if the draft has mistakes. */
     public Mono<List<Turn>> simulate(String file, String text, List<String> messages) {
@@ -109,8 +109,8 @@ public class DraftService {
                     LocalDateTime.now(clock));
             return messages.stream()
                     .map(said -> {
-                        DialogSimulator.Turned result =
-                                said.equals(PICTURE) ? simulator.take(new Input.Picture("7")) : simulator.say(said);
+                        DialogSimulator.SimulatedTurn result =
+                                said.equals(PICTURE) ? simulator.handle(new Input.Picture("7")) : simulator.say(said);
                         return new Turn(
                                 said,
                                 result,
@@ -120,8 +120,8 @@ public class DraftService {
         });
     }
 
-    private static List<RanStep> steps(DialogRelease release, List<String> ran, @Nullable DialogFrame waiting) {
-        Map<String, RanStep> byLine = new LinkedHashMap<>();
+    private static List<ExecutedStep> steps(DialogRelease release, List<String> ran, @Nullable DialogFrame waiting) {
+        Map<String, ExecutedStep> byLine = new LinkedHashMap<>();
         for (String each : ran) {
             String[] parts = each.split(":", 2);
             int at = Integer.parseInt(parts[1]);
@@ -140,7 +140,7 @@ public class DraftService {
                                         : step instanceof Step.Ask ? "known" : "";
                         byLine.putIfAbsent(
                                 file + line,
-                                new RanStep(
+                                new ExecutedStep(
                                         file,
                                         script.title(),
                                         line,
@@ -189,7 +189,7 @@ public class DraftService {
         return DialogFiles.save(
                 dialogs.updatedFolder(),
                 story.dialog() + ".test.yaml",
-                StoryWriter.file(
+                StoryWriter.toYaml(
                         Stream.concat(others.stream(), Stream.of(story)).toList(),
                         Stream.concat(others.stream().map(Story::turns), Stream.of(played))
                                 .toList()));
@@ -221,6 +221,6 @@ public class DraftService {
 
     private <T> Mono<T> withDraft(String file, String text, BiFunction<DialogRelease, PlaceDirectory, T> work) {
         return places.directory()
-                .flatMap(directory -> publisher.tried(file, text).map(release -> work.apply(release, directory)));
+                .flatMap(directory -> publisher.checkDraft(file, text).map(release -> work.apply(release, directory)));
     }
 }

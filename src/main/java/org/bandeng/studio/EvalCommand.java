@@ -21,7 +21,7 @@ import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.importer.FileDirectory;
 import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.nlu.Analysis;
-import org.bandeng.yaml.Nearest;
+import org.bandeng.yaml.ClosestName;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -32,8 +32,8 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class EvalCommand {
 
-    private static final int MEASURED = 0;
-    private static final int NOT_UNDERSTOOD = 2;
+    private static final int EXIT_OK = 0;
+    private static final int EXIT_USAGE = 2;
 
     /** The label of messages that must not be forced into a category. */
     private static final String OTHER = "other";
@@ -91,8 +91,9 @@ public final class EvalCommand {
             if (!argument.startsWith("--")) {
                 files.add(argument);
             } else if (!OPTIONS.contains(name)) {
-                out.println("\"%s\" is not known; did you mean \"%s\"?".formatted(argument, Nearest.to(name, OPTIONS)));
-                return NOT_UNDERSTOOD;
+                out.println(
+                        "\"%s\" is not known; did you mean \"%s\"?".formatted(argument, ClosestName.to(name, OPTIONS)));
+                return EXIT_USAGE;
             } else if (argument.contains("=") || name.equals("--json")) {
                 options.put(name, argument.substring(Math.min(argument.length(), name.length() + 1)));
             } else if (i + 1 < arguments.size()) {
@@ -102,7 +103,7 @@ public final class EvalCommand {
         boolean groups = options.containsKey("--pairs") || options.containsKey("--issues");
         if (files.size() > 1 || (files.isEmpty() && !groups)) {
             out.println(USAGE);
-            return NOT_UNDERSTOOD;
+            return EXIT_USAGE;
         }
         try {
             Map<String, Object> report = new LinkedHashMap<>();
@@ -110,22 +111,22 @@ public final class EvalCommand {
                 measure(Path.of(files.get(0)), options, report);
             }
             if (groups) {
-                groups(options, report);
+                measureClustering(options, report);
             }
             show(report, options);
-            return MEASURED;
+            return EXIT_OK;
         } catch (NoSuchFileException e) {
             out.println("There is no file %s.".formatted(e.getFile()));
         } catch (IOException | IllegalArgumentException e) {
             out.println(files.isEmpty() ? e.getMessage() : "%s: %s".formatted(files.get(0), e.getMessage()));
         }
-        return NOT_UNDERSTOOD;
+        return EXIT_USAGE;
     }
 
-    private static void groups(Map<String, String> options, Map<String, Object> report) throws IOException {
+    private static void measureClustering(Map<String, String> options, Map<String, Object> report) throws IOException {
         Path folder = Path.of(options.getOrDefault("--dialogs", "dialogs"));
-        GroupScores scores =
-                new GroupScores(DialogRelease.read(folder).understanding().vectorizer());
+        ClusteringScores scores =
+                new ClusteringScores(DialogRelease.read(folder).understanding().vectorizer());
         if (options.containsKey("--pairs")) {
             report.put("pairs", scores.ofPairs(Path.of(options.get("--pairs"))));
         }
@@ -147,9 +148,9 @@ public final class EvalCommand {
         PlaceDirectory directory = options.containsKey("--directory")
                 ? FileDirectory.read(Path.of(options.get("--directory")))
                 : FileDirectory.demo();
-        read(DialogRelease.read(folder), directory, rows);
+        analyze(DialogRelease.read(folder), directory, rows);
         DialogRelease release = DialogRelease.read(folder);
-        Reading reading = read(release, directory, rows);
+        TimedAnalyses reading = analyze(release, directory, rows);
         report.put("messages", rows.size());
         if (rows.stream().anyMatch(row -> row.containsKey("category"))) {
             categories(rows, reading.analyses(), alternatives, report);
@@ -162,7 +163,7 @@ public final class EvalCommand {
             report.put("places", places);
         }
         if (rows.stream().anyMatch(row -> row.containsKey("urgency"))) {
-            report.put("alarms", AlarmScores.of(rows, reading.analyses()));
+            report.put("alarms", EmergencyScores.of(rows, reading.analyses()));
         }
         if (rows.stream().anyMatch(row -> row.containsKey("from"))) {
             Map<Map<String, String>, Analysis> read = new HashMap<>();
@@ -173,10 +174,10 @@ public final class EvalCommand {
                     .map(Analysis::time)));
         }
         if (rows.stream().anyMatch(row -> row.containsKey(MARKED))) {
-            report.put("personalData", DetailScores.personal(rows));
+            report.put("personalData", DetailScores.personalData(rows));
         }
         if (rows.stream().anyMatch(row -> row.containsKey("answer"))) {
-            report.put("answers", AnswerScores.of(rows, release.understanding()));
+            report.put("answers", FaqScores.of(rows, release.understanding()));
         }
         report.put("latencyMicros", reading.latency());
     }
@@ -189,7 +190,7 @@ public final class EvalCommand {
         }
     }
 
-    private record Reading(List<Analysis> analyses, long[] nanos) {
+    private record TimedAnalyses(List<Analysis> analyses, long[] nanos) {
 
         /** Returns the latency of all messages, and by the stage that decided them. */
         Map<String, Object> latency() {
@@ -222,7 +223,8 @@ public final class EvalCommand {
         }
     }
 
-    private static Reading read(DialogRelease release, PlaceDirectory directory, List<Map<String, String>> rows) {
+    private static TimedAnalyses analyze(
+            DialogRelease release, PlaceDirectory directory, List<Map<String, String>> rows) {
         Map<String, Place> places = new HashMap<>();
         directory.places().forEach(place -> places.put(place.fullName(), place));
         List<Analysis> analyses = new ArrayList<>();
@@ -235,7 +237,7 @@ public final class EvalCommand {
             analyses.add(release.understanding().understand(row.getOrDefault("text", ""), directory, within, now));
             nanos[i] = System.nanoTime() - begin;
         }
-        return new Reading(analyses, nanos);
+        return new TimedAnalyses(analyses, nanos);
     }
 
     private static void categories(
@@ -246,14 +248,14 @@ public final class EvalCommand {
         Set<String> labels =
                 rows.stream().map(row -> row.getOrDefault("category", OTHER)).collect(Collectors.toSet());
         labels.addAll(alternatives.values());
-        Scores scores = new Scores();
+        ClassificationScores scores = new ClassificationScores();
         for (int i = 0; i < rows.size(); i++) {
             Map<String, String> row = rows.get(i);
             Optional<String> sure = analyses.get(i).sureCategory();
-            scores.add(new Scores.Guessed(
+            scores.add(new ClassificationScores.Guessed(
                     row.getOrDefault("category", OTHER),
                     alternatives.getOrDefault(row.getOrDefault("source_id", ""), ""),
-                    known(analyses.get(i).likelyCategory().orElse(OTHER), labels),
+                    labelOrOther(analyses.get(i).likelyCategory().orElse(OTHER), labels),
                     sure.isPresent()));
         }
         report.put("accuracy", scores.accuracy());
@@ -266,7 +268,7 @@ public final class EvalCommand {
     }
 
     /** Maps a category that the file does not use, such as thanks, to "other". */
-    private static String known(String category, Set<String> labels) {
+    private static String labelOrOther(String category, Set<String> labels) {
         return labels.contains(category) ? category : OTHER;
     }
 
@@ -278,7 +280,7 @@ public final class EvalCommand {
             } else if (value instanceof List<?> list) {
                 out.println(indent + name + ":");
                 list.forEach(each -> out.println(indent + "  " + each));
-            } else if (value instanceof Scores.Category each) {
+            } else if (value instanceof ClassificationScores.Category each) {
                 out.println("%s%-24s precision %.3f  recall %.3f  F1 %.3f  (%d)"
                         .formatted(indent, name, each.precision(), each.recall(), each.f1(), each.messages()));
             } else {

@@ -18,12 +18,12 @@ import org.bandeng.dialog.slot.ChoiceSlot;
  */
 public record Flowchart(Script script, List<Block> blocks) {
 
-    private static final Pattern BLANK = Pattern.compile("\\{([^{}\\s]+)}");
-    private static final Pattern BARE = Pattern.compile("(?<![\"\\w.])([a-z][a-z0-9_.]*)(?![\"\\w.(])");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{([^{}\\s]+)}");
+    private static final Pattern VARIABLE_NAME = Pattern.compile("(?<![\"\\w.])([a-z][a-z0-9_.]*)(?![\"\\w.(])");
     private static final Pattern EQUALS = Pattern.compile("([a-z][a-z0-9_.]*) (==|!=) \"([^\"]*)\"");
 
     /** The type of a box, which determines its colour. */
-    enum Look {
+    enum BoxType {
         SAY,
         ASK,
         DEED,
@@ -37,10 +37,10 @@ public record Flowchart(Script script, List<Block> blocks) {
     }
 
     /** A step that does not branch. */
-    record Box(int step, Look look, String text) implements Block {
+    record Box(int step, BoxType look, String text) implements Block {
         /** Returns whether the script ends at this box. */
         boolean isLast() {
-            return look == Look.WAY && !text.startsWith("先做");
+            return look == BoxType.WAY && !text.startsWith("先做");
         }
     }
 
@@ -64,7 +64,7 @@ public record Flowchart(Script script, List<Block> blocks) {
                     int end = both ? ((Step.Jump) script.steps().get(otherwise - 1)).target() : otherwise;
                     blocks.add(new Fork(
                             at,
-                            inWords(branch.condition().source()),
+                            describeCondition(branch.condition().source()),
                             read(at + 1, both ? otherwise - 1 : otherwise),
                             both ? read(otherwise, end) : List.of()));
                     at = end;
@@ -78,12 +78,14 @@ public record Flowchart(Script script, List<Block> blocks) {
 
         private Box box(int at, Step step) {
             Box box = plain(at, step);
-            return new Box(at, box.look(), withBlanksNamed(box.text()));
+            return new Box(at, box.look(), labelPlaceholders(box.text()));
         }
 
         /** Replaces placeholders with their labels: {@code {ticket.number}} becomes 〔编号〕. */
-        private String withBlanksNamed(String text) {
-            return BLANK.matcher(text).replaceAll(blank -> Matcher.quoteReplacement("〔" + label(blank.group(1)) + "〕"));
+        private String labelPlaceholders(String text) {
+            return PLACEHOLDER
+                    .matcher(text)
+                    .replaceAll(blank -> Matcher.quoteReplacement("〔" + label(blank.group(1)) + "〕"));
         }
 
         private String label(String name) {
@@ -95,25 +97,29 @@ public record Flowchart(Script script, List<Block> blocks) {
 
         private Box plain(int at, Step step) {
             if (step instanceof Step.Say say) {
-                return new Box(at, Look.SAY, say.text().variants().get(0).text());
+                return new Box(at, BoxType.SAY, say.text().variants().get(0).text());
             }
             if (step instanceof Step.Ask ask) {
-                return new Box(at, Look.ASK, question(ask.question()));
+                return new Box(at, BoxType.ASK, question(ask.question()));
             }
             if (step instanceof Step.AskAll all) {
-                return new Box(at, Look.ASK, all.text().variants().get(0).text());
+                return new Box(at, BoxType.ASK, all.text().variants().get(0).text());
             }
             if (step instanceof Step.Confirm confirm) {
                 return new Box(
-                        at, Look.ASK, "请过目：" + confirm.text().variants().get(0).text());
+                        at,
+                        BoxType.ASK,
+                        "请过目：" + confirm.text().variants().get(0).text());
             }
             if (step instanceof Step.Call call) {
-                return new Box(at, Look.WAY, "先做“" + call.dialog() + "”，再接着");
+                return new Box(at, BoxType.WAY, "先做“" + call.dialog() + "”，再接着");
             }
             if (step instanceof Step.GoTo goTo) {
-                return new Box(at, Look.WAY, "转到“" + goTo.dialog() + "”");
+                return new Box(at, BoxType.WAY, "转到“" + goTo.dialog() + "”");
             }
-            return step instanceof Step.End ? new Box(at, Look.WAY, "结束") : new Box(at, Look.DEED, deed(step));
+            return step instanceof Step.End
+                    ? new Box(at, BoxType.WAY, "结束")
+                    : new Box(at, BoxType.DEED, describeAction(step));
         }
 
         private static String question(Question question) {
@@ -125,7 +131,7 @@ public record Flowchart(Script script, List<Block> blocks) {
             return text + (question.optional() ? "\n（可以不答）" : "");
         }
 
-        private static String deed(Step step) {
+        private static String describeAction(Step step) {
             if (step instanceof Step.OpenTicket open) {
                 return (open.urgent() ? "开急单：" : "开工单：") + open.summary().text();
             }
@@ -136,7 +142,7 @@ public record Flowchart(Script script, List<Block> blocks) {
                 return "记下 " + set.slot() + " = " + set.to().source();
             }
             if (step instanceof Step.Work work) {
-                return work(work.deed());
+                return describeWork(work.deed());
             }
 
             if (!(step instanceof Step.Perform perform)) {
@@ -159,7 +165,7 @@ public record Flowchart(Script script, List<Block> blocks) {
             };
         }
 
-        private static String work(String deed) {
+        private static String describeWork(String deed) {
             return switch (deed) {
                 case "find" -> "找到那张工单";
                 case "list" -> "看手上的任务";
@@ -178,7 +184,7 @@ public record Flowchart(Script script, List<Block> blocks) {
         }
 
         /** Describes a condition in Chinese: {@code lamp == "street"} becomes 哪里的灯：小区路灯. */
-        private String inWords(String condition) {
+        private String describeCondition(String condition) {
             Map<String, String> known = Map.of(
                     "similar.number != \"\"",
                     "邻居报过同一件事",
@@ -193,16 +199,17 @@ public record Flowchart(Script script, List<Block> blocks) {
                 return whole;
             }
             String compared = EQUALS.matcher(condition)
-                    .replaceAll(found ->
-                            Matcher.quoteReplacement(compared(found.group(1), found.group(2), found.group(3))));
-            return BARE.matcher(compared)
+                    .replaceAll(found -> Matcher.quoteReplacement(
+                            describeComparison(found.group(1), found.group(2), found.group(3))));
+            return VARIABLE_NAME
+                    .matcher(compared)
                     .replaceAll(name -> Matcher.quoteReplacement(label(name.group(1))))
                     .replace("||", "或者")
                     .replace("&&", "并且")
                     .replace("!", "不是：");
         }
 
-        private String compared(String name, String operator, String value) {
+        private String describeComparison(String name, String operator, String value) {
             boolean is = operator.equals("==");
             Question question = script.question(name).orElse(null);
             String label = label(name);

@@ -13,7 +13,7 @@ final class Mermaid {
     static String of(Flowchart chart) {
         Mermaid mermaid = new Mermaid();
         mermaid.node("start", "([\"%s\"])".formatted(escaped(chart.script().title())));
-        List<Way> open = mermaid.draw(chart.blocks(), List.of(new Way("start", "")));
+        List<OpenEdge> open = mermaid.draw(chart.blocks(), List.of(new OpenEdge("start", "")));
         if (!open.isEmpty()) {
             mermaid.node("done", "([\"结束\"])");
             open.forEach(way -> mermaid.arrow(way, "done"));
@@ -22,23 +22,23 @@ final class Mermaid {
     }
 
     /** An edge that has no target yet. */
-    private record Way(String from, String label) {}
+    private record OpenEdge(String from, String label) {}
 
-    private List<Way> draw(List<Flowchart.Block> blocks, List<Way> incoming) {
-        List<Way> open = incoming;
+    private List<OpenEdge> draw(List<Flowchart.Block> blocks, List<OpenEdge> incoming) {
+        List<OpenEdge> open = incoming;
         for (Flowchart.Block block : blocks) {
             String id = "s" + block.step();
             if (block instanceof Flowchart.Fork fork) {
                 node(id, "{\"%s\"}".formatted(escaped(fork.condition())));
                 open.forEach(way -> arrow(way, id));
-                List<Way> after = new ArrayList<>(draw(fork.then(), List.of(new Way(id, "是"))));
-                after.addAll(draw(fork.otherwise(), List.of(new Way(id, "不是"))));
+                List<OpenEdge> after = new ArrayList<>(draw(fork.then(), List.of(new OpenEdge(id, "是"))));
+                after.addAll(draw(fork.otherwise(), List.of(new OpenEdge(id, "不是"))));
                 open = after;
             } else if (block instanceof Flowchart.Box box) {
-                boolean asks = box.look() == Flowchart.Look.ASK;
+                boolean asks = box.look() == Flowchart.BoxType.ASK;
                 node(id, (asks ? "[/\"%s\"/]" : "[\"%s\"]").formatted(escaped(box.text())));
                 open.forEach(way -> arrow(way, id));
-                open = box.isLast() ? List.of() : List.of(new Way(id, ""));
+                open = box.isLast() ? List.of() : List.of(new OpenEdge(id, ""));
             }
         }
         return open;
@@ -48,7 +48,7 @@ final class Mermaid {
         lines.append("  ").append(id).append(shape).append('\n');
     }
 
-    private void arrow(Way way, String to) {
+    private void arrow(OpenEdge way, String to) {
         String label = way.label().isEmpty() ? "" : "|" + way.label() + "|";
         lines.append("  ")
                 .append(way.from())

@@ -23,7 +23,7 @@ final class PlaceScores {
         for (int i = 0; i < rows.size(); i++) {
             Map<String, String> row = rows.get(i);
             PlaceReading reading = analyses.get(i).place();
-            boolean place = row.getOrDefault("place", "").equals(written(reading));
+            boolean place = row.getOrDefault("place", "").equals(format(reading));
             String door = row.getOrDefault("floor", "") + "/" + row.getOrDefault("room", "");
             String read = reading.floor() + "/" + reading.room();
             places += place ? 1 : 0;
@@ -34,7 +34,7 @@ final class PlaceScores {
                         .formatted(
                                 row.get("text"),
                                 row.getOrDefault("within", ""),
-                                written(reading),
+                                format(reading),
                                 read,
                                 row.getOrDefault("place", ""),
                                 door));
@@ -48,7 +48,7 @@ final class PlaceScores {
         return scores;
     }
 
-    private static String written(PlaceReading reading) {
+    private static String format(PlaceReading reading) {
         return reading.places().isEmpty()
                 ? reading.named() ? "?" : ""
                 : reading.places().stream().map(Place::fullName).collect(Collectors.joining("|"));

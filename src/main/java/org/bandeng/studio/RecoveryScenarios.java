@@ -9,8 +9,8 @@ import org.bandeng.community.PlaceDirectory;
 import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.dialog.Answer;
 import org.bandeng.dialog.ConversationState;
+import org.bandeng.dialog.DialogEngine;
 import org.bandeng.dialog.DialogFrame;
-import org.bandeng.dialog.Engine;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Question;
 import org.bandeng.dialog.Script;
@@ -25,7 +25,7 @@ import org.bandeng.dialog.slot.NumberSlot;
 public final class RecoveryScenarios {
 
     private static final LocalDateTime NOW = LocalDateTime.of(2026, 11, 24, 10, 0);
-    private static final int LONGEST = 15;
+    private static final int MAX_TURNS = 15;
     private static final String PLACE = "3号楼2单元";
     private static final String OTHER_PLACE = "3号楼1单元";
 
@@ -55,7 +55,7 @@ public final class RecoveryScenarios {
     /** Runs the scenarios on all scripts and returns the failures. */
     public List<Failure> playAll() {
         for (Script script : release.scripts().all()) {
-            if (begins(script).isPresent()) {
+            if (openingMessage(script).isPresent()) {
                 play(script);
             }
         }
@@ -63,7 +63,7 @@ public final class RecoveryScenarios {
     }
 
     /** Returns a message that starts the script, or empty if there is none or the script has no questions. */
-    private static Optional<String> begins(Script script) {
+    private static Optional<String> openingMessage(Script script) {
         return script.head().starts().stream()
                 .sorted()
                 .findFirst()
@@ -75,17 +75,17 @@ public final class RecoveryScenarios {
         DialogSimulator simulator =
                 new DialogSimulator(release, directory, new Coverage(), script.name(), "", Map.of(), List.of(), NOW);
         Input.Words words =
-                simulator.interpreter().interpret(begins(script).orElseThrow(), "", ConversationState.EMPTY);
-        simulator.take(new Input.Event("#" + script.name(), words, Map.of(), List.of()));
-        for (int turn = 0; turn < LONGEST && top(simulator) != null; turn++) {
-            Question question =
-                    Engine.waiting(release.scripts(), simulator.state()).orElse(null);
+                simulator.interpreter().interpret(openingMessage(script).orElseThrow(), "", ConversationState.EMPTY);
+        simulator.handle(new Input.Event("#" + script.name(), words, Map.of(), List.of()));
+        for (int turn = 0; turn < MAX_TURNS && top(simulator) != null; turn++) {
+            Question question = DialogEngine.pendingQuestion(release.scripts(), simulator.state())
+                    .orElse(null);
             if (question == null || !String.valueOf(dialogOf(simulator)).equals(script.name())) {
                 simulator.say("是");
                 continue;
             }
             ConversationState before = simulator.state();
-            new At(script, simulator, before, question).playAll();
+            new QuestionScenarios(script, simulator, before, question).playAll();
             simulator.setState(before);
             answer(simulator, question, 0);
         }
@@ -100,14 +100,14 @@ public final class RecoveryScenarios {
         return top == null ? null : top.dialog();
     }
 
-    private DialogSimulator.Turned answer(DialogSimulator simulator, Question question, int which) {
+    private DialogSimulator.SimulatedTurn answer(DialogSimulator simulator, Question question, int which) {
         return question.kind().name().equals("image")
-                ? simulator.take(new Input.Picture("7"))
-                : simulator.say(words(question, which));
+                ? simulator.handle(new Input.Picture("7"))
+                : simulator.say(sampleAnswer(question, which));
     }
 
     /** Returns the first (0) or second (1) sample answer to a question. */
-    private static String words(Question question, int which) {
+    private static String sampleAnswer(Question question, int which) {
         if (question.kind() instanceof ChoiceSlot choice) {
             return List.copyOf(choice.options().values()).get(which).label();
         }
@@ -126,13 +126,13 @@ public final class RecoveryScenarios {
     }
 
     /** Runs the scenarios at one question, each from the state in which the script awaits the answer. */
-    private final class At {
+    private final class QuestionScenarios {
         private final Script script;
         private final DialogSimulator simulator;
         private final ConversationState before;
         private final Question question;
 
-        At(Script script, DialogSimulator simulator, ConversationState before, Question question) {
+        QuestionScenarios(Script script, DialogSimulator simulator, ConversationState before, Question question) {
             this.script = script;
             this.simulator = simulator;
             this.before = before;
@@ -143,8 +143,8 @@ public final class RecoveryScenarios {
             play("digression and return", this::digression);
             play("cancelling the inner of two", this::cancelsInner);
             play("cancelling", this::cancels);
-            play("another matter", this::otherMatter);
-            play("a person", this::person);
+            play("another matter", this::secondRequest);
+            play("a person", this::asksForStaff);
             play("an emergency", this::emergency);
             play("refusing", this::refuses);
             play("the wrong kind of input", this::wrongKind);
@@ -161,7 +161,7 @@ public final class RecoveryScenarios {
             }
         }
 
-        private void play(String repair, Repair each) {
+        private void play(String repair, Scenario each) {
             simulator.setState(before);
             played++;
             String what = each.play();
@@ -176,7 +176,7 @@ public final class RecoveryScenarios {
             return top != null && was != null && top.dialog().equals(was.dialog()) && top.at() == was.at();
         }
 
-        private String answerKept() {
+        private String storedAnswer() {
             DialogFrame top = top(simulator);
             return top == null
                     ? ""
@@ -186,7 +186,7 @@ public final class RecoveryScenarios {
         }
 
         private String digression() {
-            DialogSimulator.Turned turned = simulator.say("查进度");
+            DialogSimulator.SimulatedTurn turned = simulator.say("查进度");
             return isAskedAgain() && turned.replies().size() > 1
                     ? ""
                     : "the question is not asked again, but " + turned.replies();
@@ -197,29 +197,29 @@ public final class RecoveryScenarios {
             if (isAskedAgain() || "home".equals(script.name())) {
                 return "";
             }
-            DialogSimulator.Turned turned = simulator.say("取消");
+            DialogSimulator.SimulatedTurn turned = simulator.say("取消");
             return isAskedAgain() ? "" : "the outer question is not asked again, but " + turned.replies();
         }
 
         private String cancels() {
-            DialogSimulator.Turned turned = simulator.say("取消");
+            DialogSimulator.SimulatedTurn turned = simulator.say("取消");
             return top(simulator) == null && !turned.replies().isEmpty() ? "" : "it goes on: " + turned.replies();
         }
 
-        private String otherMatter() {
+        private String secondRequest() {
             String other = script.name().equals("parking") ? "对了，电梯也坏了" : "对了，我的车位也被占了";
-            DialogSimulator.Turned turned = simulator.say(other);
+            DialogSimulator.SimulatedTurn turned = simulator.say(other);
             boolean kept = !simulator.state().asides().isEmpty()
                     || simulator.state().stack().stream()
                             .anyMatch(each -> !each.dialog().equals(script.name()))
-                    || answerKept().contains("车位")
+                    || storedAnswer().contains("车位")
                     || turned.opened() != null
                     || question.optional();
             return kept ? "" : "it is lost: " + turned.replies();
         }
 
-        private String person() {
-            DialogSimulator.Turned turned = simulator.say("人工");
+        private String asksForStaff() {
+            DialogSimulator.SimulatedTurn turned = simulator.say("人工");
             return turned.deeds().contains("HandOver") ? "" : "nobody comes: " + turned.replies();
         }
 
@@ -227,13 +227,13 @@ public final class RecoveryScenarios {
             if (script.name().equals("emergency")) {
                 return "";
             }
-            DialogSimulator.Turned turned = simulator.say("楼道里冒烟了");
+            DialogSimulator.SimulatedTurn turned = simulator.say("楼道里冒烟了");
             boolean told = turned.replies().stream().anyMatch(said -> said.contains("119"));
             return told ? "" : "no word of what to do: " + turned.replies();
         }
 
         private String refuses() {
-            DialogSimulator.Turned turned = simulator.say("不想说");
+            DialogSimulator.SimulatedTurn turned = simulator.say("不想说");
             for (int again = 0; again < 2 && isAskedAgain(); again++) {
                 turned = simulator.say("不想说");
             }
@@ -242,15 +242,15 @@ public final class RecoveryScenarios {
         }
 
         private String wrongKind() {
-            DialogSimulator.Turned turned = question.kind().name().equals("image")
-                    ? simulator.take(Input.Event.of("voice", Map.of("inside", "true")))
-                    : simulator.take(new Input.Picture("8"));
+            DialogSimulator.SimulatedTurn turned = question.kind().name().equals("image")
+                    ? simulator.handle(Input.Event.of("voice", Map.of("inside", "true")))
+                    : simulator.handle(new Input.Picture("8"));
             return turned.replies().isEmpty() || !isAskedAgain() ? "it is not asked again: " + turned.replies() : "";
         }
 
         private String back() {
             DialogFrame was = before.top();
-            DialogSimulator.Turned turned = simulator.say("上一步");
+            DialogSimulator.SimulatedTurn turned = simulator.say("上一步");
             DialogFrame now = top(simulator);
             boolean earlier = was != null && now != null && now.at() <= was.at();
             return earlier && !turned.replies().isEmpty() ? "" : "it does not go back: " + turned.replies();
@@ -262,22 +262,22 @@ public final class RecoveryScenarios {
             if (now == null || now.floor() > 0 || !now.dialog().equals(script.name())) {
                 return "";
             }
-            String first = answerKept();
-            DialogSimulator.Turned turned = simulator.say("不对，是" + words(question, 1));
-            return turned.opened() != null || !answerKept().equals(first)
+            String first = storedAnswer();
+            DialogSimulator.SimulatedTurn turned = simulator.say("不对，是" + sampleAnswer(question, 1));
+            return turned.opened() != null || !storedAnswer().equals(first)
                     ? ""
                     : "it is not changed: " + turned.replies();
         }
 
         private String negates() {
-            simulator.say("不是" + words(question, 0) + "，是" + words(question, 1));
+            simulator.say("不是" + sampleAnswer(question, 0) + "，是" + sampleAnswer(question, 1));
             String second = List.copyOf(((ChoiceSlot) question.kind()).options().keySet())
                     .get(1);
             return top(simulator) == null
-                            || answerKept().equals(second)
-                            || !isAskedAgain() && answerKept().isEmpty()
+                            || storedAnswer().equals(second)
+                            || !isAskedAgain() && storedAnswer().isEmpty()
                     ? ""
-                    : "\"%s\" was understood".formatted(answerKept());
+                    : "\"%s\" was understood".formatted(storedAnswer());
         }
 
         private String twoAtOnce() {
@@ -289,7 +289,7 @@ public final class RecoveryScenarios {
             if (place.isEmpty()) {
                 return "";
             }
-            DialogSimulator.Turned turned = simulator.say(words(question, 1) + "，在" + PLACE);
+            DialogSimulator.SimulatedTurn turned = simulator.say(sampleAnswer(question, 1) + "，在" + PLACE);
             DialogFrame now = top(simulator);
             boolean both = now == null
                     || now.answers().containsKey(place.get().slot())
@@ -299,7 +299,7 @@ public final class RecoveryScenarios {
         }
 
         private String disambiguates() {
-            DialogSimulator.Turned turned = simulator.say("3号楼");
+            DialogSimulator.SimulatedTurn turned = simulator.say("3号楼");
             if (!isAskedAgain()) {
                 return "half a place was taken for a whole one: " + turned.replies();
             }
@@ -308,7 +308,7 @@ public final class RecoveryScenarios {
         }
     }
 
-    private interface Repair {
+    private interface Scenario {
         /** Runs the scenario and returns the failure message, or an empty string if it passes. */
         String play();
     }

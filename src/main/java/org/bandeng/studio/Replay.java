@@ -15,9 +15,9 @@ import org.bandeng.conversation.history.DialogHistory;
 import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.DialogAction;
-import org.bandeng.dialog.Engine;
+import org.bandeng.dialog.DialogEngine;
+import org.bandeng.dialog.EngineResult;
 import org.bandeng.dialog.Input;
-import org.bandeng.dialog.Result;
 import org.bandeng.dialog.Variables;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +45,7 @@ public final class Replay {
     /** One turn with the published replies ({@code now}) and the draft's ({@code then}). Personal data is masked. */
     record Line(String said, String now, String then, boolean differs) {
         static Line of(String said, String now, String then) {
-            return new Line(anonymous(said), anonymous(now), anonymous(then), !now.equals(then));
+            return new Line(anonymize(said), anonymize(now), anonymize(then), !now.equals(then));
         }
     }
 
@@ -102,12 +102,12 @@ public final class Replay {
         Player then = new Player(draft);
         List<Line> lines = new ArrayList<>();
         for (DialogHistory.Turn turn : conversation) {
-            lines.add(Line.of(said(turn.played().inputs().get(0)), now.play(turn), then.play(turn)));
+            lines.add(Line.of(describeInput(turn.played().inputs().get(0)), now.play(turn), then.play(turn)));
         }
         return lines;
     }
 
-    private static String said(Input input) {
+    private static String describeInput(Input input) {
         if (input instanceof Input.Words words) {
             return words.text();
         }
@@ -123,7 +123,7 @@ public final class Replay {
     }
 
     /** Masks names and numbers that could identify the resident. */
-    static String anonymous(String text) {
+    static String anonymize(String text) {
         return NAME.matcher(NUMBER.matcher(text).replaceAll("***")).replaceAll("$1***");
     }
 
@@ -142,7 +142,7 @@ public final class Replay {
             Variables variables = turn.played().facts();
             Input next = interpreted(turn.played().inputs().get(0), variables);
             for (int run = 0; next != null && run < 30; run++) {
-                Result result = Engine.turn(release.scripts(), state, next, variables);
+                EngineResult result = DialogEngine.turn(release.scripts(), state, next, variables);
                 state = result.state();
                 told.addAll(result.replies());
                 DialogAction action = result.effect();

@@ -113,7 +113,7 @@ final class StoryFile {
         }
         return new Story.Turn(
                 map.line(),
-                map.has("resident") ? map.words("resident") : null,
+                map.has("resident") ? map.textAllowingEmpty("resident") : null,
                 map.flag("picture"),
                 map.optionalText("position").orElse(null),
                 after(map),
@@ -141,7 +141,7 @@ final class StoryFile {
 
     private static Map<String, String> texts(YamlMap map, String key) {
         Map<String, String> texts = new LinkedHashMap<>();
-        map.map(key).ifPresent(each -> each.names().forEach(name -> texts.put(name, each.words(name))));
+        map.map(key).ifPresent(each -> each.names().forEach(name -> texts.put(name, each.textAllowingEmpty(name))));
         return texts;
     }
 }

@@ -73,7 +73,7 @@ public final class StoryPlayer {
             if (!story.known().isEmpty()) {
                 beginInTheMiddle();
             }
-            story.turns().forEach(turn -> compare(turn, take(turn)));
+            story.turns().forEach(turn -> compare(turn, playTurn(turn)));
             return mismatches;
         }
 
@@ -81,27 +81,27 @@ public final class StoryPlayer {
             Map<String, String> all = new HashMap<>(story.given());
             all.putAll(story.known());
             begun = true;
-            simulator.take(new Input.Event("#" + story.dialog(), Input.Words.of(""), all, simulator.offered()));
+            simulator.handle(new Input.Event("#" + story.dialog(), Input.Words.of(""), all, simulator.offered()));
         }
 
-        private DialogSimulator.Turned take(Story.Turn turn) {
+        private DialogSimulator.SimulatedTurn playTurn(Story.Turn turn) {
             if (turn.after() != null) {
                 return simulator.silence(turn.after());
             }
             boolean first = !begun && !event().isEmpty();
             begun = true;
             if (turn.picture() && !first) {
-                return simulator.take(new Input.Picture("7"));
+                return simulator.handle(new Input.Picture("7"));
             }
             if (turn.position() != null) {
-                return simulator.take(simulator.interpreter().position(turn.position(), "112.9388,28.2282"));
+                return simulator.handle(simulator.interpreter().position(turn.position(), "112.9388,28.2282"));
             }
             String said = turn.words() == null ? "" : turn.words();
             if (!first) {
                 return simulator.say(said);
             }
             Input.Words words = simulator.interpreter().interpret(said, "", simulator.state());
-            return simulator.take(new Input.Event(event(), words, story.given(), simulator.offered()));
+            return simulator.handle(new Input.Event(event(), words, story.given(), simulator.offered()));
         }
 
         private String event() {
@@ -115,7 +115,7 @@ public final class StoryPlayer {
                     .orElse("");
         }
 
-        private void compare(Story.Turn turn, DialogSimulator.Turned turned) {
+        private void compare(Story.Turn turn, DialogSimulator.SimulatedTurn turned) {
             Map<String, String> ticket = ticketAsMap(turned.opened());
             found.add(new Story.Turn(
                     turn.line(),
@@ -123,31 +123,31 @@ public final class StoryPlayer {
                     turn.picture(),
                     turn.position(),
                     turn.after(),
-                    fits(turn.bot(), turned.replies())
+                    matches(turn.bot(), turned.replies())
                             ? turn.bot()
                             : turned.replies().stream().map(String::strip).toList(),
                     turned.deeds(),
                     ticket));
-            if (!fits(turn.bot(), turned.replies())) {
-                differs(turn, "bot", String.valueOf(turn.bot()), String.valueOf(turned.replies()));
+            if (!matches(turn.bot(), turned.replies())) {
+                addMismatch(turn, "bot", String.valueOf(turn.bot()), String.valueOf(turned.replies()));
             }
             if (!turned.deeds().equals(turn.does())) {
-                differs(turn, "does", String.valueOf(turn.does()), String.valueOf(turned.deeds()));
+                addMismatch(turn, "does", String.valueOf(turn.does()), String.valueOf(turned.deeds()));
             }
             Map<String, String> wanted = turn.opens();
             if (wanted == null
                     ? ticket != null
                     : ticket == null || !ticket.entrySet().containsAll(wanted.entrySet())) {
-                differs(turn, "opens", String.valueOf(wanted), String.valueOf(ticket));
+                addMismatch(turn, "opens", String.valueOf(wanted), String.valueOf(ticket));
             }
         }
 
-        private void differs(Story.Turn turn, String what, String expected, String found) {
+        private void addMismatch(Story.Turn turn, String what, String expected, String found) {
             mismatches.add(new Mismatch(story.file(), turn.line(), story.title(), what, expected, found));
         }
     }
 
-    private static boolean fits(List<String> expected, List<String> replies) {
+    private static boolean matches(List<String> expected, List<String> replies) {
         if (expected.size() != replies.size()) {
             return false;
         }

@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
 /** Converts a recorded conversation into a story for a {@code NAME.test.yaml} file. */
 public final class StoryRecorder {
 
-    private static final Duration REMINDER = Duration.ofMinutes(30);
-    private static final Duration PUT_BY = Duration.ofHours(12);
+    private static final Duration REMIND_AFTER = Duration.ofMinutes(30);
+    private static final Duration PAUSE_AFTER = Duration.ofHours(12);
 
     /** The action results that the simulator fakes, so a story does not record them. */
-    private static final List<String> MADE_UP =
+    private static final List<String> SIMULATED_RESULTS =
             List.of("ticket.number", "ticket.office", "ticket.title", "ticket.line", "ticket.status", "ticket.due");
 
     private StoryRecorder() {}
@@ -32,9 +32,10 @@ public final class StoryRecorder {
      *
      * @param dialog the script that the story tests
      */
-    public record Recorded(String dialog, String yaml) {}
+    public record RecordedStory(String dialog, String yaml) {}
 
-    public static Recorded record(List<DialogHistory.Turn> turns, DialogRelease release, PlaceDirectory directory) {
+    public static RecordedStory record(
+            List<DialogHistory.Turn> turns, DialogRelease release, PlaceDirectory directory) {
         DialogHistory.Turn first = turns.get(0);
         Variables variables = first.played().facts();
         String dialog = dialogOf(first);
@@ -55,7 +56,7 @@ public final class StoryRecorder {
                 happened.offered().forEach(each -> offered.put(each.value(), each.name()));
             }
             told.add(turn(input));
-            learn(turn, outcome, offered);
+            collectActionResults(turn, outcome, offered);
         }
         Candidate home = variables.home();
         Story story = new Story(
@@ -72,7 +73,7 @@ public final class StoryRecorder {
                 outcome,
                 told);
         List<Story.Turn> played = new StoryPlayer(release, directory, new Coverage()).record(story);
-        return new Recorded(dialog, StoryWriter.file(List.of(story), List.of(played)));
+        return new RecordedStory(dialog, StoryWriter.toYaml(List.of(story), List.of(played)));
     }
 
     private static String dialogOf(DialogHistory.Turn turn) {
@@ -82,7 +83,7 @@ public final class StoryRecorder {
 
     private static Story.Turn turn(Input input) {
         if (input instanceof Input.Silence silence) {
-            return turn(null, false, null, silence.last() ? PUT_BY : REMINDER);
+            return turn(null, false, null, silence.last() ? PAUSE_AFTER : REMIND_AFTER);
         }
         if (input instanceof Input.Picture) {
             return turn(null, true, null, null);
@@ -101,13 +102,15 @@ public final class StoryRecorder {
         return new Story.Turn(0, words, picture, position, after, List.of(), List.of(), null);
     }
 
-    private static void learn(DialogHistory.Turn turn, Map<String, String> outcome, Map<String, String> offered) {
+    private static void collectActionResults(
+            DialogHistory.Turn turn, Map<String, String> outcome, Map<String, String> offered) {
         turn.played().inputs().stream()
                 .filter(Input.Outcome.class::isInstance)
                 .map(Input.Outcome.class::cast)
                 .forEach(each -> {
                     each.values().forEach((name, value) -> {
-                        boolean telling = !MADE_UP.contains(name) && !name.startsWith("answer") && !value.isEmpty();
+                        boolean telling =
+                                !SIMULATED_RESULTS.contains(name) && !name.startsWith("answer") && !value.isEmpty();
                         if (telling && !(name.equals("reopened") && value.equals("false"))) {
                             outcome.put(name, value);
                         }

@@ -10,7 +10,7 @@ final class StoryWriter {
     private StoryWriter() {}
 
     /** Returns the YAML of the stories, with the given turns in place of their own. */
-    static String file(List<Story> stories, List<List<Story.Turn>> turns) {
+    static String toYaml(List<Story> stories, List<List<Story.Turn>> turns) {
         StringBuilder yaml = new StringBuilder("stories:\n");
         for (int i = 0; i < stories.size(); i++) {
             yaml.append(i == 0 ? "" : "\n").append(story(stories.get(i), turns.get(i)));
@@ -53,7 +53,7 @@ final class StoryWriter {
     }
 
     private static String turn(Story.Turn turn) {
-        StringBuilder yaml = new StringBuilder("      - " + did(turn) + "\n");
+        StringBuilder yaml = new StringBuilder("      - " + inputLine(turn) + "\n");
         if (turn.opens() != null) {
             map(yaml, "        ", "opens", turn.opens());
         }
@@ -74,7 +74,7 @@ final class StoryWriter {
         return yaml.toString();
     }
 
-    private static String did(Story.Turn turn) {
+    private static String inputLine(Story.Turn turn) {
         Duration after = turn.after();
         if (after != null) {
             return "after: " + (after.toMinutes() % 60 == 0 ? after.toHours() + "h" : after.toMinutes() + "m");

@@ -17,22 +17,22 @@ public final class Markup {
     private static final Pattern TAG_BEGINS = Pattern.compile("<(?=[a-zA-Z/!?])");
 
     /** A full-width bracket, which looks similar but cannot start a tag. */
-    private static final String HARMLESS = "＜";
+    private static final String FULL_WIDTH_BRACKET = "＜";
 
     private Markup() {}
 
     /** Removes tags and neutralises anything that could start one. Keeps all other text. Idempotent. */
-    public static String removed(String typed) {
+    public static String strip(String typed) {
         if (typed.indexOf('<') < 0) {
             return typed;
         }
         Element body = body(typed);
         body.select("script, style").remove();
-        return TAG_BEGINS.matcher(body.wholeText()).replaceAll(HARMLESS);
+        return TAG_BEGINS.matcher(body.wholeText()).replaceAll(FULL_WIDTH_BRACKET);
     }
 
     /** Removes tags and puts link captions in 【】. Staff see the account's messages in this form. */
-    public static String withLinksNamed(String sent) {
+    public static String withLinkCaptions(String sent) {
         if (sent.indexOf('<') < 0) {
             return sent;
         }
@@ -43,7 +43,7 @@ public final class Markup {
 
     /** Parses the text without decoding entities, because WeChat does not treat them as markup. */
     private static Element body(String words) {
-        String closed = UNCLOSED.matcher(words).replaceAll(HARMLESS);
+        String closed = UNCLOSED.matcher(words).replaceAll(FULL_WIDTH_BRACKET);
         return Jsoup.parseBodyFragment(closed.replace("&", "&amp;")).body();
     }
 }

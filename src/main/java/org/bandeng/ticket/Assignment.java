@@ -29,7 +29,7 @@ public record Assignment(
         }
     }
 
-    Assignment heldBy(@Nullable StaffId who) {
+    Assignment withAssignee(@Nullable StaffId who) {
         return new Assignment(level, office, who, remindAt, dueAt, resolveBy);
     }
 
@@ -39,11 +39,11 @@ public record Assignment(
         return later ? new Assignment(level, office, assignee, other.remindAt, other.dueAt, other.resolveBy) : this;
     }
 
-    Assignment reminded() {
+    Assignment withoutReminder() {
         return new Assignment(level, office, assignee, null, dueAt, resolveBy);
     }
 
-    public Assignment due(@Nullable Instant remind, @Nullable Instant due, @Nullable Instant resolve) {
+    public Assignment withDeadlines(@Nullable Instant remind, @Nullable Instant due, @Nullable Instant resolve) {
         return new Assignment(level, office, assignee, remind, due, resolve);
     }
 
@@ -53,6 +53,6 @@ public record Assignment(
      */
     Assignment plannedFor(Instant due, Instant now) {
         long days = Duration.between(now, due).toDays() / 2;
-        return due(days == 0 ? null : due.minus(Duration.ofDays(days)), due, due);
+        return withDeadlines(days == 0 ? null : due.minus(Duration.ofDays(days)), due, due);
     }
 }

@@ -14,10 +14,10 @@ public record Labels(Priority priority, List<String> tags) {
     public static final Labels NONE = new Labels(Priority.NORMAL, List.of());
 
     /** The maximum number of tags per ticket. */
-    public static final int MOST_TAGS = 8;
+    public static final int MAX_TAGS = 8;
 
     /** The longest tag, in characters. */
-    public static final int LONGEST_TAG = 12;
+    public static final int MAX_TAG_LENGTH = 12;
 
     public Labels {
         tags = List.copyOf(tags);

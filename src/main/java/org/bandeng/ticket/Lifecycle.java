@@ -19,7 +19,7 @@ final class Lifecycle {
      * @param command carries the new assignment if the ticket is reassigned
      * @throws IllegalTicketActionException if the action is not allowed in this status or for this actor
      */
-    Ticket after(Ticket ticket, TicketCommand command, Instant now) {
+    Ticket apply(Ticket ticket, TicketCommand command, Instant now) {
         TicketAction action = command.action();
         if (!ticket.allows(action, command.actor())) {
             throw new IllegalTicketActionException(ticket, action, command.actor());
@@ -28,16 +28,17 @@ final class Lifecycle {
         Assignment assignment = command.assignment() == null ? ticket.assignment() : command.assignment();
         return switch (action) {
             case ACCEPT ->
-                ticket.now(
+                ticket.nextVersion(
                         next,
-                        deadlines.accepted(assignment.heldBy(taker(command, assignment)), ticket.urgent(), now),
+                        deadlines.accepted(
+                                assignment.withAssignee(acceptingStaff(command, assignment)), ticket.urgent(), now),
                         null,
                         null,
                         now);
             case WAIT ->
-                ticket.now(
+                ticket.nextVersion(
                         next,
-                        deadlines.waits(
+                        deadlines.onHold(
                                 assignment,
                                 Objects.requireNonNull(command.waitingFor()),
                                 Objects.requireNonNull(command.until()),
@@ -46,14 +47,14 @@ final class Lifecycle {
                         new OnHold(command.waitingFor(), now),
                         now);
             case RESUME ->
-                ticket.now(
+                ticket.nextVersion(
                         next,
                         deadlines.resumed(assignment, Objects.requireNonNull(ticket.waiting()), ticket.urgent(), now),
                         null,
                         null,
                         now);
             case RESOLVE ->
-                ticket.now(
+                ticket.nextVersion(
                         next,
                         deadlines.resolved(assignment, now),
                         Objects.requireNonNullElse(command.outcome(), Resolution.FIXED),
@@ -61,26 +62,31 @@ final class Lifecycle {
                         now);
             case CLOSE -> {
                 Resolution end = command.outcome() == null ? ticket.outcome() : command.outcome();
-                yield ticket.now(next, deadlines.closed(assignment, end == Resolution.FIXED, now), end, null, now);
+                yield ticket.nextVersion(
+                        next, deadlines.closed(assignment, end == Resolution.FIXED, now), end, null, now);
             }
-            case MERGE -> merged(ticket).now(next, deadlines.closed(assignment, false, now), null, null, now);
-            case WITHDRAW -> ticket.now(next, deadlines.closed(assignment, false, now), null, null, now);
+            case MERGE ->
+                requireMergeTarget(ticket).nextVersion(next, deadlines.closed(assignment, false, now), null, null, now);
+            case WITHDRAW -> ticket.nextVersion(next, deadlines.closed(assignment, false, now), null, null, now);
             case RATE ->
                 command.outcome() == null
-                        ? ticket.now(next, assignment, ticket.outcome(), null, now)
-                        : ticket.now(next, deadlines.closed(assignment, true, now), command.outcome(), null, now);
-            case REMIND -> ticket.now(next, assignment.reminded(), ticket.outcome(), ticket.waiting(), now);
-            case DISPATCH, DECLINE, ESCALATE, REOPEN -> ticket.now(next, handedOn(ticket, command), null, null, now);
+                        ? ticket.nextVersion(next, assignment, ticket.outcome(), null, now)
+                        : ticket.nextVersion(
+                                next, deadlines.closed(assignment, true, now), command.outcome(), null, now);
+            case REMIND ->
+                ticket.nextVersion(next, assignment.withoutReminder(), ticket.outcome(), ticket.waiting(), now);
+            case DISPATCH, DECLINE, ESCALATE, REOPEN ->
+                ticket.nextVersion(next, newAssignment(ticket, command), null, null, now);
             case RELOCATE, RECATEGORIZE ->
                 command.assignment() == null
-                        ? ticket.now(next, assignment, ticket.outcome(), ticket.waiting(), now)
-                        : ticket.now(TicketStatus.DISPATCHED, assignment, null, null, now);
-            default -> ticket.now(next, assignment, ticket.outcome(), ticket.waiting(), now);
+                        ? ticket.nextVersion(next, assignment, ticket.outcome(), ticket.waiting(), now)
+                        : ticket.nextVersion(TicketStatus.DISPATCHED, assignment, null, null, now);
+            default -> ticket.nextVersion(next, assignment, ticket.outcome(), ticket.waiting(), now);
         };
     }
 
     /** Returns the new assignment. Manually reassigning an unaccepted emergency does not extend its deadline. */
-    private static Assignment handedOn(Ticket ticket, TicketCommand command) {
+    private static Assignment newAssignment(Ticket ticket, TicketCommand command) {
         Assignment assignment = Objects.requireNonNull(command.assignment());
         boolean byHand =
                 command.action() == TicketAction.DISPATCH && command.actor().kind() != Actor.Kind.SYSTEM;
@@ -88,12 +94,12 @@ final class Lifecycle {
         return ticket.urgent() && byHand && accepting ? assignment.noLaterThan(ticket.assignment()) : assignment;
     }
 
-    private static Ticket merged(Ticket ticket) {
+    private static Ticket requireMergeTarget(Ticket ticket) {
         Objects.requireNonNull(ticket.mergedInto(), "It is merged into another ticket");
         return ticket;
     }
 
-    private static org.bandeng.community.StaffId taker(TicketCommand command, Assignment assignment) {
+    private static org.bandeng.community.StaffId acceptingStaff(TicketCommand command, Assignment assignment) {
         return command.assignee() != null
                 ? command.assignee()
                 : Objects.requireNonNull(

@@ -23,8 +23,8 @@ public record NewTicket(
         boolean urgent) {
 
     public NewTicket {
-        summary = Markup.removed(summary);
-        words = Markup.removed(words);
-        placeText = Markup.removed(placeText);
+        summary = Markup.strip(summary);
+        words = Markup.strip(words);
+        placeText = Markup.strip(placeText);
     }
 }

@@ -13,7 +13,7 @@ import java.util.Locale;
  *
  * @param since the start of the hold
  */
-public record OnHold(For what, Instant since) {
+public record OnHold(Reason what, Instant since) {
 
     private static final LocalTime END_OF_DAY = LocalTime.of(18, 0);
 
@@ -32,7 +32,7 @@ public record OnHold(For what, Instant since) {
     }
 
     /** The reasons for a hold. Some pause the SLA clock. */
-    public enum For {
+    public enum Reason {
         /** 等居民: waits for the resident to answer or give access. Pauses the SLA clock. */
         RESIDENT(true),
         /** 等配件: waits for ordered parts. Pauses the SLA clock. */
@@ -42,7 +42,7 @@ public record OnHold(For what, Instant since) {
 
         private final boolean still;
 
-        For(boolean still) {
+        Reason(boolean still) {
             this.still = still;
         }
 

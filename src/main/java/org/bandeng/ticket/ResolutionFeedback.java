@@ -6,7 +6,7 @@ import reactor.core.publisher.Mono;
 public interface ResolutionFeedback {
 
     /** Counts the answers given since the ticket was last resolved. */
-    Mono<Tally> of(Ticket ticket);
+    Mono<Tally> tally(Ticket ticket);
 
     /**
      * The answer counts so far.
@@ -18,16 +18,16 @@ public interface ResolutionFeedback {
         private static final int ALL = 100;
 
         /** Returns the verdict at the end of the feedback period. The required percentage applies only to those who answered. */
-        Last atLast(int share) {
+        Verdict finalVerdict(int share) {
             int answered = fixed + notFixed;
             if (answered == 0) {
-                return Last.SILENCE;
+                return Verdict.SILENCE;
             }
-            return fixed * ALL >= share * answered ? Last.FIXED : Last.NOT_FIXED;
+            return fixed * ALL >= share * answered ? Verdict.FIXED : Verdict.NOT_FIXED;
         }
 
         /** The verdict at the end of the feedback period. */
-        enum Last {
+        enum Verdict {
             FIXED,
             NOT_FIXED,
             SILENCE

@@ -6,5 +6,5 @@ import reactor.core.publisher.Mono;
 public interface ResolutionPhotos {
 
     /** Returns whether anybody working on the ticket has attached a photo since it was accepted. */
-    Mono<Boolean> isShown(Ticket ticket);
+    Mono<Boolean> hasPhoto(Ticket ticket);
 }

@@ -25,7 +25,7 @@ public class SlaJobs {
 
     private static final Logger LOG = LoggerFactory.getLogger(SlaJobs.class);
 
-    private static final int AT_ONCE = 50;
+    private static final int BATCH_SIZE = 50;
 
     /** Tickets that failed recently. They are skipped for a minute so that they do not block the others. */
     private final Cache<TicketNumber, Boolean> failed =
@@ -59,9 +59,9 @@ public class SlaJobs {
     /** Processes the tickets whose reminder or deadline is due. */
     @DueJob
     public Mono<Void> run() {
-        return Mono.defer(() -> tickets.withTimeUp(
-                                ticketService.now(), failed.asMap().keySet(), AT_ONCE)
-                        .concatMap(number -> ring(number).onErrorResume(problem -> {
+        return Mono.defer(() -> tickets.findDue(
+                                ticketService.now(), failed.asMap().keySet(), BATCH_SIZE)
+                        .concatMap(number -> process(number).onErrorResume(problem -> {
                             LOG.warn("What is due for ticket {} could not be done, trying again", number, problem);
                             failed.put(number, true);
                             return Mono.empty();
@@ -73,7 +73,7 @@ public class SlaJobs {
                 });
     }
 
-    private Mono<Ticket> ring(TicketNumber number) {
+    private Mono<Ticket> process(TicketNumber number) {
         return transaction
                 .transactional(tickets.byNumber(number)
                         .flatMap(ticket -> residents.tryLock(ticket.resident()))
@@ -81,7 +81,7 @@ public class SlaJobs {
                         .flatMap(locked -> tickets.byNumber(number))
                         .flatMap(this::due)
                         .flatMap(due -> ticketService.applyDecided(due.ticket(), due.command())))
-                .flatMap(ticket -> live.changed(ticket.resident()).thenReturn(ticket));
+                .flatMap(ticket -> live.publish(ticket.resident()).thenReturn(ticket));
     }
 
     private record Due(Ticket ticket, TicketCommand command) {}
@@ -106,19 +106,19 @@ public class SlaJobs {
             case OPENED, DISPATCHED -> ticketService.escalateOrReassign(ticket, ChangeReason.NOT_ACCEPTED);
             case ACCEPTED, IN_PROGRESS -> ticketService.escalateOrReassign(ticket, ChangeReason.NOT_RESOLVED);
             case WAITING -> Mono.just(system(TicketAction.RESUME, ChangeReason.WAITED_LONG_ENOUGH));
-            case RESOLVED -> resolutionFeedback.of(ticket).map(tally -> atLast(ticket, tally));
+            case RESOLVED -> resolutionFeedback.tally(ticket).map(tally -> closeOrReopen(ticket, tally));
             case CLOSED, WITHDRAWN, MERGED -> Mono.empty();
         };
     }
 
     /** Closes or reopens the ticket at the end of the feedback period. A fix that got no answers is closed as unconfirmed. */
-    private TicketCommand atLast(Ticket ticket, ResolutionFeedback.Tally tally) {
-        return switch (tally.atLast(rules.routing().after().share())) {
+    private TicketCommand closeOrReopen(Ticket ticket, ResolutionFeedback.Tally tally) {
+        return switch (tally.finalVerdict(rules.routing().after().share())) {
             case FIXED -> system(TicketAction.CLOSE, ChangeReason.CONFIRMED);
             case NOT_FIXED -> system(TicketAction.REOPEN, ChangeReason.NOT_FIXED);
             case SILENCE ->
                 system(TicketAction.CLOSE, ChangeReason.NO_ANSWER)
-                        .as(ticket.outcome() == Resolution.FIXED ? Resolution.UNCONFIRMED : ticket.outcome());
+                        .withOutcome(ticket.outcome() == Resolution.FIXED ? Resolution.UNCONFIRMED : ticket.outcome());
         };
     }
 

@@ -43,7 +43,7 @@ public record Ticket(
         Instant openedAt,
         Instant updatedAt) {
 
-    private static final int LONGEST_SUMMARY = 400;
+    private static final int MAX_SUMMARY_LENGTH = 400;
 
     /** Returns the responsible office. */
     public String office() {
@@ -66,7 +66,7 @@ public record Ticket(
 
     /** Returns a copy with another place text, for showing to somebody who does not live there. */
     public Ticket withPlaceText(String otherPlaceText) {
-        return located(place, otherPlaceText);
+        return withPlace(place, otherPlaceText);
     }
 
     public boolean isOverdue(Instant now) {
@@ -85,7 +85,8 @@ public record Ticket(
                         || actor.staff() != null && actor.staff().equals(assignee()));
     }
 
-    Ticket now(TicketStatus next, Assignment promised, @Nullable Resolution end, @Nullable OnHold waits, Instant now) {
+    Ticket nextVersion(
+            TicketStatus next, Assignment promised, @Nullable Resolution end, @Nullable OnHold waits, Instant now) {
         return new Ticket(
                 id,
                 number,
@@ -109,12 +110,12 @@ public record Ticket(
     }
 
     /** Appends text to the summary. If the summary would become too long, the text appears only in the history. */
-    Ticket saying(String more) {
+    Ticket appendToSummary(String more) {
         String all = more.isBlank() ? summary : summary + "；" + more.strip();
-        return all.length() > LONGEST_SUMMARY ? this : summarized(all);
+        return all.length() > MAX_SUMMARY_LENGTH ? this : withSummary(all);
     }
 
-    Ticket summarized(String all) {
+    Ticket withSummary(String all) {
         return new Ticket(
                 id,
                 number,
@@ -137,15 +138,15 @@ public record Ticket(
                 updatedAt);
     }
 
-    Ticket under(String otherCategory, String otherTitle) {
-        return about(otherCategory, otherTitle, place, placeText);
+    Ticket withCategory(String otherCategory, String otherTitle) {
+        return withCategoryAndPlace(otherCategory, otherTitle, place, placeText);
     }
 
-    Ticket located(@Nullable PlaceId otherPlace, String otherText) {
-        return about(category, title, otherPlace, otherText);
+    Ticket withPlace(@Nullable PlaceId otherPlace, String otherText) {
+        return withCategoryAndPlace(category, title, otherPlace, otherText);
     }
 
-    Ticket labelled(Labels other) {
+    Ticket withLabels(Labels other) {
         return new Ticket(
                 id,
                 number,
@@ -192,7 +193,7 @@ public record Ticket(
     }
 
     /** Returns a copy with the function applied to the summary, the first message and the place text. */
-    public Ticket worded(UnaryOperator<String> change) {
+    public Ticket mapTexts(UnaryOperator<String> change) {
         return new Ticket(
                 id,
                 number,
@@ -215,7 +216,8 @@ public record Ticket(
                 updatedAt);
     }
 
-    private Ticket about(String otherCategory, String otherTitle, @Nullable PlaceId otherPlace, String otherText) {
+    private Ticket withCategoryAndPlace(
+            String otherCategory, String otherTitle, @Nullable PlaceId otherPlace, String otherText) {
         return new Ticket(
                 id,
                 number,

@@ -123,7 +123,7 @@ public enum TicketAction {
     }
 
     /** Returns whether the action has a target status. */
-    public boolean moves() {
+    public boolean hasTargetStatus() {
         return to != null;
     }
 

@@ -28,12 +28,12 @@ public record TicketCommand(
         @Nullable Level level,
         @Nullable Assignment assignment,
         @Nullable Resolution outcome,
-        OnHold.@Nullable For waitingFor,
+        OnHold.@Nullable Reason waitingFor,
         @Nullable Instant until,
         boolean isPrivate) {
 
     public TicketCommand {
-        note = Markup.removed(note);
+        note = Markup.strip(note);
     }
 
     /** Creates a command that needs only a note. */
@@ -43,16 +43,16 @@ public record TicketCommand(
 
     /** Creates a command that resolves a ticket as fixed. */
     public static TicketCommand fixed(Actor actor, String result) {
-        return of(TicketAction.RESOLVE, actor, result).as(Resolution.FIXED);
+        return of(TicketAction.RESOLVE, actor, result).withOutcome(Resolution.FIXED);
     }
 
     /** Creates a command that resolves a ticket by explaining why it is not fixed. */
     public static TicketCommand explained(Actor actor, String why) {
-        return of(TicketAction.RESOLVE, actor, why).as(Resolution.EXPLAINED);
+        return of(TicketAction.RESOLVE, actor, why).withOutcome(Resolution.EXPLAINED);
     }
 
     /** Creates a command that puts a ticket on hold until the given time. */
-    public static TicketCommand waits(Actor actor, OnHold.For what, Instant until, String note) {
+    public static TicketCommand hold(Actor actor, OnHold.Reason what, Instant until, String note) {
         return new TicketCommand(TicketAction.WAIT, actor, note, null, null, null, null, null, what, until, false);
     }
 
@@ -61,17 +61,17 @@ public record TicketCommand(
                 action, actor, note, why, assignee, level, assignment, outcome, waitingFor, until, isPrivate);
     }
 
-    public TicketCommand to(@Nullable StaffId who) {
+    public TicketCommand withAssignee(@Nullable StaffId who) {
         return new TicketCommand(
                 action, actor, note, cause, who, level, assignment, outcome, waitingFor, until, isPrivate);
     }
 
-    public TicketCommand at(@Nullable Level which) {
+    public TicketCommand withLevel(@Nullable Level which) {
         return new TicketCommand(
                 action, actor, note, cause, assignee, which, assignment, outcome, waitingFor, until, isPrivate);
     }
 
-    public TicketCommand as(@Nullable Resolution end) {
+    public TicketCommand withOutcome(@Nullable Resolution end) {
         return new TicketCommand(
                 action, actor, note, cause, assignee, level, assignment, end, waitingFor, until, isPrivate);
     }
@@ -84,11 +84,11 @@ public record TicketCommand(
 
     /** Returns whether a staff note mentions a colleague and would be visible to residents. */
     boolean mentionsToResidents() {
-        return actor.staff() != null && action.isReadByResidents() && !isPrivate && Mentions.isIn(note);
+        return actor.staff() != null && action.isReadByResidents() && !isPrivate && Mentions.containsMention(note);
     }
 
     /** Returns a copy with the action changed to escalation. */
-    TicketCommand climbing() {
+    TicketCommand asEscalation() {
         return new TicketCommand(
                 TicketAction.ESCALATE,
                 actor,
@@ -103,7 +103,7 @@ public record TicketCommand(
                 isPrivate);
     }
 
-    TicketCommand promising(Assignment found) {
+    TicketCommand withAssignment(Assignment found) {
         return new TicketCommand(
                 action, actor, note, cause, assignee, level, found, outcome, waitingFor, until, isPrivate);
     }

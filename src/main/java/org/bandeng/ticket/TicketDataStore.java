@@ -23,7 +23,7 @@ public class TicketDataStore implements PersonalDataStore {
     }
 
     /** An erased resident's ticket that is no longer open. */
-    public record Ended(
+    public record EndedTicket(
             long id,
             long number,
             ResidentId residentId,
@@ -42,14 +42,14 @@ public class TicketDataStore implements PersonalDataStore {
      * Returns up to 100 tickets that still contain an erased resident's text. Open tickets keep it, because the assignee still
      * needs it.
      */
-    public Flux<Ended> withWordsToErase() {
-        return sql.query(Ended.class, """
+    public Flux<EndedTicket> withWordsToErase() {
+        return sql.query(EndedTicket.class, """
                 select t.id, t.number, t.resident_id, t.place_id from ticket t join resident r on r.id = t.resident_id
                 where r.erased_at is not null and not t.words_forgotten and not t.open limit 100""");
     }
 
     /** Erases the resident's words and flat number, in the caller's transaction. */
-    public Mono<Void> eraseWords(Ended ticket) {
+    public Mono<Void> eraseWords(EndedTicket ticket) {
         return sql.execute("select set_config('bandeng.erasing', 'on', true)")
                 .then(places.directory())
                 .flatMap(directory -> sql.execute("""

@@ -35,14 +35,15 @@ public class TicketRelations {
      */
     public Mono<Ticket> merge(TicketNumber number, int version, TicketNumber into, StaffId staff) {
         Actor who = Actor.staff(staff);
-        return transaction.transactional(ticketService.locked(into).flatMap(other -> {
+        return transaction.transactional(ticketService.lockAndLoad(into).flatMap(other -> {
             TicketCommand merge = TicketCommand.of(TicketAction.MERGE, who, "→ " + into);
             if (number.equals(into) || !other.allows(TicketAction.JOIN)) {
                 return Mono.error(new IllegalTicketActionException(other, TicketAction.MERGE, who));
             }
             return ticketService
-                    .changed(number, version, ticket -> ticketService.apply(ticket.mergedInto(other.id()), merge))
-                    .flatMap(merged -> store.followToo(merged, other, ticketService.now())
+                    .changeIfVersionMatches(
+                            number, version, ticket -> ticketService.apply(ticket.mergedInto(other.id()), merge))
+                    .flatMap(merged -> store.copyFollowers(merged, other, ticketService.now())
                             .then(ticketService.change(into, TicketCommand.of(TicketAction.LINK, who, "← " + number))));
         }));
     }
@@ -54,9 +55,9 @@ public class TicketRelations {
      * @return the second ticket
      */
     public Mono<Ticket> split(TicketNumber number, NewTicket matter, StaffId staff) {
-        return transaction.transactional(
-                ticketService.open(matter, Actor.staff(staff)).flatMap(second -> tie(number, second.number(), staff)
-                        .thenReturn(second)));
+        return transaction.transactional(ticketService
+                .open(matter, Actor.staff(staff))
+                .flatMap(second -> linkBoth(number, second.number(), staff).thenReturn(second)));
     }
 
     /**
@@ -65,10 +66,10 @@ public class TicketRelations {
      * @return the first ticket; empty if either is unknown or both are the same
      */
     public Mono<Ticket> link(TicketNumber one, TicketNumber other, StaffId staff) {
-        return one.equals(other) ? Mono.empty() : transaction.transactional(tie(one, other, staff));
+        return one.equals(other) ? Mono.empty() : transaction.transactional(linkBoth(one, other, staff));
     }
 
-    private Mono<Ticket> tie(TicketNumber one, TicketNumber other, StaffId staff) {
+    private Mono<Ticket> linkBoth(TicketNumber one, TicketNumber other, StaffId staff) {
         Actor who = Actor.staff(staff);
         return Mono.zip(tickets.byNumber(one), tickets.byNumber(other))
                 .flatMap(both -> store.link(both.getT1().id(), both.getT2().id(), ticketService.now())
@@ -79,33 +80,33 @@ public class TicketRelations {
     /**
      * Replaces a ticket's tags if its version is unchanged.
      *
-     * @param tags cut to {@link Labels#MOST_TAGS} tags of {@link Labels#LONGEST_TAG} characters each
+     * @param tags cut to {@link Labels#MAX_TAGS} tags of {@link Labels#MAX_TAG_LENGTH} characters each
      * @return see {@link TicketService#change(TicketNumber, int, TicketCommand)}
      */
     public Mono<Ticket> tag(TicketNumber number, int version, List<String> tags, StaffId staff) {
         List<String> clean = tags.stream()
                 .map(String::strip)
                 .filter(tag -> !tag.isEmpty())
-                .map(tag -> tag.length() > Labels.LONGEST_TAG ? tag.substring(0, Labels.LONGEST_TAG) : tag)
+                .map(tag -> tag.length() > Labels.MAX_TAG_LENGTH ? tag.substring(0, Labels.MAX_TAG_LENGTH) : tag)
                 .distinct()
-                .limit(Labels.MOST_TAGS)
+                .limit(Labels.MAX_TAGS)
                 .toList();
-        return ticketService.changed(
+        return ticketService.changeIfVersionMatches(
                 number,
                 version,
                 ticket -> ticketService.apply(
-                        ticket.labelled(new Labels(ticket.labels().priority(), clean)),
+                        ticket.withLabels(new Labels(ticket.labels().priority(), clean)),
                         TicketCommand.of(TicketAction.TAG, Actor.staff(staff), String.join("，", clean))
                                 .inPrivate()));
     }
 
     /** Sets a ticket's priority. Checks the version like {@link #tag}. */
     public Mono<Ticket> prioritize(TicketNumber number, int version, Labels.Priority priority, StaffId staff) {
-        return ticketService.changed(
+        return ticketService.changeIfVersionMatches(
                 number,
                 version,
                 ticket -> ticketService.apply(
-                        ticket.labelled(new Labels(priority, ticket.labels().tags())),
+                        ticket.withLabels(new Labels(priority, ticket.labels().tags())),
                         TicketCommand.of(TicketAction.PRIORITIZE, Actor.staff(staff), priority.code())
                                 .inPrivate()));
     }

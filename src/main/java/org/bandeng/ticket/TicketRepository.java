@@ -22,7 +22,7 @@ public class TicketRepository {
             """;
 
     /** Older reports do not count towards a recurrence. */
-    private static final Duration RECURS = Duration.ofDays(92);
+    private static final Duration RECURRENCE_WINDOW = Duration.ofDays(92);
 
     private final Sql sql;
 
@@ -39,7 +39,7 @@ public class TicketRepository {
     }
 
     /** The tickets that the resident reported, latest first. */
-    public Flux<Ticket> of(ResidentId resident, int limit) {
+    public Flux<Ticket> reportedBy(ResidentId resident, int limit) {
         return sql.query(
                 Ticket.class,
                 "select" + COLUMNS + "from ticket where resident_id = $1 order by id desc limit $2",
@@ -48,7 +48,7 @@ public class TicketRepository {
     }
 
     /** The tickets that the resident reported or follows, latest first. */
-    public Flux<Ticket> concerning(ResidentId resident, int limit) {
+    public Flux<Ticket> reportedOrFollowedBy(ResidentId resident, int limit) {
         return sql.query(Ticket.class, "select" + COLUMNS + """
                         from ticket where resident_id = $1
                           or id in (select ticket_id from ticket_follower where resident_id = $1)
@@ -56,7 +56,7 @@ public class TicketRepository {
     }
 
     /** Returns the open tickets assigned to a staff member, earliest deadline first. */
-    public Flux<Ticket> heldBy(StaffId staff) {
+    public Flux<Ticket> assignedTo(StaffId staff) {
         return sql.query(
                 Ticket.class,
                 "select" + COLUMNS + "from ticket where assignee_id = $1 and open order by due_at, id",
@@ -81,7 +81,7 @@ public class TicketRepository {
     }
 
     /** Returns whether the ticket was ever assigned to the staff member. */
-    public Mono<Boolean> wasGivenTo(Ticket ticket, StaffId staff) {
+    public Mono<Boolean> wasAssignedTo(Ticket ticket, StaffId staff) {
         return sql.queryFirst(
                 Boolean.class,
                 "select exists (select 1 from ticket_event where ticket_id = $1 and assignee_id = $2)",
@@ -90,7 +90,7 @@ public class TicketRepository {
     }
 
     /** Returns all current and former assignees. */
-    public Mono<Set<StaffId>> givenTo(Ticket ticket) {
+    public Mono<Set<StaffId>> allAssigneesOf(Ticket ticket) {
         return sql.query(
                         StaffId.class,
                         "select distinct assignee_id from ticket_event where ticket_id = $1 and assignee_id is not null",
@@ -123,7 +123,7 @@ public class TicketRepository {
     }
 
     /** Whether a resident reported or follows a ticket. */
-    public Mono<Boolean> concerns(Ticket ticket, ResidentId resident) {
+    public Mono<Boolean> isReporterOrFollower(Ticket ticket, ResidentId resident) {
         return ticket.resident().equals(resident)
                 ? Mono.just(true)
                 : followersOf(ticket.id()).any(resident::equals);
@@ -138,7 +138,7 @@ public class TicketRepository {
     }
 
     /** Returns the tickets whose reminder or deadline is due, longest overdue first. */
-    Flux<TicketNumber> withTimeUp(Instant now, Set<TicketNumber> except, int limit) {
+    Flux<TicketNumber> findDue(Instant now, Set<TicketNumber> except, int limit) {
         return sql.query(
                 TicketNumber.class,
                 """
@@ -176,7 +176,7 @@ public class TicketRepository {
                                 ticket.place(),
                                 ticket.category(),
                                 ticket.id(),
-                                ticket.openedAt().minus(RECURS))
+                                ticket.openedAt().minus(RECURRENCE_WINDOW))
                         .map(count -> Math.max(1, count));
     }
 

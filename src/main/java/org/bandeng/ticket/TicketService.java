@@ -6,7 +6,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.bandeng.community.AreaRoles;
+import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.community.CommunityProperties;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.PlaceRepository;
@@ -17,7 +17,7 @@ import org.bandeng.community.StaffMember;
 import org.bandeng.ticket.mention.MentionException;
 import org.bandeng.ticket.mention.Mentions;
 import org.bandeng.ticket.routing.AssignmentPolicy;
-import org.bandeng.ticket.routing.AssignmentPolicy.Matter;
+import org.bandeng.ticket.routing.AssignmentPolicy.RoutingCriteria;
 import org.bandeng.ticket.routing.Deadlines;
 import org.bandeng.ticket.routing.RoutingRules;
 import org.jspecify.annotations.Nullable;
@@ -38,9 +38,9 @@ public class TicketService {
     private final TicketStore store;
     private final ResidentRepository residents;
     private final PlaceRepository places;
-    private final AreaRoles areaRoles;
+    private final AreaRoleRepository areaRoles;
     private final RoutingRules rules;
-    private final ObjectProvider<ResolutionPhotos> proof;
+    private final ObjectProvider<ResolutionPhotos> resolutionPhotos;
     private final CommunityProperties community;
     private final List<TicketListener> listeners;
     private final TransactionalOperator transaction;
@@ -51,7 +51,7 @@ public class TicketService {
             TicketStore store,
             ResidentRepository residents,
             PlaceRepository places,
-            AreaRoles areaRoles,
+            AreaRoleRepository areaRoles,
             RoutingRules rules,
             ObjectProvider<ResolutionPhotos> proof,
             CommunityProperties community,
@@ -64,7 +64,7 @@ public class TicketService {
         this.places = places;
         this.areaRoles = areaRoles;
         this.rules = rules;
-        this.proof = proof;
+        this.resolutionPhotos = proof;
         this.community = community;
         this.listeners = List.copyOf(listeners);
         this.transaction = transaction;
@@ -73,13 +73,13 @@ public class TicketService {
 
     /** Opens a ticket and dispatches it by the routing rules. If no rule matches, it goes to the community's dispatchers. */
     public Mono<Ticket> open(NewTicket ticket, Actor actor) {
-        Matter matter = new Matter(ticket.category(), ticket.place(), ticket.urgent());
-        return dispatching().flatMap(assignmentPolicy -> {
-            AssignmentPolicy.@Nullable Given given =
+        RoutingCriteria matter = new RoutingCriteria(ticket.category(), ticket.place(), ticket.urgent());
+        return loadAssignmentPolicy().flatMap(assignmentPolicy -> {
+            AssignmentPolicy.@Nullable RoutingDecision given =
                     assignmentPolicy.byRule(matter).orElse(null);
             return transaction.transactional(store.insert(
                             ticket, assignmentPolicy.atDispatchers(matter), assignmentPolicy.now())
-                    .flatMap(opened -> note(
+                    .flatMap(opened -> recordEvent(
                                     opened,
                                     TicketCommand.of(TicketAction.OPEN, actor, ticket.summary())
                                             .because(given == null ? ChangeReason.NO_RULE : null))
@@ -92,7 +92,7 @@ public class TicketService {
                                                             Actor.SYSTEM,
                                                             given.promise().office())
                                                     .because(given.cause())
-                                                    .promising(given.promise()))))));
+                                                    .withAssignment(given.promise()))))));
         });
     }
 
@@ -105,12 +105,12 @@ public class TicketService {
      *     would read a mention
      */
     public Mono<Ticket> change(TicketNumber number, int version, TicketCommand ticketCommand) {
-        return changed(number, version, ticket -> carryOut(ticket, ticketCommand));
+        return changeIfVersionMatches(number, version, ticket -> execute(ticket, ticketCommand));
     }
 
     /** Applies a command to the current version of a ticket. */
     public Mono<Ticket> change(TicketNumber number, TicketCommand ticketCommand) {
-        return transaction.transactional(locked(number).flatMap(ticket -> carryOut(ticket, ticketCommand)));
+        return transaction.transactional(lockAndLoad(number).flatMap(ticket -> execute(ticket, ticketCommand)));
     }
 
     /**
@@ -121,12 +121,12 @@ public class TicketService {
      * @return see {@link #change(TicketNumber, int, TicketCommand)}
      */
     public Mono<Ticket> recategorize(TicketNumber number, int version, String category, String title, StaffId staff) {
-        return changed(
+        return changeIfVersionMatches(
                 number,
                 version,
                 ticket -> correct(
                         ticket,
-                        ticket.under(category, title),
+                        ticket.withCategory(category, title),
                         TicketCommand.of(
                                 TicketAction.RECATEGORIZE, Actor.staff(staff), ticket.title() + " → " + title)));
     }
@@ -139,14 +139,14 @@ public class TicketService {
      */
     public Mono<Ticket> relocate(
             TicketNumber number, int version, @Nullable PlaceId place, String text, StaffId staff) {
-        return Mentions.isIn(text)
+        return Mentions.containsMention(text)
                 ? Mono.error(new MentionException())
-                : changed(
+                : changeIfVersionMatches(
                         number,
                         version,
                         ticket -> correct(
                                 ticket,
-                                ticket.located(place, text),
+                                ticket.withPlace(place, text),
                                 TicketCommand.of(TicketAction.RELOCATE, Actor.staff(staff), "→ " + text)));
     }
 
@@ -157,18 +157,18 @@ public class TicketService {
      * @return the ticket; empty if it does not exist or is no longer open
      */
     public Mono<Ticket> locate(TicketNumber number, @Nullable PlaceId place, String placeText) {
-        return transaction.transactional(locked(number)
+        return transaction.transactional(lockAndLoad(number)
                 .filter(ticket -> ticket.allows(TicketAction.RELOCATE))
                 .flatMap(ticket -> correct(
                         ticket,
-                        (ticket.placeText().isEmpty() ? ticket : ticket.saying("更正：" + placeText))
-                                .located(place, placeText),
+                        (ticket.placeText().isEmpty() ? ticket : ticket.appendToSummary("更正：" + placeText))
+                                .withPlace(place, placeText),
                         TicketCommand.of(TicketAction.RELOCATE, Actor.RESIDENT, placeText))));
     }
 
     /** Lets a neighbour follow a ticket; empty if it is no longer open. */
     public Mono<Ticket> join(TicketNumber number, ResidentId neighbour, String note) {
-        return transaction.transactional(locked(number)
+        return transaction.transactional(lockAndLoad(number)
                 .filter(ticket -> ticket.allows(TicketAction.JOIN))
                 .flatMap(ticket -> store.follow(ticket.id(), neighbour, now())
                         .flatMap(joined -> joined
@@ -177,17 +177,17 @@ public class TicketService {
     }
 
     /** Reassigns the tickets of a staff member who has left. Tickets that cannot be reassigned are escalated at their deadline. */
-    public Flux<Ticket> passOn(StaffId left) {
-        return tickets.heldBy(left)
+    public Flux<Ticket> reassignAllOf(StaffId left) {
+        return tickets.assignedTo(left)
                 .collectList()
                 .flatMapMany(Flux::fromIterable)
-                .concatMap(held -> transaction.transactional(locked(held.number())
+                .concatMap(held -> transaction.transactional(lockAndLoad(held.number())
                         .filter(ticket -> left.equals(ticket.assignee()))
                         .flatMap(ticket -> ticket.status() == TicketStatus.WAITING
-                                ? carryOut(ticket, TicketCommand.of(TicketAction.RESUME, Actor.SYSTEM, ""))
+                                ? execute(ticket, TicketCommand.of(TicketAction.RESUME, Actor.SYSTEM, ""))
                                 : Mono.just(ticket))
                         .filter(ticket -> ticket.allows(TicketAction.DECLINE))
-                        .flatMap(ticket -> carryOut(
+                        .flatMap(ticket -> execute(
                                 ticket,
                                 TicketCommand.of(TicketAction.DECLINE, Actor.SYSTEM, "")
                                         .because(ChangeReason.LEFT)))));
@@ -195,11 +195,11 @@ public class TicketService {
 
     /** Returns the next higher office and the possible assignees under the current rules. */
     public Mono<Outlook> outlook(Ticket ticket) {
-        return dispatching()
+        return loadAssignmentPolicy()
                 .map(assignmentPolicy -> new Outlook(
                         ticket,
                         assignmentPolicy.officeAbove(ticket).orElse(""),
-                        assignmentPolicy.people(ticket),
+                        assignmentPolicy.candidates(ticket),
                         assignmentPolicy.now()));
     }
 
@@ -215,22 +215,22 @@ public class TicketService {
         }
     }
 
-    Mono<Ticket> changed(TicketNumber number, int version, Function<Ticket, Mono<Ticket>> change) {
-        return transaction.transactional(locked(number)
+    Mono<Ticket> changeIfVersionMatches(TicketNumber number, int version, Function<Ticket, Mono<Ticket>> change) {
+        return transaction.transactional(lockAndLoad(number)
                 .flatMap(ticket -> ticket.version() == version
                         ? change.apply(ticket)
                         : Mono.error(new TicketChangedException(number))));
     }
 
     /** Locks the ticket's resident and reloads the ticket. */
-    Mono<Ticket> locked(TicketNumber number) {
+    Mono<Ticket> lockAndLoad(TicketNumber number) {
         return tickets.byNumber(number)
                 .flatMap(ticket -> residents.lock(ticket.resident()))
                 .then(Mono.defer(() -> tickets.byNumber(number)));
     }
 
     /** Validates and executes a command. Illegal actions are refused before any assignee is looked up. */
-    Mono<Ticket> carryOut(Ticket ticket, TicketCommand ticketCommand) {
+    Mono<Ticket> execute(Ticket ticket, TicketCommand ticketCommand) {
         if (!ticket.allows(ticketCommand.action(), ticketCommand.actor())) {
             return Mono.error(new IllegalTicketActionException(ticket, ticketCommand.action(), ticketCommand.actor()));
         }
@@ -239,11 +239,12 @@ public class TicketService {
         }
         return switch (ticketCommand.action()) {
             case DISPATCH, DECLINE, ESCALATE, REOPEN ->
-                dispatching()
-                        .flatMap(assignmentPolicy -> given(ticket, ticketCommand, assignmentPolicy))
+                loadAssignmentPolicy()
+                        .flatMap(assignmentPolicy -> resolveAssignment(ticket, ticketCommand, assignmentPolicy))
                         .flatMap(complete -> apply(ticket, complete));
-            case RESOLVE -> mayBeResolved(ticket, ticketCommand).then(Mono.defer(() -> apply(ticket, ticketCommand)));
-            case ADD -> apply(added(ticket, ticketCommand), ticketCommand).flatMap(this::answered);
+            case RESOLVE -> checkResolvable(ticket, ticketCommand).then(Mono.defer(() -> apply(ticket, ticketCommand)));
+            case ADD ->
+                apply(withAddition(ticket, ticketCommand), ticketCommand).flatMap(this::resumeIfWaitingForResident);
             default -> apply(ticket, ticketCommand);
         };
     }
@@ -252,45 +253,47 @@ public class TicketService {
      * Appends the reporter's additions (不对 是4楼, 钥匙在门卫) to the summary until the ticket is accepted, so the assignee sees them
      * together.
      */
-    private static Ticket added(Ticket ticket, TicketCommand ticketCommand) {
+    private static Ticket withAddition(Ticket ticket, TicketCommand ticketCommand) {
         boolean accepted = ticket.status() != TicketStatus.OPENED && ticket.status() != TicketStatus.DISPATCHED;
         return accepted || ticketCommand.actor().kind() != Actor.Kind.RESIDENT
                 ? ticket
-                : ticket.saying(ticketCommand.note());
+                : ticket.appendToSummary(ticketCommand.note());
     }
 
     /** Fails if a subtask is open or a required photo is missing. */
-    private Mono<Void> mayBeResolved(Ticket ticket, TicketCommand ticketCommand) {
+    private Mono<Void> checkResolvable(Ticket ticket, TicketCommand ticketCommand) {
         boolean needsPhoto = ticketCommand.outcome() != Resolution.EXPLAINED
                 && rules.routing().photo().contains(ticket.category());
-        return store.openParts(ticket.id())
+        return store.countOpenSubtasks(ticket.id())
                 .flatMap(open -> open > 0 ? Mono.error(new TasksOpenException(ticket.number(), open)) : Mono.just(open))
-                .flatMap(none -> needsPhoto ? proof.getObject().isShown(ticket) : Mono.just(true))
+                .flatMap(none -> needsPhoto ? resolutionPhotos.getObject().hasPhoto(ticket) : Mono.just(true))
                 .flatMap(shown -> shown ? Mono.empty() : Mono.error(new PhotoMissingException(ticket.number())));
     }
 
     /** Resumes the ticket if it was on hold for the resident. */
-    private Mono<Ticket> answered(Ticket ticket) {
+    private Mono<Ticket> resumeIfWaitingForResident(Ticket ticket) {
         OnHold onHold = ticket.waiting();
-        return onHold != null && onHold.what() == OnHold.For.RESIDENT
+        return onHold != null && onHold.what() == OnHold.Reason.RESIDENT
                 ? apply(
                         ticket,
                         TicketCommand.of(TicketAction.RESUME, Actor.SYSTEM, "").because(ChangeReason.ANSWERED))
                 : Mono.just(ticket);
     }
 
-    private Mono<TicketCommand> given(Ticket ticket, TicketCommand ticketCommand, AssignmentPolicy assignmentPolicy) {
+    private Mono<TicketCommand> resolveAssignment(
+            Ticket ticket, TicketCommand ticketCommand, AssignmentPolicy assignmentPolicy) {
         return switch (ticketCommand.action()) {
             case DISPATCH ->
-                Mono.just(ticketCommand.promising(
-                        assignmentPolicy.byHand(ticket, ticketCommand.level(), ticketCommand.assignee())));
+                Mono.just(ticketCommand.withAssignment(
+                        assignmentPolicy.manual(ticket, ticketCommand.level(), ticketCommand.assignee())));
             case DECLINE -> nextInLine(ticket, ticketCommand, assignmentPolicy);
             case ESCALATE ->
                 Mono.justOrEmpty(assignmentPolicy.above(ticket))
-                        .map(ticketCommand::promising)
+                        .map(ticketCommand::withAssignment)
                         .switchIfEmpty(Mono.error(() -> new IllegalTicketActionException(
                                 ticket, ticketCommand.action(), ticketCommand.actor())));
-            default -> reopened(ticket, ticketCommand, assignmentPolicy).map(ticketCommand::promising);
+            default ->
+                assignmentOnReopen(ticket, ticketCommand, assignmentPolicy).map(ticketCommand::withAssignment);
         };
     }
 
@@ -298,37 +301,40 @@ public class TicketService {
      * Assigns a reopened ticket. An assignee who reopens it gets it back. Reopening by residents or the system escalates it if
      * possible. Otherwise it is dispatched again at its level.
      */
-    private Mono<Assignment> reopened(Ticket ticket, TicketCommand ticketCommand, AssignmentPolicy assignmentPolicy) {
+    private Mono<Assignment> assignmentOnReopen(
+            Ticket ticket, TicketCommand ticketCommand, AssignmentPolicy assignmentPolicy) {
         StaffId staff = ticketCommand.actor().staff();
         if (staff != null && staff.equals(ticket.assignee())) {
-            return Mono.just(assignmentPolicy.byHand(ticket, null, staff));
+            return Mono.just(assignmentPolicy.manual(ticket, null, staff));
         }
         boolean higher = ticketCommand.actor().kind() != Actor.Kind.STAFF;
         return store.declinedBy(ticket).map(declined -> Optional.of(ticket)
                 .filter(each -> higher)
                 .flatMap(each -> assignmentPolicy.above(each, declined))
-                .orElseGet(() -> assignmentPolicy.hereAgain(ticket, declined)));
+                .orElseGet(() -> assignmentPolicy.redispatch(ticket, declined)));
     }
 
     /** Returns the command for a stalled ticket: ask the next candidate, else escalate, else report it as overdue. */
     Mono<TicketCommand> escalateOrReassign(Ticket ticket, ChangeReason changeReason) {
-        return Mono.zip(dispatching(), store.askedAt(ticket)).map(both -> {
-            AssignmentPolicy assignmentPolicy = both.getT1();
-            // An accepted ticket is escalated, not offered to the next candidate.
-            Optional<Assignment> next = ticket.status() == TicketStatus.DISPATCHED
-                    ? assignmentPolicy.next(ticket, both.getT2())
-                    : Optional.empty();
-            return next.map(assignment -> escalateOrReassign(TicketAction.DISPATCH, assignment))
-                    .or(() -> assignmentPolicy
-                            .above(ticket)
-                            .map(assignment -> escalateOrReassign(TicketAction.ESCALATE, assignment)))
-                    .orElseGet(() -> escalateOrReassign(TicketAction.OVERDUE, assignmentPolicy.again(ticket)))
-                    .because(changeReason);
-        });
+        return Mono.zip(loadAssignmentPolicy(), store.assigneesAtCurrentLevel(ticket))
+                .map(both -> {
+                    AssignmentPolicy assignmentPolicy = both.getT1();
+                    // An accepted ticket is escalated, not offered to the next candidate.
+                    Optional<Assignment> next = ticket.status() == TicketStatus.DISPATCHED
+                            ? assignmentPolicy.next(ticket, both.getT2())
+                            : Optional.empty();
+                    return next.map(assignment -> escalateOrReassign(TicketAction.DISPATCH, assignment))
+                            .or(() -> assignmentPolicy
+                                    .above(ticket)
+                                    .map(assignment -> escalateOrReassign(TicketAction.ESCALATE, assignment)))
+                            .orElseGet(() ->
+                                    escalateOrReassign(TicketAction.OVERDUE, assignmentPolicy.restartDeadlines(ticket)))
+                            .because(changeReason);
+                });
     }
 
     private static TicketCommand escalateOrReassign(TicketAction action, Assignment assignment) {
-        return TicketCommand.of(action, Actor.SYSTEM, assignment.office()).promising(assignment);
+        return TicketCommand.of(action, Actor.SYSTEM, assignment.office()).withAssignment(assignment);
     }
 
     /**
@@ -338,14 +344,14 @@ public class TicketService {
      */
     public Mono<Ticket> applyFeedback(TicketNumber number, ResolutionFeedback.Tally tally) {
         int share = rules.routing().after().share();
-        return transaction.transactional(locked(number).flatMap(ticket -> {
+        return transaction.transactional(lockAndLoad(number).flatMap(ticket -> {
             if (tally.refutes(share) && ticket.allows(TicketAction.REOPEN)) {
-                return carryOut(
+                return execute(
                         ticket,
                         TicketCommand.of(TicketAction.REOPEN, Actor.SYSTEM, "").because(ChangeReason.LOW_MARK));
             }
             return tally.confirms(share) && ticket.allows(TicketAction.CLOSE)
-                    ? carryOut(
+                    ? execute(
                             ticket,
                             TicketCommand.of(TicketAction.CLOSE, Actor.SYSTEM, "")
                                     .because(ChangeReason.CONFIRMED))
@@ -355,23 +361,23 @@ public class TicketService {
 
     /** Executes a command in the caller's transaction, using the command's assignment if it has one. */
     Mono<Ticket> applyDecided(Ticket ticket, TicketCommand ticketCommand) {
-        return ticketCommand.assignment() == null ? carryOut(ticket, ticketCommand) : apply(ticket, ticketCommand);
+        return ticketCommand.assignment() == null ? execute(ticket, ticketCommand) : apply(ticket, ticketCommand);
     }
 
     /** Passes a declined ticket to the next candidate at its level, else to the next level, else to its dispatchers. */
     private Mono<TicketCommand> nextInLine(Ticket ticket, TicketCommand declined, AssignmentPolicy assignmentPolicy) {
         TicketCommand because = declined.because(declined.cause() == null ? ChangeReason.DECLINED : declined.cause());
-        return store.askedAt(ticket).map(asked -> assignmentPolicy
+        return store.assigneesAtCurrentLevel(ticket).map(asked -> assignmentPolicy
                 .next(ticket, asked)
-                .map(because::promising)
-                .or(() -> assignmentPolicy.above(ticket).map(assignment -> because.climbing()
-                        .promising(assignment)))
-                .orElseGet(() -> because.promising(assignmentPolicy.byHand(ticket, null, null))));
+                .map(because::withAssignment)
+                .or(() -> assignmentPolicy.above(ticket).map(assignment -> because.asEscalation()
+                        .withAssignment(assignment)))
+                .orElseGet(() -> because.withAssignment(assignmentPolicy.manual(ticket, null, null))));
     }
 
     private Mono<Ticket> correct(Ticket before, Ticket corrected, TicketCommand command) {
         return reassignment(before, corrected, command.action())
-                .map(command::promising)
+                .map(command::withAssignment)
                 .defaultIfEmpty(command)
                 .flatMap(complete -> apply(corrected, complete));
     }
@@ -380,7 +386,7 @@ public class TicketService {
     public Mono<Assignment> preview(Ticket ticket, String category, @Nullable PlaceId place) {
         return reassignment(
                 ticket,
-                ticket.under(category, "").located(place, ""),
+                ticket.withCategory(category, "").withPlace(place, ""),
                 category.equals(ticket.category()) ? TicketAction.RELOCATE : TicketAction.RECATEGORIZE);
     }
 
@@ -389,10 +395,10 @@ public class TicketService {
      * unchanged or the ticket was escalated to them.
      */
     private Mono<Assignment> reassignment(Ticket before, Ticket corrected, TicketAction action) {
-        return dispatching().filter(policy -> before.status().isOpen()).mapNotNull(policy -> {
-            Function<Ticket, Assignment> rule = ticket -> policy.byRule(Matter.of(ticket))
-                    .map(AssignmentPolicy.Given::promise)
-                    .orElseGet(() -> policy.atDispatchers(Matter.of(ticket)));
+        return loadAssignmentPolicy().filter(policy -> before.status().isOpen()).mapNotNull(policy -> {
+            Function<Ticket, Assignment> rule = ticket -> policy.byRule(RoutingCriteria.of(ticket))
+                    .map(AssignmentPolicy.RoutingDecision::promise)
+                    .orElseGet(() -> policy.atDispatchers(RoutingCriteria.of(ticket)));
             Assignment assignment = rule.apply(corrected);
             Assignment former = rule.apply(before);
             boolean others = !assignment.office().equals(before.office());
@@ -407,19 +413,19 @@ public class TicketService {
 
     /** Changes the summary. The history keeps the original. Fails like {@link #change(TicketNumber, int, TicketCommand)}. */
     public Mono<Ticket> edit(TicketNumber number, int version, String summary, StaffId staff) {
-        return Mentions.isIn(summary)
+        return Mentions.containsMention(summary)
                 ? Mono.error(new MentionException())
-                : changed(
+                : changeIfVersionMatches(
                         number,
                         version,
                         ticket -> apply(
-                                ticket.summarized(summary),
+                                ticket.withSummary(summary),
                                 TicketCommand.of(TicketAction.EDIT, Actor.staff(staff), "")
                                         .inPrivate()));
     }
 
-    Mono<AssignmentPolicy> dispatching() {
-        return Mono.zip(places.directory(), areaRoles.crew())
+    Mono<AssignmentPolicy> loadAssignmentPolicy() {
+        return Mono.zip(places.directory(), areaRoles.assignments())
                 .map(all -> new AssignmentPolicy(
                         new Deadlines(rules.routing(), rules.calendar(), clock.getZone()),
                         all.getT1(),
@@ -433,11 +439,11 @@ public class TicketService {
                 new Assignment(Level.COMMUNITY, community.office(), assignee, null, null, null).plannedFor(due, now());
         return transaction.transactional(store.insert(ticket, planned, now())
                 .delayUntil(opened -> store.plan(opened.id(), due))
-                .delayUntil(opened -> note(opened, TicketCommand.of(TicketAction.OPEN, actor, ticket.summary())))
+                .delayUntil(opened -> recordEvent(opened, TicketCommand.of(TicketAction.OPEN, actor, ticket.summary())))
                 .flatMap(opened -> write(
                         opened,
                         TicketCommand.of(TicketAction.DISPATCH, Actor.SYSTEM, planned.office())
-                                .promising(planned))));
+                                .withAssignment(planned))));
     }
 
     /** Applies and stores a command. A planned ticket keeps its due date when it is reassigned. */
@@ -447,23 +453,23 @@ public class TicketService {
                 ? write(ticket, ticketCommand)
                 : store.plannedFor(ticket.id())
                         .filter(now()::isBefore)
-                        .map(due -> ticketCommand.promising(assignment.plannedFor(due, now())))
+                        .map(due -> ticketCommand.withAssignment(assignment.plannedFor(due, now())))
                         .defaultIfEmpty(ticketCommand)
                         .flatMap(command -> write(ticket, command));
     }
 
     private Mono<Ticket> write(Ticket ticket, TicketCommand ticketCommand) {
-        return Mono.fromCallable(() -> lifecycle().after(ticket, ticketCommand, now()))
+        return Mono.fromCallable(() -> lifecycle().apply(ticket, ticketCommand, now()))
                 .flatMap(next -> store.update(next)
                         .switchIfEmpty(Mono.error(() -> new TicketChangedException(next.number())))
-                        .flatMap(written -> note(written, ticketCommand).thenReturn(written)));
+                        .flatMap(written -> recordEvent(written, ticketCommand).thenReturn(written)));
     }
 
     private Lifecycle lifecycle() {
         return new Lifecycle(new Deadlines(rules.routing(), rules.calendar(), clock.getZone()));
     }
 
-    private Mono<Void> note(Ticket ticket, TicketCommand ticketCommand) {
+    private Mono<Void> recordEvent(Ticket ticket, TicketCommand ticketCommand) {
         return store.append(new TicketEvent(
                         0,
                         ticketCommand.action(),

@@ -27,7 +27,7 @@ class TicketStore {
     }
 
     /** Returns everybody assigned to the ticket since it reached its current level or was reopened. */
-    Mono<Set<StaffId>> askedAt(Ticket ticket) {
+    Mono<Set<StaffId>> assigneesAtCurrentLevel(Ticket ticket) {
         return sql.query(StaffId.class, """
                         select distinct assignee_id from ticket_event e
                         where ticket_id = $1 and assignee_id is not null and version > coalesce((
@@ -126,7 +126,7 @@ class TicketStore {
     }
 
     /** Adds the merged ticket's reporter and followers as followers of the target. */
-    Mono<Void> followToo(Ticket merged, Ticket into, Instant now) {
+    Mono<Void> copyFollowers(Ticket merged, Ticket into, Instant now) {
         return sql.execute("""
                         insert into ticket_follower (ticket_id, resident_id, joined_at)
                         select $1, resident_id, $2 from (
@@ -142,7 +142,7 @@ class TicketStore {
     }
 
     /** Counts the ticket's open subtasks. */
-    Mono<Long> openParts(TicketId ticket) {
+    Mono<Long> countOpenSubtasks(TicketId ticket) {
         return sql.queryFirst(
                 Long.class,
                 "select count(*) from ticket_task where ticket_id = $1 and kind = 'part' and done_at is null",

@@ -43,7 +43,7 @@ public record Forum(String id, String name, Reach reach, String convenor, List<S
     public @Nullable PlaceId areaAround(@Nullable Place place, PlaceDirectory directory) {
         return place == null || reach == Reach.COMMUNITY
                 ? null
-                : directory.around(place).stream()
+                : directory.selfAndAncestors(place).stream()
                         .filter(each -> reach.isOf(each.kind()))
                         .findFirst()
                         .orElse(place)

@@ -43,6 +43,6 @@ public record Measure(
 
     /** The content without names and numbers of people. */
     public String publicContent() {
-        return PersonalData.masked(content);
+        return PersonalData.mask(content);
     }
 }

@@ -76,7 +76,7 @@ public final class MeetingLines {
     }
     /** Makes a title of spoken words. It contains no names or telephone numbers that can be recognised. */
     public static String title(String words) {
-        String title = PersonalData.without(words).strip();
+        String title = PersonalData.remove(words).strip();
         return title.length() <= Topic.LONGEST_TITLE ? title : title.substring(0, Topic.LONGEST_TITLE - 1) + "…";
     }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
-import org.bandeng.community.AreaRoles;
+import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceId;
@@ -52,7 +52,7 @@ public class MeetingService implements JobHandler {
     private final TopicNotifications notices;
     private final NotificationService notifications;
     private final StaffRepository staff;
-    private final AreaRoles roles;
+    private final AreaRoleRepository roles;
     private final PlaceRepository places;
     private final PhoneContacts contacts;
     private final TicketService tickets;
@@ -66,7 +66,7 @@ public class MeetingService implements JobHandler {
             TopicNotifications notices,
             NotificationService notifications,
             StaffRepository staff,
-            AreaRoles roles,
+            AreaRoleRepository roles,
             PlaceRepository places,
             PhoneContacts contacts,
             TicketService tickets,
@@ -119,25 +119,27 @@ public class MeetingService implements JobHandler {
     }
     /** Returns everybody who can be given a measure and would hear of it. */
     public Flux<StaffMember> assignees() {
-        return staff.present().filter(member -> member.canBeTold() && member.role() != StaffMember.Role.VIEWER);
+        return staff.findActive().filter(member -> member.isReachable() && member.role() != StaffMember.Role.VIEWER);
     }
     /** Names come first. A role stands for its nearest holder, and 物业 for 物业维修. */
     private Mono<Map<String, StaffMember>> people(Topic topic) {
-        return assignees().collectList().flatMap(all -> roles.crew().zipWith(places.directory(), (crew, directory) -> {
-            Map<String, StaffMember> people = new LinkedHashMap<>();
-            all.forEach(member -> people.put(member.name(), member));
-            crew
-                    .around(
-                            Optional.ofNullable(topic.placeId())
-                                    .flatMap(directory::place)
-                                    .orElse(null),
-                            directory)
-                    .stream()
-                    .filter(member -> people.containsKey(member.name()))
-                    .flatMap(member -> crew.of(member.id()).stream())
-                    .forEach(role -> people.putIfAbsent(role.role().replaceFirst("(?<=..)维修$", ""), role.holder()));
-            return people;
-        }));
+        return assignees().collectList().flatMap(all -> roles.assignments()
+                .zipWith(places.directory(), (crew, directory) -> {
+                    Map<String, StaffMember> people = new LinkedHashMap<>();
+                    all.forEach(member -> people.put(member.name(), member));
+                    crew
+                            .staffCovering(
+                                    Optional.ofNullable(topic.placeId())
+                                            .flatMap(directory::place)
+                                            .orElse(null),
+                                    directory)
+                            .stream()
+                            .filter(member -> people.containsKey(member.name()))
+                            .flatMap(member -> crew.of(member.id()).stream())
+                            .forEach(role ->
+                                    people.putIfAbsent(role.role().replaceFirst("(?<=..)维修$", ""), role.holder()));
+                    return people;
+                }));
     }
     /** Makes a ticket of a line of the minutes; empty if it has one. The rules dispatch it like any report. */
     @Transactional

@@ -79,7 +79,7 @@ public class TopicNotifications {
                         address.get()
                                 .map(here -> here + "/r/topics/" + topic.id())
                                 .orElse(""));
-        return topic.closed() ? notice.inConfidence() : notice;
+        return topic.closed() ? notice.asConfidential() : notice;
     }
     /** The notice that asks a poll's question. */
     public Notice question(Topic topic, Poll poll) {
@@ -163,7 +163,7 @@ public class TopicNotifications {
     /** Words a measure as residents read it. */
     public String line(Measure.Draft measure) {
         return notifications.text(Notice.of("topic-measure-line")
-                .with("text", PersonalData.masked(measure.content()))
+                .with("text", PersonalData.mask(measure.content()))
                 .with("name", measure.assignee().name())
                 .with("due", ChineseDates.format(measure.dueOn())));
     }

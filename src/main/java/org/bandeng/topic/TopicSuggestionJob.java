@@ -70,7 +70,7 @@ class TopicSuggestionJob {
     /** The title is made of place and category, never of residents' words. */
     private Mono<Void> suggest(Issue issue, Forum forum, PlaceDirectory directory) {
         Place common = Optional.ofNullable(issue.latest().place()).flatMap(directory::place).stream()
-                .flatMap(place -> directory.around(place).stream())
+                .flatMap(place -> directory.selfAndAncestors(place).stream())
                 .filter(area -> issue.tickets().stream()
                         .allMatch(ticket -> ticket.place() == null || directory.contains(area.id(), ticket.place())))
                 .findFirst()

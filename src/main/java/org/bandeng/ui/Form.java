@@ -87,7 +87,7 @@ public record Form(
     }
 
     private String value(String name) {
-        return Markup.removed(Objects.requireNonNullElse(fields.getFirst(name), ""))
+        return Markup.strip(Objects.requireNonNullElse(fields.getFirst(name), ""))
                 .replaceAll("[\\p{Cntrl}&&[^\\n]]", "")
                 .strip();
     }

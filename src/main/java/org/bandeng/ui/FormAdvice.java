@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
-import org.bandeng.community.Scopes;
+import org.bandeng.community.ScopeRepository;
 import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.data.ValidationException;
 import org.bandeng.web.StaffUser;
@@ -29,11 +29,11 @@ class FormAdvice implements WebFluxConfigurer, HandlerMethodArgumentResolver {
     /** Extracts a form's page from the request path. A form posts to its page or to a path below it. */
     private static final Pattern PAGE = Pattern.compile("/inbox/[a-z]+(?:/[0-9]+)?");
 
-    private final Scopes scopes;
+    private final ScopeRepository scopes;
     private final PlaceRepository places;
     private final PublishedDialogs dialogs;
 
-    FormAdvice(Scopes scopes, PlaceRepository places, PublishedDialogs dialogs) {
+    FormAdvice(ScopeRepository scopes, PlaceRepository places, PublishedDialogs dialogs) {
         this.scopes = scopes;
         this.places = places;
         this.dialogs = dialogs;

@@ -32,7 +32,7 @@ public class VisitRepository {
     private record Row(long id, ByteBuffer sealed, StaffId stewardId, StaffId coordinatorId, int day, LocalTime at) {}
     /** Fetches the key, or makes one. Nothing can be read or written before. */
     public Mono<Void> ready() {
-        return encryption.ready();
+        return encryption.initialize();
     }
     /** Returns those whom a colleague visits or telephones. */
     public Flux<Recipient> knownTo(StaffId staff) {
@@ -52,7 +52,7 @@ public class VisitRepository {
     /** Adds a recipient with the id 0, and changes any other. */
     Mono<Recipient> save(Recipient recipient) {
         Recipient.Details details = recipient.details();
-        ByteBuffer sealed = encryption.encrypted(String.join(
+        ByteBuffer sealed = encryption.encrypt(String.join(
                 SEPARATOR,
                 details.name(),
                 details.place(),
@@ -103,7 +103,7 @@ public class VisitRepository {
 
     private Flux<Recipient> recipients(String query, Object... parameters) {
         return sql.query(Row.class, query, parameters).map(row -> {
-            String[] parts = encryption.decrypted(row.sealed).split(SEPARATOR, -1);
+            String[] parts = encryption.decrypt(row.sealed).split(SEPARATOR, -1);
             return new Recipient(
                     row.id,
                     new Recipient.Details(parts[0], parts[1], parts[2], parts[3], parts[4], parts[5]),

@@ -143,7 +143,7 @@ public class VisitService implements JobHandler {
                 .with("phone", details.phone())
                 .with("text", details.relative())
                 .with("note", details.note())
-                .inConfidence();
+                .asConfidential();
     }
 
     private Mono<Visit> move(Visit visit, Visit.Status status, @Nullable StaffId by) {
@@ -176,7 +176,7 @@ public class VisitService implements JobHandler {
     /** Dispatchers learn which colleagues to call, not whom it is about. */
     private Mono<Void> tellDispatchers(Recipient recipient, Visit visit) {
         return names(colleagues(recipient))
-                .flatMapMany(names -> staff.atDeskAndInWeChat()
+                .flatMapMany(names -> staff.findOfficeStaffWithWeChat()
                         .filter(member -> member.role().isAtLeast(StaffMember.Role.DISPATCHER))
                         .map(StaffMember::id)
                         .filter(id -> !id.equals(recipient.stewardId()) && !id.equals(recipient.coordinatorId()))
@@ -186,7 +186,7 @@ public class VisitService implements JobHandler {
                                         .with("number", visit.id())
                                         .with("name", names)
                                         .urgent()
-                                        .inConfidence())))
+                                        .asConfidential())))
                 .then();
     }
 

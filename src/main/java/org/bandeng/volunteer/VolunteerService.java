@@ -145,6 +145,6 @@ public class VolunteerService implements TicketListener {
         return Notice.of(name)
                 .with("number", ticket.number())
                 .with("title", ticket.title())
-                .inConfidence();
+                .asConfidential();
     }
 }

@@ -27,10 +27,10 @@ public class AuditLog {
 
     private static final Logger LOG = LoggerFactory.getLogger(AuditLog.class);
 
-    private static final int LONGEST = 300;
+    private static final int MAX_TEXT_LENGTH = 300;
 
     /** Repeated views of a page within this time, including automatic reloads, count as one. */
-    private static final Duration ONE_READING = Duration.ofMinutes(10);
+    private static final Duration DEDUPLICATION_WINDOW = Duration.ofMinutes(10);
 
     private final Sql sql;
     private final Clock clock;
@@ -102,19 +102,19 @@ public class AuditLog {
             String detail,
             String address) {}
 
-    private static final String TOLD = AuditLog.class.getName() + ".told";
+    private static final String DETAIL_ATTRIBUTE = AuditLog.class.getName() + ".told";
 
     /** Sets the detail, such as a form's target and previous values, of the entry that is written when the request completes. */
-    public static void tell(ServerWebExchange exchange, String detail) {
-        exchange.getAttributes().put(TOLD, detail);
+    public static void setDetail(ServerWebExchange exchange, String detail) {
+        exchange.getAttributes().put(DETAIL_ATTRIBUTE, detail);
     }
 
-    static String told(ServerWebExchange exchange) {
-        return exchange.getAttributeOrDefault(TOLD, "");
+    static String detailOf(ServerWebExchange exchange) {
+        return exchange.getAttributeOrDefault(DETAIL_ATTRIBUTE, "");
     }
 
     /** Records that the current user was denied access. */
-    public Mono<Void> refused(ServerWebExchange exchange) {
+    public Mono<Void> recordAccessDenied(ServerWebExchange exchange) {
         return StaffUser.current()
                 .flatMap(user -> record(
                         Action.REFUSED,
@@ -141,11 +141,11 @@ public class AuditLog {
                             select 1 from audit_entry where staff_id = :staff and action = :action and subject = :subject and at > :since)""",
                         new SqlParameters()
                                 .with("now", clock.instant())
-                                .with("since", clock.instant().minus(ONE_READING))
+                                .with("since", clock.instant().minus(DEDUPLICATION_WINDOW))
                                 .with("staff", user == null ? 0L : user.id().value())
                                 .with("action", action.code())
-                                .with("subject", cut(subject))
-                                .with("detail", cut(detail))
+                                .with("subject", sanitize(subject))
+                                .with("detail", sanitize(detail))
                                 .with("address", address))
                 .onErrorResume(problem -> {
                     LOG.error("Not in the audit log: {} {} by {}", action, subject, user, problem);
@@ -154,9 +154,9 @@ public class AuditLog {
     }
 
     /** Truncates the text and replaces NUL, which PostgreSQL cannot store. */
-    private static String cut(String text) {
+    private static String sanitize(String text) {
         String kept = text.replace('\0', '\uFFFD');
-        return kept.length() > LONGEST ? kept.substring(0, LONGEST) : kept;
+        return kept.length() > MAX_TEXT_LENGTH ? kept.substring(0, MAX_TEXT_LENGTH) : kept;
     }
 
     /**
@@ -186,7 +186,7 @@ public class AuditLog {
     }
 
     /** Returns the retention period of entries. */
-    public Duration kept() {
+    public Duration retention() {
         return kept;
     }
 
@@ -200,7 +200,7 @@ public class AuditLog {
 
     /** Deletes entries older than the retention period. */
     @Scheduled(fixedDelay = 6, initialDelay = 1, timeUnit = java.util.concurrent.TimeUnit.HOURS)
-    Mono<Void> forget() {
+    Mono<Void> deleteExpired() {
         return Mono.defer(() -> sql.execute(
                         "delete from audit_entry where at < $1", clock.instant().minus(kept)))
                 .onErrorResume(problem -> {

@@ -27,7 +27,7 @@ class ErrorLoggingFilter implements WebFilter {
     public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
         return chain.filter(exchange)
                 .doOnError(
-                        ErrorLoggingFilter::isOurs,
+                        ErrorLoggingFilter::isServerError,
                         problem -> LOG.error(
                                 "{} {} failed",
                                 exchange.getRequest().getMethod(),
@@ -36,7 +36,7 @@ class ErrorLoggingFilter implements WebFilter {
                                 problem));
     }
 
-    private static boolean isOurs(Throwable problem) {
+    private static boolean isServerError(Throwable problem) {
         return problem instanceof ErrorResponse response
                 ? response.getStatusCode().is5xxServerError()
                 : !DisconnectedClientHelper.isClientDisconnectedException(problem);

@@ -49,16 +49,16 @@ public class FirstAccount {
     }
 
     /** Creates the account if it does not exist. */
-    public Mono<Void> ensure() {
-        return accounts.named(USERNAME)
+    public Mono<Void> createIfMissing() {
+        return accounts.findByUsername(USERNAME)
                 .map(account -> true)
-                .switchIfEmpty(Mono.defer(this::make))
+                .switchIfEmpty(Mono.defer(this::create))
                 .then();
     }
 
-    private Mono<Boolean> make() {
+    private Mono<Boolean> create() {
         boolean chosen = !properties.initialPassword().isBlank();
-        if (chosen && !PasswordPolicy.isEnoughToBeginWith(properties.initialPassword())) {
+        if (chosen && !PasswordPolicy.isValidInitialPassword(properties.initialPassword())) {
             return Mono.error(new CannotStartException(
                     "bandeng.admin.initial-password is too short, or one of the most common passwords.",
                     "Choose another one with 12 to 72 characters."));
@@ -68,8 +68,8 @@ public class FirstAccount {
                 .subscribeOn(Schedulers.boundedElastic())
                 .flatMap(hash -> accounts.add(USERNAME, "管理员", StaffMember.Role.ADMIN, hash))
                 .doOnNext(account -> {
-                    if (!PasswordPolicy.isGood(properties.initialPassword())) {
-                        keep(password);
+                    if (!PasswordPolicy.isStrong(properties.initialPassword())) {
+                        writePasswordFile(password);
                     }
                 })
                 .map(account -> true)
@@ -87,7 +87,7 @@ public class FirstAccount {
     }
 
     /** Deletes the initial password's file after a password change. */
-    public void forget() {
+    public void deletePasswordFile() {
         try {
             Files.deleteIfExists(file);
         } catch (IOException e) {
@@ -95,7 +95,7 @@ public class FirstAccount {
         }
     }
 
-    private void keep(String password) {
+    private void writePasswordFile(String password) {
         try {
             Files.createDirectories(file.getParent());
             Files.deleteIfExists(file);

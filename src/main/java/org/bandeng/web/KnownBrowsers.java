@@ -19,7 +19,7 @@ class KnownBrowsers {
 
     static final String COOKIE = "known-browser";
 
-    private static final Duration REMEMBERED = Duration.ofDays(180);
+    private static final Duration TTL = Duration.ofDays(180);
     private static final int BYTES = 16;
 
     private final ReactiveStringRedisTemplate redis;
@@ -45,14 +45,14 @@ class KnownBrowsers {
         exchange.getResponse()
                 .addCookie(ResponseCookie.from(COOKIE, id)
                         .path("/login")
-                        .maxAge(REMEMBERED)
+                        .maxAge(TTL)
                         .httpOnly(true)
                         .secure("https".equals(exchange.getRequest().getURI().getScheme()))
                         .sameSite("Lax")
                         .build());
         return redis.opsForSet()
                 .add(key(id), account.toLowerCase(Locale.ROOT))
-                .then(redis.expire(key(id), REMEMBERED))
+                .then(redis.expire(key(id), TTL))
                 .then();
     }
 

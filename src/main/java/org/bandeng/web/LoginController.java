@@ -18,7 +18,7 @@ import org.springframework.web.server.WebSession;
 class LoginController {
 
     /** The idle timeout of anonymous sessions. It is short because anyone can create any number of them. */
-    private static final Duration BEFORE_LOGIN = Duration.ofMinutes(10);
+    private static final Duration ANONYMOUS_IDLE_TIMEOUT = Duration.ofMinutes(10);
 
     private final CommunityProperties community;
 
@@ -33,7 +33,7 @@ class LoginController {
 
     @GetMapping("/login")
     String login(ServerHttpRequest request, WebSession session, Model model) {
-        endSoon(session);
+        shortenAnonymousSession(session);
         model.addAttribute("wrong", request.getQueryParams().containsKey("error"));
         model.addAttribute("wait", request.getQueryParams().containsKey("wait"));
         model.addAttribute(
@@ -47,9 +47,9 @@ class LoginController {
     }
 
     /** Shortens the idle timeout of an anonymous session. */
-    static void endSoon(WebSession session) {
+    static void shortenAnonymousSession(WebSession session) {
         if (!isLoggedIn(session)) {
-            session.setMaxIdleTime(BEFORE_LOGIN);
+            session.setMaxIdleTime(ANONYMOUS_IDLE_TIMEOUT);
         }
     }
 
@@ -59,17 +59,17 @@ class LoginController {
     }
 
     /** Returns whether htmx is requesting a page fragment. */
-    static boolean isPart(ServerWebExchange exchange) {
+    static boolean isHtmxRequest(ServerWebExchange exchange) {
         return exchange.getRequest().getHeaders().containsHeader("HX-Request");
     }
 
-    static void sendThere(ServerWebExchange exchange) {
-        send(exchange, "/login");
+    static void redirectToLogin(ServerWebExchange exchange) {
+        redirect(exchange, "/login");
     }
 
     /** Redirects to a page. For an htmx request the whole window navigates, so that the page is not inserted as a fragment. */
-    static void send(ServerWebExchange exchange, String page) {
-        boolean part = isPart(exchange);
+    static void redirect(ServerWebExchange exchange, String page) {
+        boolean part = isHtmxRequest(exchange);
         exchange.getResponse().setStatusCode(part ? HttpStatus.NO_CONTENT : HttpStatus.FOUND);
         if (part) {
             exchange.getResponse().getHeaders().set("HX-Redirect", page);

@@ -27,9 +27,9 @@ class LoginManager implements ReactiveAuthenticationManager {
 
     private final UserDetailsRepositoryReactiveAuthenticationManager passwords;
     private final PasswordEncoder encoder;
-    private final String nobody;
+    private final String dummyHash;
     private final StaffRepository accounts;
-    private final SecondFactor secondFactor;
+    private final TotpService secondFactor;
     private final LoginThrottle throttle;
     private final KnownBrowsers browsers;
     private final AuditLog audit;
@@ -39,7 +39,7 @@ class LoginManager implements ReactiveAuthenticationManager {
             ReactiveUserDetailsService users,
             PasswordEncoder encoder,
             StaffRepository accounts,
-            SecondFactor secondFactor,
+            TotpService secondFactor,
             LoginThrottle throttle,
             KnownBrowsers browsers,
             AuditLog audit,
@@ -47,7 +47,7 @@ class LoginManager implements ReactiveAuthenticationManager {
         this.passwords = new UserDetailsRepositoryReactiveAuthenticationManager(users);
         this.passwords.setPasswordEncoder(encoder);
         this.encoder = encoder;
-        this.nobody = String.valueOf(encoder.encode("nobody"));
+        this.dummyHash = String.valueOf(encoder.encode("nobody"));
         this.accounts = accounts;
         this.secondFactor = secondFactor;
         this.throttle = throttle;
@@ -65,7 +65,7 @@ class LoginManager implements ReactiveAuthenticationManager {
 
     private Mono<Authentication> authenticate(Authentication wanted, ServerWebExchange exchange) {
         return browsers.find(exchange, wanted.getName())
-                .map(browser -> new LoginThrottle.Try(wanted.getName(), addressOf(exchange), browser))
+                .map(browser -> new LoginThrottle.Attempt(wanted.getName(), addressOf(exchange), browser))
                 .flatMap(attempt -> authenticate(wanted, exchange, attempt))
                 .doOnError(AuthenticationException.class, refused -> meters.counter(
                                 "bandeng.logins.rejected",
@@ -78,26 +78,27 @@ class LoginManager implements ReactiveAuthenticationManager {
     }
 
     private Mono<Authentication> authenticate(
-            Authentication wanted, ServerWebExchange exchange, LoginThrottle.Try attempt) {
-        return throttle.begin(attempt)
-                .flatMap(may -> may ? password(wanted) : Mono.error(new LockedException("Too many wrong passwords")))
-                .filterWhen(known -> hasCode(known, exchange))
+            Authentication wanted, ServerWebExchange exchange, LoginThrottle.Attempt attempt) {
+        return throttle.tryAcquire(attempt)
+                .flatMap(may ->
+                        may ? checkPassword(wanted) : Mono.error(new LockedException("Too many wrong passwords")))
+                .filterWhen(known -> checkSecondFactor(known, exchange))
                 .switchIfEmpty(Mono.error(() -> new BadCredentialsException("The code of the phone is wrong")))
-                .flatMap(known -> throttle.succeeded(attempt)
+                .flatMap(known -> throttle.recordSuccess(attempt)
                         .then(browsers.remember(exchange, wanted.getName()))
                         .then(audit.record(AuditLog.Action.LOGIN, user(known), wanted.getName(), attempt.address()))
                         .thenReturn(known))
-                .onErrorResume(BadCredentialsException.class, wrong -> failed(wanted.getName(), attempt.address())
+                .onErrorResume(BadCredentialsException.class, wrong -> auditFailure(wanted.getName(), attempt.address())
                         .then(Mono.<Authentication>error(wrong)));
     }
 
     /** Checks the password. An unknown username takes as long as a known one, so timing does not reveal which accounts exist. */
-    private Mono<Authentication> password(Authentication wanted) {
-        return accounts.named(wanted.getName())
+    private Mono<Authentication> checkPassword(Authentication wanted) {
+        return accounts.findByUsername(wanted.getName())
                 .hasElement()
                 .flatMap(there -> there
                         ? passwords.authenticate(wanted).doOnNext(LoginManager::eraseHash)
-                        : Mono.fromCallable(() -> encoder.matches(String.valueOf(wanted.getCredentials()), nobody))
+                        : Mono.fromCallable(() -> encoder.matches(String.valueOf(wanted.getCredentials()), dummyHash))
                                 .subscribeOn(Schedulers.boundedElastic())
                                 .then(Mono.error(new BadCredentialsException("There is nobody of that name"))));
     }
@@ -110,17 +111,17 @@ class LoginManager implements ReactiveAuthenticationManager {
     }
 
     /** Audits a failed login. An unknown username is omitted, because it may be a password. */
-    private Mono<Void> failed(String name, String address) {
-        return accounts.named(name)
+    private Mono<Void> auditFailure(String name, String address) {
+        return accounts.findByUsername(name)
                 .map(account -> name)
                 .defaultIfEmpty("")
                 .flatMap(known -> audit.record(AuditLog.Action.LOGIN_FAILED, null, known, address));
     }
 
-    private Mono<Boolean> hasCode(Authentication known, ServerWebExchange exchange) {
+    private Mono<Boolean> checkSecondFactor(Authentication known, ServerWebExchange exchange) {
         return exchange.getFormData()
                 .map(form -> Optional.ofNullable(form.getFirst("code")).orElse(""))
-                .flatMap(code -> secondFactor.accepts(user(known).id(), code));
+                .flatMap(code -> secondFactor.verifyAndConsume(user(known).id(), code));
     }
 
     private static StaffUser user(Authentication known) {

@@ -27,19 +27,19 @@ import reactor.core.scheduler.Schedulers;
 public class LoginThrottle {
 
     /** The counting window, which starts at the first attempt. */
-    static final Duration REMEMBERED = Duration.ofMinutes(15);
+    static final Duration WINDOW = Duration.ofMinutes(15);
 
-    private static final long MOST_TOGETHER = 8;
+    private static final long MAX_PER_ACCOUNT_AND_CLIENT = 8;
 
     /** Above this count, each address gets only two attempts for the account; see {@code begin-try.lua}. */
-    private static final long MOST_FOR_ACCOUNT = 24;
+    private static final long MAX_PER_ACCOUNT = 24;
 
-    private static final long MOST_FROM_ADDRESS = 60;
+    private static final long MAX_PER_ADDRESS = 60;
 
     /** The hash tag puts all counters on one Redis Cluster node. */
     private static final String PREFIX = "bandeng:{login}:";
 
-    private static final int LONGEST_NAME = 40;
+    private static final int MAX_NAME_LENGTH = 40;
 
     private static final RedisScript<?> BEGIN = RedisScripts.read("begin-try");
 
@@ -56,8 +56,8 @@ public class LoginThrottle {
      *
      * @param browser the browser's id if this account has logged in from it before; otherwise empty
      */
-    record Try(String account, String address, String browser) {
-        Try {
+    record Attempt(String account, String address, String browser) {
+        Attempt {
             account = name(account);
             address = network(address);
         }
@@ -66,10 +66,11 @@ public class LoginThrottle {
         private List<Counter> counters() {
             return browser.isEmpty()
                     ? List.of(
-                            new Counter(PREFIX + "both:%s %s".formatted(address, account), MOST_TOGETHER),
-                            new Counter(PREFIX + "account:" + account, MOST_FOR_ACCOUNT),
-                            new Counter(PREFIX + "address:" + address, MOST_FROM_ADDRESS))
-                    : List.of(new Counter(PREFIX + "browser:%s %s".formatted(browser, account), MOST_TOGETHER));
+                            new Counter(PREFIX + "both:%s %s".formatted(address, account), MAX_PER_ACCOUNT_AND_CLIENT),
+                            new Counter(PREFIX + "account:" + account, MAX_PER_ACCOUNT),
+                            new Counter(PREFIX + "address:" + address, MAX_PER_ADDRESS))
+                    : List.of(new Counter(
+                            PREFIX + "browser:%s %s".formatted(browser, account), MAX_PER_ACCOUNT_AND_CLIENT));
         }
     }
 
@@ -78,7 +79,7 @@ public class LoginThrottle {
     /** Converts a username to lower case and truncates it, because the input can be arbitrarily long. */
     private static String name(String typed) {
         String name = typed.toLowerCase(Locale.ROOT);
-        return name.substring(0, Math.min(LONGEST_NAME, name.length()));
+        return name.substring(0, Math.min(MAX_NAME_LENGTH, name.length()));
     }
 
     /** Reduces an IPv6 address to its /64 network, because one client controls all addresses in it. */
@@ -88,18 +89,18 @@ public class LoginThrottle {
     }
 
     /** Counts an attempt. Returns false if the limit is reached and the attempt must be rejected. */
-    Mono<Boolean> begin(Try wanted) {
+    Mono<Boolean> tryAcquire(Attempt wanted) {
         List<Counter> counters = wanted.counters();
         List<String> arguments = Stream.concat(
-                        Stream.of(REMEMBERED.toMillis()), counters.stream().map(Counter::most))
+                        Stream.of(WINDOW.toMillis()), counters.stream().map(Counter::most))
                 .map(String::valueOf)
                 .toList();
-        return scripts.succeeds(BEGIN, counters.stream().map(Counter::key).toList(), arguments)
+        return scripts.runForBoolean(BEGIN, counters.stream().map(Counter::key).toList(), arguments)
                 .publishOn(Schedulers.boundedElastic());
     }
 
     /** Resets the client's own counter after a success and subtracts the attempt from the shared counters. */
-    Mono<Void> succeeded(Try right) {
+    Mono<Void> recordSuccess(Attempt right) {
         List<Counter> counters = right.counters();
         return redis.delete(counters.get(0).key)
                 .thenMany(Flux.fromIterable(counters.subList(1, counters.size()))
@@ -108,7 +109,7 @@ public class LoginThrottle {
     }
 
     /** Clears an account's counters, so that a user whom an administrator has identified need not wait. */
-    public Mono<Void> forgive(String account) {
+    public Mono<Void> reset(String account) {
         String name = name(account);
         return redis.scan(ScanOptions.scanOptions()
                         .match(PREFIX.replace("{", "\\{").replace("}", "\\}") + "* " + name)

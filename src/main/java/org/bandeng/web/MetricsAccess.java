@@ -23,7 +23,7 @@ class MetricsAccess {
         this.token = token.getBytes(StandardCharsets.UTF_8);
     }
 
-    boolean isGiven(ServerHttpRequest request) {
+    boolean isAllowed(ServerHttpRequest request) {
         String given = request.getHeaders().getFirst(HttpHeaders.AUTHORIZATION);
         if (given != null && given.startsWith(BEARER) && token.length > 0) {
             return MessageDigest.isEqual(given.substring(BEARER.length()).getBytes(StandardCharsets.UTF_8), token);

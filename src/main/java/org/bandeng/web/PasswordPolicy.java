@@ -13,15 +13,15 @@ import org.jspecify.annotations.Nullable;
 /** The requirements for passwords. */
 public final class PasswordPolicy {
 
-    private static final int SHORTEST = 12;
+    private static final int MIN_LENGTH = 12;
 
     /** The input limit of bcrypt, in bytes. */
-    private static final int MOST_BYTES = 72;
+    private static final int MAX_BYTES = 72;
 
-    private static final int LEAST_DIFFERENT = 5;
+    private static final int MIN_DISTINCT_CHARACTERS = 5;
 
     /** A shorter password could be guessed from the most common ones before throttling starts. */
-    private static final int SHORTEST_TO_BEGIN_WITH = 8;
+    private static final int MIN_INITIAL_LENGTH = 8;
 
     /**
      * Common passwords from zxcvbn (8 to 11 characters from the top 10,000, longer ones from the top 30,000), plus those
@@ -42,15 +42,15 @@ public final class PasswordPolicy {
     }
 
     /** Returns whether a password is long and varied enough, within bcrypt's limit, and not common. */
-    public static boolean isGood(@Nullable String password) {
-        return password != null && password.length() >= SHORTEST && isEnoughToBeginWith(password);
+    public static boolean isStrong(@Nullable String password) {
+        return password != null && password.length() >= MIN_LENGTH && isValidInitialPassword(password);
     }
 
     /** Returns whether an operator may set this password for the first login. A strong one should replace it. */
-    static boolean isEnoughToBeginWith(String password) {
-        return password.length() >= SHORTEST_TO_BEGIN_WITH
-                && password.getBytes(StandardCharsets.UTF_8).length <= MOST_BYTES
-                && password.chars().distinct().count() >= LEAST_DIFFERENT
+    static boolean isValidInitialPassword(String password) {
+        return password.length() >= MIN_INITIAL_LENGTH
+                && password.getBytes(StandardCharsets.UTF_8).length <= MAX_BYTES
+                && password.chars().distinct().count() >= MIN_DISTINCT_CHARACTERS
                 && !COMMON.contains(password.toLowerCase(Locale.ROOT));
     }
 }

@@ -19,7 +19,7 @@ import org.springframework.web.server.adapter.ForwardedHeaderTransformer;
 @Component("forwardedHeaderTransformer")
 class ProxyHeaders extends ForwardedHeaderTransformer {
 
-    private static final String CALLERS = "X-Forwarded-For";
+    private static final String FORWARDED_FOR = "X-Forwarded-For";
 
     /** Matches numeric IP addresses. Other text is not resolved. */
     private static final Pattern ADDRESS = Pattern.compile("[0-9a-fA-F:.]{2,45}");
@@ -33,11 +33,14 @@ class ProxyHeaders extends ForwardedHeaderTransformer {
         if (peer == null || !isLocal(peer.getAddress())) {
             return withoutHeaders(request);
         }
-        String callers = request.getHeaders().getValuesAsList(CALLERS).stream().collect(Collectors.joining(","));
+        String callers =
+                request.getHeaders().getValuesAsList(FORWARDED_FOR).stream().collect(Collectors.joining(","));
         return super.apply(
                 callers.isEmpty()
                         ? request
-                        : request.mutate().header(CALLERS, caller(callers)).build());
+                        : request.mutate()
+                                .header(FORWARDED_FOR, clientAddress(callers))
+                                .build());
     }
 
     private ServerHttpRequest withoutHeaders(ServerHttpRequest request) {
@@ -51,7 +54,7 @@ class ProxyHeaders extends ForwardedHeaderTransformer {
     }
 
     /** Returns the last address that is not a local proxy. Proxies append to the list, so earlier entries may be forged. */
-    private static String caller(String callers) {
+    private static String clientAddress(String callers) {
         Deque<String> all = new ArrayDeque<>(
                 Arrays.stream(callers.split(",")).map(String::strip).toList());
         while (all.size() > 1 && isLocal(address(all.getLast()))) {

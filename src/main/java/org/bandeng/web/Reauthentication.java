@@ -17,11 +17,11 @@ public class Reauthentication {
 
     private final StaffRepository accounts;
     private final PasswordEncoder encoder;
-    private final SecondFactor secondFactor;
+    private final TotpService secondFactor;
     private final LoginThrottle throttle;
 
     Reauthentication(
-            StaffRepository accounts, PasswordEncoder encoder, SecondFactor secondFactor, LoginThrottle throttle) {
+            StaffRepository accounts, PasswordEncoder encoder, TotpService secondFactor, LoginThrottle throttle) {
         this.accounts = accounts;
         this.encoder = encoder;
         this.secondFactor = secondFactor;
@@ -43,30 +43,31 @@ public class Reauthentication {
 
     /** Checks the current password. */
     public Mono<Result> check(StaffUser user, String password, ServerWebExchange exchange) {
-        return counted(user, exchange, isPassword(user, password));
+        return throttled(user, exchange, matchesPassword(user, password));
     }
 
     /** Checks the current password and, if the user has a second factor, the TOTP code. The code cannot be reused. */
     public Mono<Result> check(StaffUser user, String password, String code, ServerWebExchange exchange) {
-        return counted(
+        return throttled(
                 user,
                 exchange,
-                isPassword(user, password)
-                        .flatMap(right -> right ? secondFactor.accepts(user.id(), code) : Mono.just(false)));
+                matchesPassword(user, password)
+                        .flatMap(right -> right ? secondFactor.verifyAndConsume(user.id(), code) : Mono.just(false)));
     }
 
-    private Mono<Result> counted(StaffUser user, ServerWebExchange exchange, Mono<Boolean> check) {
-        LoginThrottle.Try attempt = new LoginThrottle.Try(user.getUsername(), LoginManager.addressOf(exchange), "");
-        return throttle.begin(attempt).flatMap(may -> may ? result(attempt, check) : Mono.just(Result.TOO_MANY));
+    private Mono<Result> throttled(StaffUser user, ServerWebExchange exchange, Mono<Boolean> check) {
+        LoginThrottle.Attempt attempt =
+                new LoginThrottle.Attempt(user.getUsername(), LoginManager.addressOf(exchange), "");
+        return throttle.tryAcquire(attempt).flatMap(may -> may ? result(attempt, check) : Mono.just(Result.TOO_MANY));
     }
 
-    private Mono<Result> result(LoginThrottle.Try attempt, Mono<Boolean> check) {
+    private Mono<Result> result(LoginThrottle.Attempt attempt, Mono<Boolean> check) {
         return check.flatMap(
-                right -> right ? throttle.succeeded(attempt).thenReturn(Result.RIGHT) : Mono.just(Result.WRONG));
+                right -> right ? throttle.recordSuccess(attempt).thenReturn(Result.RIGHT) : Mono.just(Result.WRONG));
     }
 
-    private Mono<Boolean> isPassword(StaffUser user, String password) {
-        return accounts.named(user.getUsername())
+    private Mono<Boolean> matchesPassword(StaffUser user, String password) {
+        return accounts.findByUsername(user.getUsername())
                 .publishOn(Schedulers.boundedElastic())
                 .map(account -> encoder.matches(password, account.passwordHash()))
                 .defaultIfEmpty(false);

@@ -23,12 +23,12 @@ class RetryingSessionRepository {
         return new BeanPostProcessor() {
             @Override
             public Object postProcessAfterInitialization(Object bean, String name) {
-                return bean instanceof ReactiveSessionRepository<?> sessions ? new Twice<>(sessions) : bean;
+                return bean instanceof ReactiveSessionRepository<?> sessions ? new RetryOnce<>(sessions) : bean;
             }
         };
     }
 
-    private record Twice<S extends Session>(ReactiveSessionRepository<S> sessions)
+    private record RetryOnce<S extends Session>(ReactiveSessionRepository<S> sessions)
             implements ReactiveSessionRepository<S> {
         @Override
         public Mono<S> createSession() {
@@ -43,7 +43,7 @@ class RetryingSessionRepository {
         @Override
         public Mono<S> findById(String id) {
             return Mono.defer(() -> sessions.findById(id))
-                    .retryWhen(Retry.max(1).filter(Twice::isSlow))
+                    .retryWhen(Retry.max(1).filter(RetryOnce::isTimeout))
                     // An earlier release wrote this session. The user must log in again.
                     .onErrorResume(SerializationException.class, old -> sessions.deleteById(id)
                             .then(Mono.empty()));
@@ -54,7 +54,7 @@ class RetryingSessionRepository {
             return sessions.deleteById(id);
         }
 
-        private static boolean isSlow(Throwable problem) {
+        private static boolean isTimeout(Throwable problem) {
             return problem instanceof QueryTimeoutException || problem instanceof RedisCommandTimeoutException;
         }
     }

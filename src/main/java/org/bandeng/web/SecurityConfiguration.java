@@ -60,9 +60,9 @@ class SecurityConfiguration {
      * Paths exempt from CSRF protection, because a cookie alone authorizes no change there. The sandbox's platform
      * authenticates by token. Resident pages use a secret form URL or a signed token in the form.
      */
-    private static final String[] MACHINES = {"/sandbox/**", "/r/**", "/open311/**"};
+    private static final String[] CSRF_EXEMPT_PATHS = {"/sandbox/**", "/r/**", "/open311/**"};
 
-    private static final String[] EVERYBODY = {
+    private static final String[] PUBLIC_PATHS = {
         "/",
         "/sandbox/**",
         "/simulator/**",
@@ -93,7 +93,7 @@ class SecurityConfiguration {
     };
 
     /** Personal settings, which every logged-in user may change. */
-    private static final String[] OWN = {"/inbox/account/**", "/inbox/views/**"};
+    private static final String[] SELF_SERVICE_PATHS = {"/inbox/account/**", "/inbox/views/**"};
 
     /** Pages with any resident's messages, media and group activities. They contain names throughout. */
     private static final String[] CONVERSATIONS = {
@@ -127,13 +127,13 @@ class SecurityConfiguration {
             AuditLog audit,
             MetricsAccess metrics,
             @Value("${spring.session.timeout}") Duration idle) {
-        WantedPage wanted = new WantedPage();
+        InboxRequestCache wanted = new InboxRequestCache();
         return headers(http)
-                .authorizeExchange(exchange -> exchange.pathMatchers(EVERYBODY)
+                .authorizeExchange(exchange -> exchange.pathMatchers(PUBLIC_PATHS)
                         .permitAll()
                         .pathMatchers("/actuator/prometheus")
                         .access((nobody, context) -> Mono.just(new AuthorizationDecision(
-                                metrics.isGiven(context.getExchange().getRequest()))))
+                                metrics.isAllowed(context.getExchange().getRequest()))))
                         .pathMatchers(
                                 "/inbox/staff/**",
                                 "/inbox/directory/**",
@@ -150,7 +150,7 @@ class SecurityConfiguration {
                         .hasRole("DISPATCHER")
                         .pathMatchers(HttpMethod.POST, DISPATCHERS_FORMS)
                         .hasRole("DISPATCHER")
-                        .pathMatchers(OWN)
+                        .pathMatchers(SELF_SERVICE_PATHS)
                         .hasRole("VIEWER")
                         .pathMatchers(HttpMethod.POST, "/inbox/**")
                         .hasRole("HANDLER")
@@ -162,39 +162,40 @@ class SecurityConfiguration {
                         .authenticated())
                 .formLogin(login -> login.loginPage("/login")
                         .authenticationManager(manager)
-                        .authenticationSuccessHandler(toTheInbox(idle))
-                        .authenticationFailureHandler(backToLogin()))
-                .exceptionHandling(handling -> handling.authenticationEntryPoint(toLogin(wanted))
-                        .accessDeniedHandler((exchange, denied) -> audit.refused(exchange)
+                        .authenticationSuccessHandler(loginSuccessHandler(idle))
+                        .authenticationFailureHandler(loginFailureHandler()))
+                .exceptionHandling(handling -> handling.authenticationEntryPoint(loginEntryPoint(wanted))
+                        .accessDeniedHandler((exchange, denied) -> audit.recordAccessDenied(exchange)
                                 .then(Mono.error(() -> new ResponseStatusException(HttpStatus.FORBIDDEN)))))
                 .requestCache(cache -> cache.requestCache(wanted))
                 .logout(logout -> logout.requiresLogout(
                                 ServerWebExchangeMatchers.pathMatchers(HttpMethod.POST, "/logout"))
-                        .logoutHandler(handlers -> handlers.add(forgetPages()))
-                        .logoutSuccessHandler(withoutSession()))
-                .csrf(csrf -> csrf.csrfTokenRequestHandler(alsoInForms())
-                        .accessDeniedHandler(withoutToken())
+                        .logoutHandler(handlers -> handlers.add(clearSiteDataHandler()))
+                        .logoutSuccessHandler(logoutSuccessHandler()))
+                .csrf(csrf -> csrf.csrfTokenRequestHandler(multipartCsrfHandler())
+                        .accessDeniedHandler(csrfFailureHandler())
                         .requireCsrfProtectionMatcher(new AndServerWebExchangeMatcher(
                                 CsrfWebFilter.DEFAULT_CSRF_MATCHER,
-                                new NegatedServerWebExchangeMatcher(ServerWebExchangeMatchers.pathMatchers(MACHINES)))))
+                                new NegatedServerWebExchangeMatcher(
+                                        ServerWebExchangeMatchers.pathMatchers(CSRF_EXEMPT_PATHS)))))
                 .build();
     }
 
     /** Redirects to the login and saves the requested page for afterwards. Fragment requests are not saved. */
-    private static ServerAuthenticationEntryPoint toLogin(WantedPage wanted) {
+    private static ServerAuthenticationEntryPoint loginEntryPoint(InboxRequestCache wanted) {
         RedirectServerAuthenticationEntryPoint login = new RedirectServerAuthenticationEntryPoint("/login");
         login.setRequestCache(wanted);
-        return (exchange, nobody) -> LoginController.isPart(exchange)
-                ? Mono.fromRunnable(() -> LoginController.sendThere(exchange))
+        return (exchange, nobody) -> LoginController.isHtmxRequest(exchange)
+                ? Mono.fromRunnable(() -> LoginController.redirectToLogin(exchange))
                 : login.commence(exchange, nobody);
     }
 
     /** Remembers the inbox page requested before login. Other paths skip the lookup, so they need no session. */
-    private static final class WantedPage extends WebSessionServerRequestCache {
+    private static final class InboxRequestCache extends WebSessionServerRequestCache {
         @Override
         public Mono<Void> saveRequest(ServerWebExchange exchange) {
             return super.saveRequest(exchange)
-                    .then(exchange.getSession().doOnNext(LoginController::endSoon))
+                    .then(exchange.getSession().doOnNext(LoginController::shortenAnonymousSession))
                     .then();
         }
 
@@ -207,14 +208,14 @@ class SecurityConfiguration {
     }
 
     /** Also reads the CSRF token from multipart forms. */
-    private static ServerCsrfTokenRequestHandler alsoInForms() {
+    private static ServerCsrfTokenRequestHandler multipartCsrfHandler() {
         XorServerCsrfTokenRequestAttributeHandler handler = new XorServerCsrfTokenRequestAttributeHandler();
         handler.setTokenFromMultipartDataEnabled(true);
         return handler;
     }
 
     /** Redirects to the login form with the reason for the failure. */
-    private static ServerAuthenticationFailureHandler backToLogin() {
+    private static ServerAuthenticationFailureHandler loginFailureHandler() {
         ServerAuthenticationFailureHandler wrong = new RedirectServerAuthenticationFailureHandler("/login?error");
         ServerAuthenticationFailureHandler wait = new RedirectServerAuthenticationFailureHandler("/login?wait");
         return (exchange, problem) ->
@@ -232,13 +233,13 @@ class SecurityConfiguration {
      * Clears residents' pictures and pages from the browser, so that its next user cannot see them. Browsers do this only over
      * HTTPS.
      */
-    private static ServerLogoutHandler forgetPages() {
+    private static ServerLogoutHandler clearSiteDataHandler() {
         return new HeaderWriterServerLogoutHandler(
                 new ClearSiteDataServerHttpHeadersWriter(Directive.CACHE, Directive.STORAGE));
     }
 
     /** Invalidates the session last. A Spring Security handler saves it again, which would fail after invalidation. */
-    private static ServerLogoutSuccessHandler withoutSession() {
+    private static ServerLogoutSuccessHandler logoutSuccessHandler() {
         ServerLogoutSuccessHandler login = new RedirectServerLogoutSuccessHandler();
         return (logout, who) -> logout.getExchange()
                 .getSession()
@@ -247,7 +248,7 @@ class SecurityConfiguration {
     }
 
     /** Sets the idle timeout for staff and redirects to the requested page, or to the inbox by default. */
-    private static ServerAuthenticationSuccessHandler toTheInbox(Duration idle) {
+    private static ServerAuthenticationSuccessHandler loginSuccessHandler(Duration idle) {
         ServerAuthenticationSuccessHandler inbox = new RedirectServerAuthenticationSuccessHandler("/inbox");
         return (login, who) -> login.getExchange()
                 .getSession()
@@ -256,16 +257,16 @@ class SecurityConfiguration {
     }
 
     /** Handles an invalid CSRF token. Shows the login page again, because its session has expired; rejects other forms. */
-    private static ServerAccessDeniedHandler withoutToken() {
+    private static ServerAccessDeniedHandler csrfFailureHandler() {
         ServerAccessDeniedHandler refused = new HttpStatusServerAccessDeniedHandler(HttpStatus.FORBIDDEN);
         return (exchange, denied) -> exchange.getRequest().getPath().value().equals("/login")
-                ? Mono.fromRunnable(() -> LoginController.send(exchange, "/login?expired"))
+                ? Mono.fromRunnable(() -> LoginController.redirect(exchange, "/login?expired"))
                 : refused.handle(exchange, denied);
     }
 
     @Bean
     ReactiveUserDetailsService userDetailsService(StaffRepository accounts) {
-        return username -> accounts.named(username).map(StaffUser::of);
+        return username -> accounts.findByUsername(username).map(StaffUser::of);
     }
 
     @Bean

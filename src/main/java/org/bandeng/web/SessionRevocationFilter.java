@@ -30,7 +30,7 @@ import reactor.core.publisher.Mono;
 @Order(Ordered.LOWEST_PRECEDENCE - 2)
 class SessionRevocationFilter implements WebFilter {
 
-    private static final List<PathPattern> FOR_EVERYBODY = Stream.of("/assets/**", "/webjars/**", "/r/**")
+    private static final List<PathPattern> PUBLIC_PATHS = Stream.of("/assets/**", "/webjars/**", "/r/**")
             .map(PathPatternParser.defaultInstance::parse)
             .toList();
 
@@ -38,12 +38,12 @@ class SessionRevocationFilter implements WebFilter {
 
     private final Duration longest;
     private final Clock clock;
-    private final ReadThroughCache<StaffId, Optional<StaffRepository.Standing>> standings;
+    private final ReadThroughCache<StaffId, Optional<StaffRepository.AuthState>> authStates;
 
     SessionRevocationFilter(
             StaffRepository accounts, @Value("${bandeng.session.longest}") Duration longest, Clock clock) {
-        this.standings = new ReadThroughCache<>(
-                MAX_AGE, id -> accounts.standing(id).map(Optional::of).defaultIfEmpty(Optional.empty()));
+        this.authStates = new ReadThroughCache<>(
+                MAX_AGE, id -> accounts.findAuthState(id).map(Optional::of).defaultIfEmpty(Optional.empty()));
         this.longest = longest;
         this.clock = clock;
     }
@@ -52,11 +52,13 @@ class SessionRevocationFilter implements WebFilter {
     public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
         // A stylesheet must not wait for Redis.
         PathContainer path = exchange.getRequest().getPath().pathWithinApplication();
-        if (FOR_EVERYBODY.stream().anyMatch(pattern -> pattern.matches(path))) {
+        if (PUBLIC_PATHS.stream().anyMatch(pattern -> pattern.matches(path))) {
             return chain.filter(exchange);
         }
         return StaffUser.current()
-                .flatMap(user -> stands(user).zipWith(isFresh(exchange)).map(both -> both.getT1() && both.getT2()))
+                .flatMap(user -> isAuthStateCurrent(user)
+                        .zipWith(isWithinLifetime(exchange))
+                        .map(both -> both.getT1() && both.getT2()))
                 .defaultIfEmpty(true)
                 .flatMap(stands -> stands ? chain.filter(exchange) : toLogin(exchange));
     }
@@ -65,26 +67,26 @@ class SessionRevocationFilter implements WebFilter {
      * Trusts the cached state only if it matches. A mismatch is reloaded, so a user who has just logged in with a new password
      * is not logged out.
      */
-    private Mono<Boolean> stands(StaffUser user) {
-        Optional<StaffRepository.Standing> wanted = Optional.of(user.standing());
-        return standings.get(user.id()).flatMap(known -> {
+    private Mono<Boolean> isAuthStateCurrent(StaffUser user) {
+        Optional<StaffRepository.AuthState> wanted = Optional.of(user.authState());
+        return authStates.get(user.id()).flatMap(known -> {
             if (known.equals(wanted)) {
                 return Mono.just(true);
             }
-            standings.invalidate(user.id());
-            return standings.get(user.id()).map(wanted::equals);
+            authStates.invalidate(user.id());
+            return authStates.get(user.id()).map(wanted::equals);
         });
     }
 
     /** Returns whether the session is within its maximum lifetime, regardless of activity. */
-    private Mono<Boolean> isFresh(ServerWebExchange exchange) {
+    private Mono<Boolean> isWithinLifetime(ServerWebExchange exchange) {
         return exchange.getSession()
                 .map(session -> session.getCreationTime().plus(longest).isAfter(Instant.now(clock)));
     }
 
     private static Mono<Void> toLogin(ServerWebExchange exchange) {
         return exchange.getSession().flatMap(WebSession::invalidate).then(Mono.fromRunnable(() -> {
-            LoginController.sendThere(exchange);
+            LoginController.redirectToLogin(exchange);
         }));
     }
 }

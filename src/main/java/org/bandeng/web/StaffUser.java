@@ -61,8 +61,8 @@ public final class StaffUser extends User {
     }
 
     /** Returns the authentication state at login. */
-    StaffRepository.Standing standing() {
-        return new StaffRepository.Standing(role, credentials, secondFactor);
+    StaffRepository.AuthState authState() {
+        return new StaffRepository.AuthState(role, credentials, secondFactor);
     }
 
     /** Returns whether the user logged in with a second factor. Enabling or disabling it requires a new login. */

@@ -24,7 +24,7 @@ import reactor.core.publisher.Mono;
 class UploadFilter implements WebFilter {
 
     /** Enough for two pictures of WeChat's maximum size plus the form. */
-    private static final long MOST_BYTES = 21L * 1024 * 1024;
+    private static final long MAX_BYTES = 21L * 1024 * 1024;
 
     private final List<UploadPermission> permissions;
 
@@ -38,27 +38,27 @@ class UploadFilter implements WebFilter {
                 exchange.getRequest().getHeaders().getContentType())) {
             return chain.filter(exchange);
         }
-        if (exchange.getRequest().getHeaders().getContentLength() > MOST_BYTES) {
+        if (exchange.getRequest().getHeaders().getContentLength() > MAX_BYTES) {
             return Mono.error(new ResponseStatusException(HttpStatus.CONTENT_TOO_LARGE));
         }
         String path = exchange.getRequest().getPath().value();
         return path.startsWith("/inbox/")
-                ? staff(exchange, chain)
+                ? filterStaffUpload(exchange, chain)
                 : Flux.fromIterable(permissions)
-                        .filter(each -> path.startsWith(each.path()))
+                        .filter(each -> path.startsWith(each.pathPrefix()))
                         .next()
-                        .flatMap(permission -> permission.isGiven(exchange))
+                        .flatMap(permission -> permission.isAllowed(exchange))
                         .filter(given -> given)
                         .switchIfEmpty(Mono.error(() -> new ResponseStatusException(HttpStatus.NOT_FOUND)))
                         .flatMap(given -> chain.filter(limited(exchange)));
     }
 
-    private static Mono<Void> staff(ServerWebExchange exchange, WebFilterChain chain) {
+    private static Mono<Void> filterStaffUpload(ServerWebExchange exchange, WebFilterChain chain) {
         return exchange.getSession()
                 .map(LoginController::isLoggedIn)
                 .flatMap(loggedIn -> loggedIn
                         ? chain.filter(limited(exchange))
-                        : Mono.fromRunnable(() -> LoginController.sendThere(exchange)));
+                        : Mono.fromRunnable(() -> LoginController.redirectToLogin(exchange)));
     }
 
     /** Enforces the limit while reading, because Content-Length may be missing or too low. */
@@ -71,7 +71,7 @@ class UploadFilter implements WebFilter {
                     public Flux<DataBuffer> getBody() {
                         return super.getBody().doOnNext(buffer -> {
                             bytes += buffer.readableByteCount();
-                            if (bytes > MOST_BYTES) {
+                            if (bytes > MAX_BYTES) {
                                 throw new ResponseStatusException(HttpStatus.CONTENT_TOO_LARGE);
                             }
                         });

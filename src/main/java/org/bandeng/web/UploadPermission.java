@@ -7,8 +7,8 @@ import reactor.core.publisher.Mono;
 public interface UploadPermission {
 
     /** Returns the path prefix that this permission covers. */
-    String path();
+    String pathPrefix();
 
     /** Returns whether the client may upload files. */
-    Mono<Boolean> isGiven(ServerWebExchange exchange);
+    Mono<Boolean> isAllowed(ServerWebExchange exchange);
 }

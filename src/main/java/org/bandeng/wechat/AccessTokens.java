@@ -37,7 +37,7 @@ class AccessTokens {
 
     private static final Duration SAFETY = Duration.ofSeconds(30);
     private static final Duration LOCK = Duration.ofSeconds(15);
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(50);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private static final RedisScript<Long> UNLOCK =
             script("if redis.call('GET', KEYS[1]) == ARGV[1] then return redis.call('DEL', KEYS[1]) end return 0");
@@ -49,7 +49,7 @@ class AccessTokens {
     private final ReactiveStringRedisTemplate redis;
     private final JsonMapper json;
     private final Clock clock;
-    private final AtomicReference<@Nullable Mono<String>> underWay = new AtomicReference<>();
+    private final AtomicReference<@Nullable Mono<String>> inFlight = new AtomicReference<>();
 
     AccessTokens(
             WeChatAccount account, WeChatHttp http, ReactiveStringRedisTemplate redis, JsonMapper json, Clock clock) {
@@ -61,24 +61,29 @@ class AccessTokens {
     }
 
     /** A token and its expiry time. */
-    record Shared(String token, Instant until) {}
+    record CachedToken(String token, Instant until) {}
 
     /** Returns a valid token. */
     Mono<String> token() {
-        return shared().filter(this::isGood).map(Shared::token).switchIfEmpty(Mono.defer(() -> fetchOnce("")));
+        return cachedToken()
+                .filter(this::isValid)
+                .map(CachedToken::token)
+                .switchIfEmpty(Mono.defer(() -> fetchOnce("")));
     }
 
     /** Returns a replacement for a token that WeChat has rejected. */
-    Mono<String> instead(String refused) {
-        return redis.execute(DROP, List.of(key()), List.of(refused)).then(Mono.defer(() -> shared().filter(this::isGood)
-                .map(Shared::token)
+    Mono<String> replaceRejected(String refused) {
+        return redis.execute(DROP, List.of(key()), List.of(refused)).then(Mono.defer(() -> cachedToken()
+                .filter(this::isValid)
+                .map(CachedToken::token)
                 .switchIfEmpty(Mono.defer(() -> fetchOnce(refused)))));
     }
 
     /** Renews a token that is about to expire, so that no caller has to wait. */
     @Scheduled(fixedDelay = 60_000, initialDelay = 60_000)
     Mono<Void> renewAhead() {
-        return shared().filter(token -> token.until.isBefore(Instant.now(clock).plus(RENEW_BEFORE_END)))
+        return cachedToken()
+                .filter(token -> token.until.isBefore(Instant.now(clock).plus(RENEW_BEFORE_END)))
                 .flatMap(ending -> fetchOnce(ending.token))
                 .then()
                 .onErrorResume(problem -> {
@@ -87,20 +92,20 @@ class AccessTokens {
                 });
     }
 
-    private boolean isGood(Shared shared) {
+    private boolean isValid(CachedToken shared) {
         return shared.until.isAfter(Instant.now(clock).plus(SAFETY));
     }
 
-    private Mono<Shared> shared() {
-        return redis.opsForValue().get(key()).map(stored -> json.readValue(stored, Shared.class));
+    private Mono<CachedToken> cachedToken() {
+        return redis.opsForValue().get(key()).map(stored -> json.readValue(stored, CachedToken.class));
     }
 
     /** Shares one request among the callers in this instance. */
     private Mono<String> fetchOnce(String other) {
         Mono<String> mine = Mono.defer(() -> fetchLocked(other))
-                .doFinally(end -> underWay.set(null))
+                .doFinally(end -> inFlight.set(null))
                 .cache();
-        Mono<String> first = underWay.compareAndExchange(null, mine);
+        Mono<String> first = inFlight.compareAndExchange(null, mine);
         return first == null ? mine : first;
     }
 
@@ -110,34 +115,34 @@ class AccessTokens {
         return redis.opsForValue()
                 .setIfAbsent(key() + ":lock", owner, LOCK)
                 .filter(locked -> locked)
-                .flatMap(locked -> anotherThan(other)
+                .flatMap(locked -> cachedOtherThan(other)
                         .switchIfEmpty(Mono.defer(() -> fetch(other)))
                         .flatMap(token -> unlock(owner).thenReturn(token))
                         .onErrorResume(problem -> unlock(owner).then(Mono.error(problem))))
-                .switchIfEmpty(Mono.defer(() -> Mono.delay(LOOK_AGAIN).then(anotherThan(other))))
-                .repeatWhenEmpty(again -> again.delayElements(LOOK_AGAIN))
+                .switchIfEmpty(Mono.defer(() -> Mono.delay(POLL_INTERVAL).then(cachedOtherThan(other))))
+                .repeatWhenEmpty(again -> again.delayElements(POLL_INTERVAL))
                 .timeout(LOCK.multipliedBy(2));
     }
 
-    private Mono<String> anotherThan(String other) {
-        return shared().filter(this::isGood).map(Shared::token).filter(token -> !token.equals(other));
+    private Mono<String> cachedOtherThan(String other) {
+        return cachedToken().filter(this::isValid).map(CachedToken::token).filter(token -> !token.equals(other));
     }
 
     /** WeChat returns the same token while it considers it valid. Forces a refresh if that token was just rejected. */
     private Mono<String> fetch(String refused) {
         return request(false)
-                .flatMap(
-                        shared -> shared.token.equals(refused) && !isEnding(shared) ? request(true) : Mono.just(shared))
+                .flatMap(shared ->
+                        shared.token.equals(refused) && !expiresSoon(shared) ? request(true) : Mono.just(shared))
                 .flatMap(shared -> redis.opsForValue()
                         .set(key(), json.writeValueAsString(shared), Duration.between(Instant.now(clock), shared.until))
                         .thenReturn(shared.token));
     }
 
-    private boolean isEnding(Shared shared) {
+    private boolean expiresSoon(CachedToken shared) {
         return shared.until.isBefore(Instant.now(clock).plus(RENEW_BEFORE_END));
     }
 
-    private Mono<Shared> request(boolean force) {
+    private Mono<CachedToken> request(boolean force) {
         Map<String, Object> body = Map.of(
                 "grant_type",
                 "client_credential",
@@ -147,11 +152,11 @@ class AccessTokens {
                 account.secret(),
                 "force_refresh",
                 force);
-        return http.post(PATH, "", body).map(this::shared);
+        return http.post(PATH, "", body).map(this::cachedToken);
     }
 
-    private Shared shared(JsonNode answer) {
-        return new Shared(
+    private CachedToken cachedToken(JsonNode answer) {
+        return new CachedToken(
                 answer.path("access_token").asString(),
                 Instant.now(clock).plusSeconds(answer.path("expires_in").asLong()));
     }

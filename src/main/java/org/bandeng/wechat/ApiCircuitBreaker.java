@@ -29,13 +29,13 @@ public class ApiCircuitBreaker {
     /** Daily quotas reset at midnight in Beijing. */
     private static final ZoneId BEIJING = ZoneId.of("Asia/Shanghai");
 
-    private static final Duration COUNTS_KEPT = Duration.ofDays(3);
-    private static final Duration UNTIL_PUT_RIGHT = Duration.ofMinutes(5);
+    private static final Duration COUNTS_TTL = Duration.ofDays(3);
+    private static final Duration CONFIG_ERROR_BLOCK = Duration.ofMinutes(5);
     private static final Duration A_MINUTE = Duration.ofMinutes(1);
-    private static final Duration PROBLEMS_KEPT = Duration.ofDays(1);
+    private static final Duration PROBLEMS_TTL = Duration.ofDays(1);
 
     /** Returns the reason if the call is blocked, or else counts it. KEYS: the counters, this API's block, the global block. */
-    private static final RedisScript<String> PASS = new DefaultRedisScript<>("""
+    private static final RedisScript<String> CHECK_AND_COUNT = new DefaultRedisScript<>("""
             local closed = redis.call('GET', KEYS[3]) or redis.call('GET', KEYS[2])
             if closed then return closed end
             redis.call('HINCRBY', KEYS[1], ARGV[1], 1)
@@ -58,34 +58,37 @@ public class ApiCircuitBreaker {
      * @param path the API path, such as {@code /cgi-bin/message/custom/send}
      * @param part a part that can be blocked separately, such as a template; empty for the whole API
      */
-    <T> Mono<T> through(String path, String part, Mono<T> call) {
-        return pass(path, part)
-                .flatMap(closed -> closed.isEmpty() ? call : Mono.error(new ClosedException(path, closed)))
-                .onErrorResume(problem -> Mono.justOrEmpty(answerIn(problem))
-                        .flatMap(answer -> close(path, part, answer))
+    <T> Mono<T> execute(String path, String part, Mono<T> call) {
+        return checkAndCount(path, part)
+                .flatMap(closed -> closed.isEmpty() ? call : Mono.error(new BlockedException(path, closed)))
+                .onErrorResume(problem -> Mono.justOrEmpty(weChatError(problem))
+                        .flatMap(answer -> handleError(path, part, answer))
                         .then(Mono.error(problem)));
     }
 
     /** Extracts WeChat's error response to the call or to its token request. */
-    private static Optional<WeChatException> answerIn(Throwable problem) {
+    private static Optional<WeChatException> weChatError(Throwable problem) {
         Throwable answer = problem instanceof WeChatApi.NoTokenException ? problem.getCause() : problem;
         return answer instanceof WeChatException known && known.errcode() != WeChatException.NO_ERRCODE
                 ? Optional.of(known)
                 : Optional.empty();
     }
 
-    private Mono<String> pass(String path, String part) {
+    private Mono<String> checkAndCount(String path, String part) {
         return redis.execute(
-                        PASS,
-                        List.of(counts(LocalDate.now(clock.withZone(BEIJING))), closed(path + part), closed("all")),
-                        List.of(path, String.valueOf(COUNTS_KEPT.toSeconds())))
+                        CHECK_AND_COUNT,
+                        List.of(
+                                countsKey(LocalDate.now(clock.withZone(BEIJING))),
+                                blockKey(path + part),
+                                blockKey("all")),
+                        List.of(path, String.valueOf(COUNTS_TTL.toSeconds())))
                 .next()
                 .defaultIfEmpty("")
                 .onErrorResume(away -> Mono.just(""));
     }
 
     /** Records the error for staff and blocks the affected API, depending on the error category. */
-    private Mono<Void> close(String path, String part, WeChatException problem) {
+    private Mono<Void> handleError(String path, String part, WeChatException problem) {
         // For a token request, "invalid credential" means that the secret is wrong.
         boolean ofToken = problem.path().equals(AccessTokens.PATH);
         boolean wrongSecret = problem.path().equals(AccessTokens.PATH)
@@ -95,39 +98,39 @@ public class ApiCircuitBreaker {
         Mono<Void> close =
                 switch (meaning) {
                     case TELL_STAFF ->
-                        shut(
-                                wrongSecret || ofTheWholeAccount(problem.errcode()) ? "all" : path,
+                        block(
+                                wrongSecret || affectsWholeAccount(problem.errcode()) ? "all" : path,
                                 problem,
-                                UNTIL_PUT_RIGHT);
-                    case TEMPLATE_GONE -> shut(path + part, problem, UNTIL_PUT_RIGHT);
-                    case DAILY_QUOTA -> ofToken ? note(path, problem) : shut(path, problem, untilMidnight());
-                    case SLOW_DOWN -> ofToken ? note(path, problem) : shut(path, problem, A_MINUTE);
-                    default -> ours ? note(path, problem) : Mono.empty();
+                                CONFIG_ERROR_BLOCK);
+                    case TEMPLATE_GONE -> block(path + part, problem, CONFIG_ERROR_BLOCK);
+                    case DAILY_QUOTA -> ofToken ? recordProblem(path, problem) : block(path, problem, untilMidnight());
+                    case SLOW_DOWN -> ofToken ? recordProblem(path, problem) : block(path, problem, A_MINUTE);
+                    default -> ours ? recordProblem(path, problem) : Mono.empty();
                 };
         return close.onErrorResume(away -> Mono.empty());
     }
 
     /** Returns whether an error concerns the account, the secret or our IP address rather than one API. */
-    private static boolean ofTheWholeAccount(int errcode) {
+    private static boolean affectsWholeAccount(int errcode) {
         return switch (errcode) {
             case 40013, 40125, 40164, 40243, 48004, 50004, 50007, 61004 -> true;
             default -> errcode >= 89501 && errcode <= 89507;
         };
     }
 
-    private Mono<Void> shut(String what, WeChatException problem, Duration how) {
+    private Mono<Void> block(String what, WeChatException problem, Duration how) {
         LOG.error("WeChat is closed for {} for {}", what, how, problem);
         return redis.opsForValue()
-                .set(closed(what), String.valueOf(problem.getMessage()), how)
-                .then(note(what, problem));
+                .set(blockKey(what), String.valueOf(problem.getMessage()), how)
+                .then(recordProblem(what, problem));
     }
 
-    private Mono<Void> note(String what, WeChatException problem) {
+    private Mono<Void> recordProblem(String what, WeChatException problem) {
         String line =
                 Instant.now(clock).truncatedTo(java.time.temporal.ChronoUnit.SECONDS) + " " + problem.getMessage();
         return redis.opsForHash()
-                .put(name("problems"), what, line)
-                .then(redis.expire(name("problems"), PROBLEMS_KEPT))
+                .put(redisKey("problems"), what, line)
+                .then(redis.expire(redisKey("problems"), PROBLEMS_TTL))
                 .then();
     }
 
@@ -142,40 +145,40 @@ public class ApiCircuitBreaker {
     /** How often each API was called today, by path. */
     public Mono<Map<String, Long>> callsToday() {
         return redis.<String, String>opsForHash()
-                .entries(counts(LocalDate.now(clock.withZone(BEIJING))))
+                .entries(countsKey(LocalDate.now(clock.withZone(BEIJING))))
                 .collectMap(Map.Entry::getKey, entry -> Long.valueOf(entry.getValue()), TreeMap::new);
     }
 
     /** Returns the last day's errors that need attention, with their times, keyed by the affected API. */
     public Mono<Map<String, String>> problems() {
         return redis.<String, String>opsForHash()
-                .entries(name("problems"))
+                .entries(redisKey("problems"))
                 .collectMap(Map.Entry::getKey, Map.Entry::getValue, TreeMap::new);
     }
 
     /** Removes all blocks and recorded errors after the cause has been fixed. */
-    public Mono<Void> reopen() {
-        return redis.keys(closed("*"))
-                .concatWith(Mono.just(name("problems")))
+    public Mono<Void> reset() {
+        return redis.keys(blockKey("*"))
+                .concatWith(Mono.just(redisKey("problems")))
                 .concatMap(redis::delete)
                 .then();
     }
 
-    private String counts(LocalDate day) {
-        return name("calls:" + day);
+    private String countsKey(LocalDate day) {
+        return redisKey("calls:" + day);
     }
 
-    private String closed(String what) {
-        return name("closed:" + what);
+    private String blockKey(String what) {
+        return redisKey("closed:" + what);
     }
 
-    private String name(String what) {
+    private String redisKey(String what) {
         return "bandeng:{wechat:" + account.appId() + "}:" + what;
     }
 
     /** Signals that a call was not made because the API is blocked. */
-    static final class ClosedException extends RuntimeException {
-        ClosedException(String path, String reason) {
+    static final class BlockedException extends RuntimeException {
+        BlockedException(String path, String reason) {
             super("%s is closed for now, because %s".formatted(path, reason));
         }
     }

@@ -19,7 +19,7 @@ class DeferredMessages implements PersonalDataStore {
     private static final Logger LOG = LoggerFactory.getLogger(DeferredMessages.class);
 
     /** Processing never takes this long, so an older call was left by a crashed instance. */
-    private static final Duration LEFT_BEHIND = Duration.ofSeconds(90);
+    private static final Duration ABANDONED_AFTER = Duration.ofSeconds(90);
 
     private static final int MAX_ATTEMPTS = 20;
 
@@ -36,20 +36,20 @@ class DeferredMessages implements PersonalDataStore {
      *
      * @param call distinguishes calls whose bodies have no timestamp
      */
-    record Late(String key, String body, String call) {}
+    record DeferredCall(String key, String body, String call) {}
 
     /** Returns the callbacks that store a call when it times out and delete it after processing. */
-    DeferredProcessing mailFor(Late late) {
+    DeferredProcessing processingFor(DeferredCall late) {
         return new DeferredProcessing() {
             @Override
-            public Mono<Void> keep() {
+            public Mono<Void> store() {
                 return sql.execute("""
                                 insert into late_message (dedup_key, body, call, received_at) values ($1, $2, $3, $4)
                                 on conflict (dedup_key) do nothing""", late.key, late.body.replace('\0', '\uFFFD'), late.call, clock.instant());
             }
 
             @Override
-            public Mono<Void> taken() {
+            public Mono<Void> markProcessed() {
                 return sql.execute("delete from late_message where dedup_key = $1", late.key)
                         .onErrorResume(problem -> {
                             LOG.warn("A late message is done but still kept, it will be looked at again", problem);
@@ -60,13 +60,13 @@ class DeferredMessages implements PersonalDataStore {
     }
 
     /** Claims the calls that a crashed instance left unprocessed. */
-    Flux<Late> leftBehind() {
+    Flux<DeferredCall> claimAbandoned() {
         Instant now = Instant.now(clock);
-        return sql.query(Late.class, """
+        return sql.query(DeferredCall.class, """
                         update late_message set attempts = attempts + 1, received_at = $1 where dedup_key in (
                             select dedup_key from late_message where received_at < $2 and attempts < $3
                             order by received_at limit 10 for update skip locked)
-                        returning dedup_key as key, body, call""", now, now.minus(LEFT_BEHIND), MAX_ATTEMPTS);
+                        returning dedup_key as key, body, call""", now, now.minus(ABANDONED_AFTER), MAX_ATTEMPTS);
     }
 
     @Override

@@ -13,21 +13,21 @@ final class InboundMessageMapper {
     private InboundMessageMapper() {}
 
     /** Maps a call to an inbound message; empty if it does not concern the conversation. */
-    static Optional<InboundMessage> incoming(WeChatMessage call) {
+    static Optional<InboundMessage> toInboundMessage(WeChatMessage call) {
         WeChatMessage.Body body = call.body();
         if (body instanceof WeChatMessage.UserAuthorization authorization) {
             return authorization.withdrawn()
-                    ? Optional.of(incoming(
+                    ? Optional.of(toInboundMessage(
                             call,
                             authorization.openId(),
                             MessagingWindow.NONE,
                             new Content.ConsentWithdrawn(authorization.event())))
                     : Optional.empty();
         }
-        return mapped(body).map(each -> incoming(call, call.fromUserName(), each.interaction, each.content));
+        return mapped(body).map(each -> toInboundMessage(call, call.fromUserName(), each.interaction, each.content));
     }
 
-    private static InboundMessage incoming(
+    private static InboundMessage toInboundMessage(
             WeChatMessage call, OpenId from, MessagingWindow messagingWindow, Content content) {
         return new InboundMessage(from, call.toUserName(), call.key(), call.createTime(), messagingWindow, content);
     }
@@ -136,15 +136,15 @@ final class InboundMessageMapper {
     }
 
     /** Maps a call to an account event for staff; empty if it is not one. */
-    static Optional<AccountEvents.AccountEvent> accountEvent(WeChatMessage call) {
+    static Optional<AccountEventRepository.AccountEvent> toAccountEvent(WeChatMessage call) {
         if (call.body() instanceof WeChatMessage.Verification verification) {
-            return Optional.of(new AccountEvents.AccountEvent(
+            return Optional.of(new AccountEventRepository.AccountEvent(
                     verification.event(),
                     (verification.time() + " " + verification.failReason()).strip(),
                     call.createTime()));
         }
         if (call.body() instanceof WeChatMessage.MassSendJobFinish finish) {
-            return Optional.of(new AccountEvents.AccountEvent(
+            return Optional.of(new AccountEventRepository.AccountEvent(
                     "masssendjobfinish",
                     "%s %s/%s".formatted(finish.status(), finish.sentCount(), finish.totalCount()),
                     call.createTime()));

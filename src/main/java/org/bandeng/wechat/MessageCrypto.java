@@ -68,30 +68,30 @@ public final class MessageCrypto {
     /**
      * Decrypts a message.
      *
-     * @throws RefusedException if it was not encrypted with our key for our app id
+     * @throws DecryptionException if it was not encrypted with our key for our app id
      */
     public String decrypt(String base64) {
         byte[] sealed;
         try {
             sealed = Base64.getDecoder().decode(base64.strip());
         } catch (IllegalArgumentException e) {
-            throw new RefusedException("Encrypt is not base64", e);
+            throw new DecryptionException("Encrypt is not base64", e);
         }
         if (sealed.length == 0 || sealed.length % 16 != 0) {
-            throw new RefusedException("Encrypt has " + sealed.length + " bytes, not a multiple of 16", null);
+            throw new DecryptionException("Encrypt has " + sealed.length + " bytes, not a multiple of 16", null);
         }
         byte[] clear = withoutPadding(run(Cipher.DECRYPT_MODE, sealed));
         if (clear.length < RANDOM + LENGTH) {
-            throw new RefusedException("The decrypted message is too short", null);
+            throw new DecryptionException("The decrypted message is too short", null);
         }
         int length = ByteBuffer.wrap(clear, RANDOM, LENGTH).getInt();
         int start = RANDOM + LENGTH;
         if (length < 0 || length > clear.length - start) {
-            throw new RefusedException("The decrypted length does not fit; is the EncodingAESKey right?", null);
+            throw new DecryptionException("The decrypted length does not fit; is the EncodingAESKey right?", null);
         }
         byte[] id = Arrays.copyOfRange(clear, start + length, clear.length);
         if (!MessageDigest.isEqual(id, appId)) {
-            throw new RefusedException("The message was encrypted for another app id", null);
+            throw new DecryptionException("The message was encrypted for another app id", null);
         }
         return new String(clear, start, length, StandardCharsets.UTF_8);
     }
@@ -99,11 +99,11 @@ public final class MessageCrypto {
     private static byte[] withoutPadding(byte[] padded) {
         int padding = padded[padded.length - 1];
         if (padding < 1 || padding > BLOCK || padding > padded.length) {
-            throw new RefusedException("The padding is wrong; is the EncodingAESKey right?", null);
+            throw new DecryptionException("The padding is wrong; is the EncodingAESKey right?", null);
         }
         for (int i = padded.length - padding; i < padded.length; i++) {
             if (padded[i] != padding) {
-                throw new RefusedException("The padding is wrong; is the EncodingAESKey right?", null);
+                throw new DecryptionException("The padding is wrong; is the EncodingAESKey right?", null);
             }
         }
         return Arrays.copyOf(padded, padded.length - padding);
@@ -120,8 +120,8 @@ public final class MessageCrypto {
     }
 
     /** Signals that a message was not encrypted for this account. */
-    public static final class RefusedException extends RuntimeException {
-        RefusedException(String message, @org.jspecify.annotations.Nullable Throwable cause) {
+    public static final class DecryptionException extends RuntimeException {
+        DecryptionException(String message, @org.jspecify.annotations.Nullable Throwable cause) {
             super(message, cause);
         }
     }

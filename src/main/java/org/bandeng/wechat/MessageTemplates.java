@@ -13,12 +13,12 @@ import java.util.stream.Stream;
 import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.Template;
-import org.bandeng.dialog.yaml.NoticeFiles;
+import org.bandeng.dialog.yaml.NotificationFiles;
 import org.bandeng.notification.Channel;
 import org.bandeng.notification.DeliveryRoute;
 import org.bandeng.notification.NoticeTemplates;
 import org.bandeng.notification.PendingMessage;
-import org.bandeng.yaml.Nearest;
+import org.bandeng.yaml.ClosestName;
 import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.ProblemsException;
 import org.bandeng.yaml.YamlFile;
@@ -43,7 +43,7 @@ public class MessageTemplates implements NoticeTemplates {
     private static final Map<String, Channel> CHANNELS =
             Map.of("template", Channel.TEMPLATE, "subscribe", Channel.SUBSCRIBE);
 
-    private final List<Declared> all;
+    private final List<Definition> all;
     private final boolean sandbox;
 
     @Autowired
@@ -65,19 +65,20 @@ public class MessageTemplates implements NoticeTemplates {
      * @param id WeChat's template id
      * @param notices the notices that it can deliver
      */
-    public record Declared(String name, String id, Channel channel, List<String> notices, List<TemplateField> fields) {
-        public Declared {
+    public record Definition(
+            String name, String id, Channel channel, List<String> notices, List<TemplateField> fields) {
+        public Definition {
             notices = List.copyOf(notices);
             fields = List.copyOf(fields);
         }
 
-        DeliveryRoute way() {
+        DeliveryRoute route() {
             return new DeliveryRoute(channel, id);
         }
     }
 
     /** Returns the usable templates. A real account cannot use sandbox templates. */
-    public List<Declared> usable() {
+    public List<Definition> usable() {
         return all.stream()
                 .filter(each -> sandbox || !each.id.startsWith(SANDBOX_ID))
                 .toList();
@@ -85,11 +86,11 @@ public class MessageTemplates implements NoticeTemplates {
 
     /** Returns subscription routes first, because subscriptions are used up anyway. */
     @Override
-    public List<DeliveryRoute> waysFor(String notice) {
+    public List<DeliveryRoute> routesFor(String notice) {
         return Stream.of(Channel.SUBSCRIBE, Channel.TEMPLATE)
                 .flatMap(channel ->
                         usable().stream().filter(each -> each.channel == channel && each.notices.contains(notice)))
-                .map(Declared::way)
+                .map(Definition::route)
                 .toList();
     }
 
@@ -99,8 +100,8 @@ public class MessageTemplates implements NoticeTemplates {
      * @throws TemplateField.UnfitException if the template is missing or a value does not fit
      */
     TemplateMessage fill(PendingMessage message, DeliveryRoute route) {
-        Declared declared = usable().stream()
-                .filter(each -> each.way().equals(route) && each.notices.contains(message.notice()))
+        Definition declared = usable().stream()
+                .filter(each -> each.route().equals(route) && each.notices.contains(message.notice()))
                 .findFirst()
                 .orElseThrow(() -> new TemplateField.UnfitException("is gone: the template is no longer declared"));
         Map<String, String> data = new LinkedHashMap<>();
@@ -111,9 +112,9 @@ public class MessageTemplates implements NoticeTemplates {
                 message.openId(), declared.id, message.facts().getOrDefault("page", ""), data);
     }
 
-    private static List<Declared> read(Path path, String name) {
+    private static List<Definition> read(Path path, String name) {
         YamlFile file = new YamlFile(name);
-        List<Declared> declared = new ArrayList<>();
+        List<Definition> declared = new ArrayList<>();
         try {
             file.read(Files.readString(path)).ifPresent(top -> top.names()
                     .forEach(each -> declared(top, each).ifPresent(declared::add)));
@@ -127,7 +128,7 @@ public class MessageTemplates implements NoticeTemplates {
         return List.copyOf(declared);
     }
 
-    private static Optional<Declared> declared(YamlMap top, String name) {
+    private static Optional<Definition> declared(YamlMap top, String name) {
         Optional<YamlMap> map = top.map(name);
         if (map.isEmpty()) {
             return Optional.empty();
@@ -144,7 +145,7 @@ public class MessageTemplates implements NoticeTemplates {
                         .replace("care-silent", "care-call")
                         .replaceFirst("^care-", "visit-"))
                 .toList();
-        if (notices.stream().anyMatch(NoticeFiles::isRetired)) {
+        if (notices.stream().anyMatch(NotificationFiles::isRetired)) {
             LOG.warn(
                     "The template \"{}\" in {} is ignored: it is for notices that no longer exist. See docs/deliberation.md",
                     name,
@@ -152,18 +153,18 @@ public class MessageTemplates implements NoticeTemplates {
             return Optional.empty();
         }
         notices.stream()
-                .filter(notice -> !NoticeFiles.names().contains(notice))
+                .filter(notice -> !NotificationFiles.names().contains(notice))
                 .forEach(notice -> each.problemAt(
                         "for",
                         "there is no notice \"%s\"; did you mean \"%s\"?"
-                                .formatted(notice, Nearest.to(notice, NoticeFiles.names()))));
+                                .formatted(notice, ClosestName.to(notice, NotificationFiles.names()))));
         List<TemplateField> fields = new ArrayList<>();
         Optional<YamlMap> listed = each.map("fields");
         if (listed.isEmpty()) {
             each.problem("\"%s\" needs \"fields\", as the template has them".formatted(name));
         }
         listed.ifPresent(keys -> keys.names().forEach(key -> field(keys, key).ifPresent(fields::add)));
-        return Optional.of(new Declared(
+        return Optional.of(new Definition(
                 name, each.text("template"), CHANNELS.getOrDefault(channel, Channel.TEMPLATE), notices, fields));
     }
 
@@ -179,7 +180,7 @@ public class MessageTemplates implements NoticeTemplates {
             keys.problemAt(
                     key,
                     "WeChat has no field \"%s\"; did you mean \"%s\"? Copy the keys from the console"
-                            .formatted(key, Nearest.to(prefix, prefixes)));
+                            .formatted(key, ClosestName.to(prefix, prefixes)));
             return Optional.empty();
         }
         boolean listed = kind.get() == TemplateField.Kind.CONST || kind.get() == TemplateField.Kind.ENUM;
@@ -192,11 +193,11 @@ public class MessageTemplates implements NoticeTemplates {
         Template value =
                 new Template(map.map(each -> each.text("value")).orElseGet(() -> listed ? "" : keys.text(key)));
         value.names().stream()
-                .filter(used -> !NotificationTexts.GIVEN.contains(used))
+                .filter(used -> !NotificationTexts.PLACEHOLDERS.contains(used))
                 .forEach(used -> keys.problemAt(
                         key,
                         "a notice knows no \"%s\"; did you mean \"%s\"?"
-                                .formatted(used, Nearest.to(used, NotificationTexts.GIVEN))));
+                                .formatted(used, ClosestName.to(used, NotificationTexts.PLACEHOLDERS))));
         return Optional.of(new TemplateField(
                 key, kind.get(), value, map.map(each -> each.texts("one of")).orElse(List.of())));
     }

@@ -18,7 +18,7 @@ import javax.xml.stream.XMLStreamReader;
 public final class MessageXml {
 
     /** Elements that may occur only once. A duplicate indicates an injection. */
-    private static final Set<String> ONCE = Set.of(
+    private static final Set<String> UNIQUE_ELEMENTS = Set.of(
             "ToUserName", "FromUserName", "CreateTime", "MsgType", "MsgId", "Event", "EventKey", "Content", "Encrypt");
 
     /** Characters that XML 1.0 forbids. For example, iOS keyboards send U+0002 (reported for several SDKs). */
@@ -26,7 +26,7 @@ public final class MessageXml {
             Pattern.compile("[\\x00-\\x08\\x0B\\x0C\\x0E-\\x1F\\uFFFE\\uFFFF]|\\p{Cs}");
 
     /** WeChat's deepest element is four deep: SendPicsInfo/PicList/item/PicMd5Sum. */
-    private static final int DEEPEST = 8;
+    private static final int MAX_DEPTH = 8;
 
     private static final XMLInputFactory FACTORY = factory();
 
@@ -60,9 +60,12 @@ public final class MessageXml {
                             e.getLocation() == null ? 0 : e.getLocation().getLineNumber(),
                             e.getLocation() == null ? 0 : e.getLocation().getColumnNumber()));
         }
-        ONCE.stream().filter(name -> xml.all(name).size() > 1).findFirst().ifPresent(name -> {
-            throw new UnreadableException("has \"" + name + "\" twice");
-        });
+        UNIQUE_ELEMENTS.stream()
+                .filter(name -> xml.all(name).size() > 1)
+                .findFirst()
+                .ifPresent(name -> {
+                    throw new UnreadableException("has \"" + name + "\" twice");
+                });
         return xml;
     }
 
@@ -73,9 +76,9 @@ public final class MessageXml {
         while (reader.hasNext()) {
             switch (reader.next()) {
                 case XMLStreamConstants.START_ELEMENT -> {
-                    if (path.size() == DEEPEST) {
+                    if (path.size() == MAX_DEPTH) {
                         throw new UnreadableException(
-                                "has elements within elements, more than %d deep".formatted(DEEPEST));
+                                "has elements within elements, more than %d deep".formatted(MAX_DEPTH));
                     }
                     String name =
                             path.isEmpty() ? "" : (path.size() == 1 ? "" : path.peek() + "/") + reader.getLocalName();

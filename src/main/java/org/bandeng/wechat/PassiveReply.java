@@ -15,7 +15,7 @@ import org.bandeng.conversation.InboundMessage;
 record PassiveReply(String toUserName, String fromUserName, Instant createTime) {
 
     /** The response body when there is no reply. It is never encrypted. */
-    static final String NOTHING = "success";
+    static final String NO_REPLY = "success";
 
     /** Known from practice; WeChat's docs give no limit. */
     static final int MAX_BYTES = 2048;
@@ -68,7 +68,7 @@ record PassiveReply(String toUserName, String fromUserName, Instant createTime) 
 
     private static String body(Content content) {
         if (content instanceof Text text) {
-            return type("text") + MessageXml.element("Content", cut(text.content));
+            return type("text") + MessageXml.element("Content", truncate(text.content));
         }
         if (content instanceof Image image) {
             return type("image") + within("Image", MessageXml.element("MediaId", image.mediaId));
@@ -139,7 +139,7 @@ record PassiveReply(String toUserName, String fromUserName, Instant createTime) 
     }
 
     /** Truncates a text to WeChat's byte limit without splitting a character. */
-    static String cut(String text) {
+    static String truncate(String text) {
         if (text.getBytes(StandardCharsets.UTF_8).length <= MAX_BYTES) {
             return text;
         }

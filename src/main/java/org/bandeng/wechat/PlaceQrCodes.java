@@ -47,14 +47,14 @@ public class PlaceQrCodes {
      *
      * @return the number of created codes
      */
-    public Mono<Long> makeMissing() {
+    public Mono<Long> createMissing() {
         return Mono.zip(places.directory(), all()).flatMap(both -> Flux.fromIterable(placesIn(both.getT1()))
                 .filter(place -> !both.getT2().containsKey(place.id()))
-                .concatMap(this::make)
+                .concatMap(this::create)
                 .count());
     }
 
-    private Mono<PlaceId> make(Place place) {
+    private Mono<PlaceId> create(Place place) {
         return api.createQrCode(place.id().scene())
                 .flatMap(code -> sql.execute("""
                         insert into place_qr (place_id, ticket, url, created_at) values ($1, $2, $3, $4)

@@ -22,7 +22,7 @@ sealed interface ServiceMessage {
 
         @Override
         public Map<String, Object> object() {
-            return Map.of("content", PassiveReply.cut(content));
+            return Map.of("content", PassiveReply.truncate(content));
         }
     }
 
@@ -64,7 +64,7 @@ sealed interface ServiceMessage {
         public Map<String, Object> object() {
             List<Map<String, String>> list = new ArrayList<>();
             choices.forEach((id, caption) -> list.add(Map.of("id", id, "content", caption)));
-            return Map.of("head_content", PassiveReply.cut(head), "list", list, "tail_content", tail);
+            return Map.of("head_content", PassiveReply.truncate(head), "list", list, "tail_content", tail);
         }
     }
 

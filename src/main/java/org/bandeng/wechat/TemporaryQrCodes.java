@@ -9,7 +9,7 @@ import reactor.core.publisher.Mono;
 public class TemporaryQrCodes {
 
     /** The maximum lifetime of a code ("生成带参数的二维码", WeChat docs). */
-    private static final Duration LONGEST = Duration.ofDays(30);
+    private static final Duration MAX_LIFETIME = Duration.ofDays(30);
 
     private final WeChatApi api;
 
@@ -23,8 +23,8 @@ public class TemporaryQrCodes {
      * @param scene the value that WeChat sends us on a scan; 1 to 64 characters
      * @param life the lifetime, capped at 30 days
      */
-    public Mono<String> code(String scene, Duration life) {
-        return api.createQrCode(scene, life.compareTo(LONGEST) > 0 ? LONGEST : life)
-                .map(WeChatApi.PlaceCode::url);
+    public Mono<String> create(String scene, Duration life) {
+        return api.createQrCode(scene, life.compareTo(MAX_LIFETIME) > 0 ? MAX_LIFETIME : life)
+                .map(WeChatApi.QrCode::url);
     }
 }

@@ -16,7 +16,7 @@ class VoiceTranscriber implements SpeechToText {
     private static final Logger LOG = LoggerFactory.getLogger(VoiceTranscriber.class);
 
     /** Short, because the webhook call is waiting. */
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private final WeChatApi api;
     private final ObjectProvider<SpeechRecognition> recognition;
@@ -27,14 +27,14 @@ class VoiceTranscriber implements SpeechToText {
     }
 
     @Override
-    public Mono<String> of(String mediaId) {
+    public Mono<String> transcribe(String mediaId) {
         SpeechRecognition listener = recognition.getIfAvailable();
         if (listener == null || mediaId.isEmpty()) {
             return Mono.empty();
         }
-        return api.media(mediaId)
+        return api.downloadMedia(mediaId)
                 .flatMap(listener::recognise)
-                .timeout(PATIENCE)
+                .timeout(TIMEOUT)
                 .map(String::strip)
                 .filter(words -> !words.isEmpty())
                 .onErrorResume(problem -> {

@@ -23,14 +23,14 @@ class WeChatApi {
 
     private final AccessTokens tokens;
     private final WeChatHttp http;
-    private final ApiCircuitBreaker gate;
+    private final ApiCircuitBreaker circuitBreaker;
     private final MeterRegistry meters;
 
     WeChatApi(AccessTokens tokens, WeChatHttp http, ApiCircuitBreaker gate, MeterRegistry meters) {
         this.meters = meters;
         this.tokens = tokens;
         this.http = http;
-        this.gate = gate;
+        this.circuitBreaker = gate;
     }
 
     Mono<Void> send(OpenId to, ServiceMessage message, boolean aiMade) {
@@ -61,7 +61,7 @@ class WeChatApi {
     }
 
     /** Downloads a resident's media ("获取临时素材", WeChat docs). */
-    Mono<byte[]> media(String mediaId) {
+    Mono<byte[]> downloadMedia(String mediaId) {
         return call(
                 "/cgi-bin/media/get",
                 "",
@@ -80,12 +80,12 @@ class WeChatApi {
      *
      * @param scene 1 to 64 characters
      */
-    Mono<PlaceCode> createQrCode(String scene) {
+    Mono<QrCode> createQrCode(String scene) {
         Map<String, Object> body = new LinkedHashMap<>();
         body.put("action_name", "QR_LIMIT_STR_SCENE");
         body.put("action_info", Map.of("scene", Map.of("scene_str", scene)));
         return post("/cgi-bin/qrcode/create", "", body)
-                .map(answer -> new PlaceCode(
+                .map(answer -> new QrCode(
                         answer.path("ticket").asString(""), answer.path("url").asString("")));
     }
 
@@ -95,13 +95,13 @@ class WeChatApi {
      * @param scene 1 to 64 characters
      * @param life at most 30 days
      */
-    Mono<PlaceCode> createQrCode(String scene, Duration life) {
+    Mono<QrCode> createQrCode(String scene, Duration life) {
         Map<String, Object> body = new LinkedHashMap<>();
         body.put("expire_seconds", life.toSeconds());
         body.put("action_name", "QR_STR_SCENE");
         body.put("action_info", Map.of("scene", Map.of("scene_str", scene)));
         return post("/cgi-bin/qrcode/create", "", body)
-                .map(answer -> new PlaceCode(
+                .map(answer -> new QrCode(
                         answer.path("ticket").asString(""), answer.path("url").asString("")));
     }
 
@@ -111,7 +111,7 @@ class WeChatApi {
      * @param ticket the key for fetching WeChat's image of the code
      * @param url the URL to encode
      */
-    record PlaceCode(String ticket, String url) {}
+    record QrCode(String ticket, String url) {}
 
     Mono<Void> createMenu(Map<String, Object> menu) {
         return post("/cgi-bin/menu/create", "", menu).then();
@@ -132,10 +132,10 @@ class WeChatApi {
     }
 
     private <T> Mono<T> call(String path, String part, Function<String, Mono<T>> call) {
-        Mono<T> twice = beforeTheCall(tokens.token()).flatMap(token -> call.apply(token)
-                .onErrorResume(WeChatApi::isTokenRefused, refused -> beforeTheCall(tokens.instead(token))
+        Mono<T> twice = wrapTokenError(tokens.token()).flatMap(token -> call.apply(token)
+                .onErrorResume(WeChatApi::isTokenRefused, refused -> wrapTokenError(tokens.replaceRejected(token))
                         .flatMap(call)));
-        return gate.through(path, part, twice.doOnError(WeChatException.class, this::count));
+        return circuitBreaker.execute(path, part, twice.doOnError(WeChatException.class, this::count));
     }
 
     private void count(WeChatException problem) {
@@ -145,7 +145,7 @@ class WeChatApi {
         meters.counter("bandeng.wechat.errors", "code", code).increment();
     }
 
-    private static Mono<String> beforeTheCall(Mono<String> token) {
+    private static Mono<String> wrapTokenError(Mono<String> token) {
         return token.onErrorMap(NoTokenException::new);
     }
 

@@ -4,7 +4,7 @@ import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import org.bandeng.community.OpenId;
-import org.bandeng.media.Media;
+import org.bandeng.media.MediaService;
 import org.bandeng.notification.Channel;
 import org.bandeng.notification.Delivery;
 import org.bandeng.notification.DeliveryRoute;
@@ -26,13 +26,13 @@ class WeChatDelivery implements Delivery {
     private static final int SERVICE_UNAVAILABLE = 503;
     private static final Duration SOON = Duration.ofSeconds(1);
     private static final Duration LATER = Duration.ofMinutes(1);
-    private static final Duration WHEN_PUT_RIGHT = Duration.ofMinutes(5);
+    private static final Duration UNAVAILABLE_DELAY = Duration.ofMinutes(5);
 
     private final WeChatApi api;
     private final MessageTemplates templates;
-    private final Media media;
+    private final MediaService media;
 
-    WeChatDelivery(WeChatApi api, MessageTemplates templates, Media media) {
+    WeChatDelivery(WeChatApi api, MessageTemplates templates, MediaService media) {
         this.api = api;
         this.templates = templates;
         this.media = media;
@@ -40,13 +40,13 @@ class WeChatDelivery implements Delivery {
 
     @Override
     public Mono<Outcome> deliver(PendingMessage pendingMessage, DeliveryRoute route) {
-        return Mono.defer(() -> sent(pendingMessage, route))
+        return Mono.defer(() -> send(pendingMessage, route))
                 .<Outcome>map(Outcome.Sent::new)
                 .onErrorResume(problem -> Mono.just(outcome(problem, route)));
     }
 
     /** Sends a message and returns WeChat's message id, or an empty string if there is none. */
-    private Mono<String> sent(PendingMessage pendingMessage, DeliveryRoute route) {
+    private Mono<String> send(PendingMessage pendingMessage, DeliveryRoute route) {
         return switch (route.channel()) {
             case TEMPLATE -> api.sendTemplate(templates.fill(pendingMessage, route), "m" + pendingMessage.messageId());
             case SUBSCRIBE -> api.sendSubscribe(templates.fill(pendingMessage, route));
@@ -61,10 +61,10 @@ class WeChatDelivery implements Delivery {
     private Mono<ServiceMessage> message(PendingMessage pendingMessage) {
         Long picture = pendingMessage.media();
         if (picture != null) {
-            return media.bytes(picture)
+            return media.load(picture)
                     .switchIfEmpty(Mono.error(() -> new UnsendableException("the picture is not there")))
                     .flatMap(kept -> api.uploadImage(kept.name(), kept.bytes()))
-                    .onErrorMap(WeChatDelivery::isOnTheWay, BeforeSendingException::new)
+                    .onErrorMap(WeChatDelivery::isTransportError, BeforeSendingException::new)
                     .map(ServiceMessage.Image::new);
         }
         return Mono.just(
@@ -74,10 +74,10 @@ class WeChatDelivery implements Delivery {
     }
 
     /** Returns whether a picture upload failed because of a possibly temporary transport error. */
-    private static boolean isOnTheWay(Throwable problem) {
+    private static boolean isTransportError(Throwable problem) {
         boolean answered = problem instanceof WeChatException answer && answer.errcode() != WeChatException.NO_ERRCODE;
         return !answered
-                && !(problem instanceof ApiCircuitBreaker.ClosedException)
+                && !(problem instanceof ApiCircuitBreaker.BlockedException)
                 && !(problem instanceof WeChatApi.NoTokenException)
                 && !(problem instanceof UnsendableException);
     }
@@ -89,7 +89,7 @@ class WeChatDelivery implements Delivery {
 
     private static Outcome outcome(Throwable problem, DeliveryRoute route) {
         String words = String.valueOf(problem.getMessage());
-        if (problem instanceof ApiCircuitBreaker.ClosedException) {
+        if (problem instanceof ApiCircuitBreaker.BlockedException) {
             return new Outcome.Unavailable(words, LATER);
         }
         if (problem instanceof WeChatApi.NoTokenException) {
@@ -103,7 +103,9 @@ class WeChatDelivery implements Delivery {
         }
         boolean repeatable = route.channel() == Channel.TEMPLATE;
         if (problem instanceof WeChatException answer) {
-            return answer.errcode() == WeChatException.NO_ERRCODE ? strange(answer, repeatable) : answered(answer);
+            return answer.errcode() == WeChatException.NO_ERRCODE
+                    ? httpErrorOutcome(answer, repeatable)
+                    : errcodeOutcome(answer);
         }
         if (problem instanceof WebClientRequestException request && neverConnected(request)) {
             return new Outcome.Retry("the platform cannot be reached", SOON);
@@ -114,22 +116,22 @@ class WeChatDelivery implements Delivery {
         return new Outcome.Unconfirmed("the connection broke before the platform had answered", repeatable);
     }
 
-    private static Outcome answered(WeChatException answer) {
+    private static Outcome errcodeOutcome(WeChatException answer) {
         String words = String.valueOf(answer.getMessage());
         return switch (ErrorCategory.of(answer.errcode())) {
             case RETRY, REFRESH_TOKEN -> new Outcome.Retry(words, SOON);
             case SLOW_DOWN -> new Outcome.Retry(words, LATER);
-            case DAILY_QUOTA, TELL_STAFF, TEMPLATE_GONE -> new Outcome.Unavailable(words, WHEN_PUT_RIGHT);
-            case WINDOW_CLOSED -> new Outcome.Closed(words, MessageQuota.Closed.WINDOW);
-            case USED_UP -> new Outcome.Closed(words, MessageQuota.Closed.USED_UP);
-            case UNFOLLOWED -> new Outcome.Closed(words, MessageQuota.Closed.UNFOLLOWED);
-            case REFUSED -> new Outcome.Closed(words, MessageQuota.Closed.REFUSED);
+            case DAILY_QUOTA, TELL_STAFF, TEMPLATE_GONE -> new Outcome.Unavailable(words, UNAVAILABLE_DELAY);
+            case WINDOW_CLOSED -> new Outcome.Closed(words, MessageQuota.ClosedReason.WINDOW);
+            case USED_UP -> new Outcome.Closed(words, MessageQuota.ClosedReason.USED_UP);
+            case UNFOLLOWED -> new Outcome.Closed(words, MessageQuota.ClosedReason.UNFOLLOWED);
+            case REFUSED -> new Outcome.Closed(words, MessageQuota.ClosedReason.REFUSED);
             case GIVE_UP, LOGIN_AGAIN, OUR_MISTAKE -> new Outcome.Failed(words);
         };
     }
 
     /** 503 means rejected. With any other status or a non-JSON body, the message may have been accepted. */
-    private static Outcome strange(WeChatException answer, boolean repeatable) {
+    private static Outcome httpErrorOutcome(WeChatException answer, boolean repeatable) {
         String words = String.valueOf(answer.getMessage());
         return answer.httpStatus() == SERVICE_UNAVAILABLE
                 ? new Outcome.Retry(words, SOON)

@@ -61,7 +61,7 @@ class WeChatHttp {
                 .bodyValue(json.writeValueAsString(body))
                 .exchangeToMono(response -> response.toEntity(String.class))
                 .timeout(timeout)
-                .map(answer -> judge(path, answer));
+                .map(answer -> parseResponse(path, answer));
     }
 
     /** Gets JSON and checks the response as {@link #post} does. */
@@ -70,7 +70,7 @@ class WeChatHttp {
                 .uri(uri(path, token, query))
                 .exchangeToMono(response -> response.toEntity(String.class))
                 .timeout(timeout)
-                .map(answer -> judge(path, answer));
+                .map(answer -> parseResponse(path, answer));
     }
 
     /** Posts a file as the part {@code media}, under our own file name. Checks the response as {@link #post} does. */
@@ -82,7 +82,7 @@ class WeChatHttp {
                 .bodyValue(parts.build())
                 .exchangeToMono(response -> response.toEntity(String.class))
                 .timeout(timeout.multipliedBy(4))
-                .map(answer -> judge(path, answer));
+                .map(answer -> parseResponse(path, answer));
     }
 
     /**
@@ -95,8 +95,9 @@ class WeChatHttp {
                 return Mono.just(body);
             }
             String text = new String(body, StandardCharsets.UTF_8);
-            String video =
-                    judge(path, ResponseEntity.ok(text)).path("video_url").asString("");
+            String video = parseResponse(path, ResponseEntity.ok(text))
+                    .path("video_url")
+                    .asString("");
             return video.isEmpty()
                     ? Mono.error(new WeChatException(path, 200, WeChatException.NO_ERRCODE, "no bytes but a document"))
                     : bytes(URI.create(video), "video_url");
@@ -118,7 +119,7 @@ class WeChatHttp {
                 });
     }
 
-    private JsonNode judge(String path, ResponseEntity<String> answer) {
+    private JsonNode parseResponse(String path, ResponseEntity<String> answer) {
         int status = answer.getStatusCode().value();
         if (!answer.getStatusCode().is2xxSuccessful()) {
             throw new WeChatException(path, status, WeChatException.NO_ERRCODE, "not what was asked for");

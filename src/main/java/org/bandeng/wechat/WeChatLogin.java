@@ -18,10 +18,10 @@ public class WeChatLogin {
     private static final String PATH = "/sns/oauth2/access_token";
 
     /** Browsers repeat the request when prefetching or going back. The repeat gets the cached result. */
-    private static final Duration SAME_ANSWER = Duration.ofMinutes(1);
+    private static final Duration RESULT_TTL = Duration.ofMinutes(1);
 
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(300);
-    private static final int USED = 40163;
+    private static final Duration RECHECK_DELAY = Duration.ofMillis(300);
+    private static final int CODE_ALREADY_USED = 40163;
 
     private final WeChatAccount account;
     private final WeChatHttp http;
@@ -39,7 +39,7 @@ public class WeChatLogin {
      * @param callback the redirect URL, which receives {@code code} and {@code state}
      * @param state at most 128 letters and digits
      */
-    public URI authorize(String callback, String state) {
+    public URI authorizationUrl(String callback, String state) {
         return URI.create(
                 "%s/connect/oauth2/authorize?appid=%s&redirect_uri=%s&response_type=code&scope=snsapi_base&state=%s#wechat_redirect"
                         .formatted(
@@ -50,16 +50,16 @@ public class WeChatLogin {
     }
 
     /** The result of a sign-in. */
-    public sealed interface Who {
+    public sealed interface LoginResult {
 
         /** The visitor was identified. */
-        record Known(OpenId openId) implements Who {}
+        record Known(OpenId openId) implements LoginResult {}
 
         /** WeChat shows an anonymous preview of the page ("快照页"). */
-        record Preview() implements Who {}
+        record Preview() implements LoginResult {}
 
         /** The code is invalid or expired. The visitor may be redirected to WeChat again. */
-        record Again() implements Who {}
+        record InvalidCode() implements LoginResult {}
     }
 
     /**
@@ -68,17 +68,17 @@ public class WeChatLogin {
      *
      * @param state the state issued to this browser; the same code from another browser is rejected
      */
-    public Mono<Who> who(String code, String state) {
+    public Mono<LoginResult> identify(String code, String state) {
         if (!code.matches("[A-Za-z0-9_-]{1,128}")) {
-            return Mono.just(new Who.Again());
+            return Mono.just(new LoginResult.InvalidCode());
         }
         String key = key(code, state);
-        return remembered(key)
+        return cachedResult(key)
                 .switchIfEmpty(Mono.defer(() -> exchange(code, key)))
                 .onErrorResume(WeChatException.class, problem -> refused(key, problem));
     }
 
-    private Mono<Who> exchange(String code, String key) {
+    private Mono<LoginResult> exchange(String code, String key) {
         return http.get(
                         PATH,
                         "",
@@ -91,29 +91,31 @@ public class WeChatLogin {
                                 code,
                                 "grant_type",
                                 "authorization_code"))
-                .flatMap(answer -> remember(key, answer));
+                .flatMap(answer -> cacheResult(key, answer));
     }
 
-    private Mono<Who> remember(String key, JsonNode answer) {
+    private Mono<LoginResult> cacheResult(String key, JsonNode answer) {
         if (answer.path("is_snapshotuser").asInt(0) == 1) {
-            return Mono.just(new Who.Preview());
+            return Mono.just(new LoginResult.Preview());
         }
         OpenId openId = new OpenId(answer.path("openid").asString(""));
-        return redis.opsForValue().set(key, openId.value(), SAME_ANSWER).thenReturn(new Who.Known(openId));
+        return redis.opsForValue().set(key, openId.value(), RESULT_TTL).thenReturn(new LoginResult.Known(openId));
     }
 
-    private Mono<Who> remembered(String key) {
-        return redis.opsForValue().get(key).map(openId -> new Who.Known(new OpenId(openId)));
+    private Mono<LoginResult> cachedResult(String key) {
+        return redis.opsForValue().get(key).map(openId -> new LoginResult.Known(new OpenId(openId)));
     }
 
     /** Handles a rejected code. If it was just used, the other request may not have cached its result yet. */
-    private Mono<Who> refused(String key, WeChatException problem) {
+    private Mono<LoginResult> refused(String key, WeChatException problem) {
         if (ErrorCategory.of(problem.errcode()) != ErrorCategory.LOGIN_AGAIN) {
             return Mono.error(problem);
         }
-        Mono<Who> again = Mono.just(new Who.Again());
-        return problem.errcode() == USED
-                ? Mono.delay(LOOK_AGAIN).then(Mono.defer(() -> remembered(key))).switchIfEmpty(again)
+        Mono<LoginResult> again = Mono.just(new LoginResult.InvalidCode());
+        return problem.errcode() == CODE_ALREADY_USED
+                ? Mono.delay(RECHECK_DELAY)
+                        .then(Mono.defer(() -> cachedResult(key)))
+                        .switchIfEmpty(again)
                 : again;
     }
 

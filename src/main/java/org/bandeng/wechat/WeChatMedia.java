@@ -20,7 +20,7 @@ class WeChatMedia implements MediaSource {
 
     @Override
     public Mono<byte[]> fetch(String mediaId) {
-        return api.media(mediaId)
+        return api.downloadMedia(mediaId)
                 .onErrorMap(
                         problem -> problem instanceof WeChatException answer && answer.errcode() == INVALID_MEDIA_ID,
                         gone -> new GoneException(String.valueOf(gone.getMessage())))

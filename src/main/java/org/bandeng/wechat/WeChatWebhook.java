@@ -42,14 +42,14 @@ class WeChatWebhook implements HttpHandlerDecoratorFactory {
     private final WeChatAccount account;
     private final WeChatProperties properties;
     private final WebhookMessageHandler webhookMessageHandler;
-    private final SeenCalls seen;
+    private final ReplayGuard seen;
     private final Clock clock;
 
     WeChatWebhook(
             WeChatAccount account,
             WeChatProperties properties,
             WebhookMessageHandler webhookMessageHandler,
-            SeenCalls seen,
+            ReplayGuard seen,
             Clock clock) {
         this.account = account;
         this.properties = properties;
@@ -76,22 +76,22 @@ class WeChatWebhook implements HttpHandlerDecoratorFactory {
             throw tooLarge();
         }
         Call call = Call.of(request);
-        String token = prove(call);
+        String token = verify(call);
         if (request.getMethod().equals(HttpMethod.GET)) {
             // WeChat verifies the URL when staff save it in the console. Mark that signature as used.
-            return seen.isOwnBody(call.signature, "").thenReturn(call.echostr);
+            return seen.claimSignature(call.signature, "").thenReturn(call.echostr);
         }
         if (!request.getMethod().equals(HttpMethod.POST)) {
             throw new Refusal(HttpStatus.METHOD_NOT_ALLOWED, "it is neither GET nor POST");
         }
-        return body(request).flatMap(body -> receive(call, clear(call, token, body)));
+        return body(request).flatMap(body -> receive(call, plaintext(call, token, body)));
     }
 
-    private Mono<String> receive(Call call, Clear clear) {
+    private Mono<String> receive(Call call, Plaintext clear) {
         // In compatible mode, the signature of an encrypted call could be reused for a plain one.
         return clear.key != null && !properties.compatible()
                 ? answer(call, clear)
-                : seen.isOwnBody(call.signature, clear.body)
+                : seen.claimSignature(call.signature, clear.body)
                         .flatMap(own -> own
                                 ? answer(call, clear)
                                 : Mono.error(new Refusal(
@@ -109,7 +109,7 @@ class WeChatWebhook implements HttpHandlerDecoratorFactory {
     }
 
     /** Verifies the signature and then the timestamp. Returns the token that the call is signed with. */
-    private String prove(Call call) {
+    private String verify(Call call) {
         String token = account.tokenOf(call.signature, call.timestamp, call.nonce)
                 .orElseThrow(() -> new Refusal(
                         HttpStatus.FORBIDDEN, "its signature is wrong; is bandeng.wechat.token that of the console?"));
@@ -147,16 +147,16 @@ class WeChatWebhook implements HttpHandlerDecoratorFactory {
      *
      * @param key null if the call was not encrypted
      */
-    private record Clear(
+    private record Plaintext(
             String body, String token, @Nullable MessageCrypto key) {}
 
     /** Returns the plaintext body. For an encrypted call only the decrypted part counts, even in compatible mode. */
-    private Clear clear(Call call, String token, String body) {
+    private Plaintext plaintext(Call call, String token, String body) {
         if (!call.encrypted) {
             if (account.crypto().isPresent() && !properties.compatible()) {
                 throw new Refusal(HttpStatus.FORBIDDEN, "it is not encrypted; choose the safe mode in the console");
             }
-            return new Clear(body, token, null);
+            return new Plaintext(body, token, null);
         }
         if (account.cryptos().isEmpty()) {
             throw new Refusal(HttpStatus.FORBIDDEN, "it is encrypted; set bandeng.wechat.encoding-aes-key");
@@ -172,17 +172,17 @@ class WeChatWebhook implements HttpHandlerDecoratorFactory {
             if (!properties.compatible()) {
                 throw new Refusal(HttpStatus.FORBIDDEN, "it says that it is encrypted, and is not");
             }
-            return new Clear(body, token, null);
+            return new Plaintext(body, token, null);
         }
     }
 
     /** Decrypts with the current key, or else the previous one. */
-    private Clear decrypted(String encrypt, String token) {
-        MessageCrypto.RefusedException refused = null;
+    private Plaintext decrypted(String encrypt, String token) {
+        MessageCrypto.DecryptionException refused = null;
         for (MessageCrypto key : account.cryptos()) {
             try {
-                return new Clear(key.decrypt(encrypt), token, key);
-            } catch (MessageCrypto.RefusedException e) {
+                return new Plaintext(key.decrypt(encrypt), token, key);
+            } catch (MessageCrypto.DecryptionException e) {
                 refused = refused == null ? e : refused;
             }
         }
@@ -190,15 +190,15 @@ class WeChatWebhook implements HttpHandlerDecoratorFactory {
                 HttpStatus.FORBIDDEN, "it cannot be decrypted: " + (refused == null ? "" : refused.getMessage()));
     }
 
-    private Mono<String> answer(Call call, Clear clear) {
+    private Mono<String> answer(Call call, Plaintext clear) {
         return webhookMessageHandler
-                .take(clear.body, call.timestamp + call.nonce, call.openId)
+                .handle(clear.body, call.timestamp + call.nonce, call.openId)
                 .filter(answered -> !answered.reply().isEmpty())
-                .map(answered -> written(call, clear, answered))
-                .defaultIfEmpty(PassiveReply.NOTHING);
+                .map(answered -> renderReply(call, clear, answered))
+                .defaultIfEmpty(PassiveReply.NO_REPLY);
     }
 
-    private String written(Call call, Clear clear, WebhookMessageHandler.Answered answered) {
+    private String renderReply(Call call, Plaintext clear, WebhookMessageHandler.Answered answered) {
         String xml = PassiveReply.to(answered.incoming(), Instant.now(clock))
                 .write(new PassiveReply.Text(answered.reply().text()));
         if (clear.key == null) {

@@ -23,24 +23,24 @@ class WebhookMessageHandler {
     private static final Logger LOG = LoggerFactory.getLogger(WebhookMessageHandler.class);
 
     /** No call waits for a recovered message, so its reply is pushed. */
-    private static final Duration NOBODY_WAITS = Duration.ZERO;
+    private static final Duration NO_WAIT = Duration.ZERO;
 
     private final ConversationService conversationService;
-    private final AccountEvents accountEvents;
-    private final DeferredMessages late;
+    private final AccountEventRepository accountEvents;
+    private final DeferredMessages deferredMessages;
     private final WeChatMessageParser parser;
     private final WeChatProperties properties;
     private final Clock clock;
 
     WebhookMessageHandler(
             ConversationService conversationService,
-            AccountEvents accountEvents,
+            AccountEventRepository accountEvents,
             DeferredMessages late,
             WeChatProperties properties,
             Clock clock) {
         this.conversationService = conversationService;
         this.accountEvents = accountEvents;
-        this.late = late;
+        this.deferredMessages = late;
         this.parser = new WeChatMessageParser(clock);
         this.properties = properties;
         this.clock = clock;
@@ -56,7 +56,7 @@ class WebhookMessageHandler {
      * @param openId the sender according to the call's URL
      * @return empty if there is nothing to answer
      */
-    Mono<Answered> take(String body, String call, Optional<OpenId> openId) {
+    Mono<Answered> handle(String body, String call, Optional<OpenId> openId) {
         WeChatMessage weChatMessage;
         try {
             weChatMessage = parser.parse(body, call);
@@ -67,11 +67,13 @@ class WebhookMessageHandler {
             LOG.warn("A signed message was kept unread", e);
             return unreadable(body, openId);
         }
-        Mono<Void> told = Mono.justOrEmpty(InboundMessageMapper.accountEvent(weChatMessage))
-                .flatMap(event -> accountEvents.keep(weChatMessage.key(), event));
-        return told.then(Mono.justOrEmpty(InboundMessageMapper.incoming(weChatMessage)))
-                .flatMap(message ->
-                        receive(message, late.mailFor(new DeferredMessages.Late(weChatMessage.key(), body, call))));
+        Mono<Void> told = Mono.justOrEmpty(InboundMessageMapper.toAccountEvent(weChatMessage))
+                .flatMap(event -> accountEvents.store(weChatMessage.key(), event));
+        return told.then(Mono.justOrEmpty(InboundMessageMapper.toInboundMessage(weChatMessage)))
+                .flatMap(message -> receive(
+                        message,
+                        deferredMessages.processingFor(
+                                new DeferredMessages.DeferredCall(weChatMessage.key(), body, call))));
     }
 
     /** Events about somebody's consent come from the platform itself. */
@@ -84,7 +86,7 @@ class WebhookMessageHandler {
     private Mono<Answered> unreadable(String body, Optional<OpenId> openId) {
         Optional<OpenId> sender = openId.or(() -> WeChatMessageParser.probableSender(body));
         if (sender.isEmpty()) {
-            return conversationService.keepUnreadable(body).then(Mono.empty());
+            return conversationService.storeUnreadable(body).then(Mono.empty());
         }
         InboundMessage message = new InboundMessage(
                 sender.get(),
@@ -93,7 +95,7 @@ class WebhookMessageHandler {
                 Instant.now(clock),
                 MessagingWindow.MESSAGE,
                 new InboundMessage.Content.Unreadable(body));
-        return receive(message, DeferredProcessing.KEPT);
+        return receive(message, DeferredProcessing.ALREADY_STORED);
     }
 
     private Mono<Answered> receive(InboundMessage message, DeferredProcessing mail) {
@@ -104,17 +106,21 @@ class WebhookMessageHandler {
 
     /** Processes calls that a crashed instance acknowledged with "success" but did not finish. Their replies are pushed. */
     @Scheduled(fixedDelay = 15_000, initialDelay = 5_000)
-    Mono<Void> takeLeftBehind() {
-        return Mono.defer(() -> late.leftBehind().concatMap(this::again).then()).onErrorResume(problem -> {
-            LOG.warn("Late messages could not be looked after, trying again", problem);
-            return Mono.empty();
-        });
+    Mono<Void> recoverAbandoned() {
+        return Mono.defer(() -> deferredMessages
+                        .claimAbandoned()
+                        .concatMap(this::reprocess)
+                        .then())
+                .onErrorResume(problem -> {
+                    LOG.warn("Late messages could not be looked after, trying again", problem);
+                    return Mono.empty();
+                });
     }
 
-    private Mono<Void> again(DeferredMessages.Late left) {
+    private Mono<Void> reprocess(DeferredMessages.DeferredCall left) {
         LOG.warn("A message that was answered but not done is taken up again");
-        return Mono.justOrEmpty(InboundMessageMapper.incoming(parser.parse(left.body(), left.call())))
-                .flatMap(message -> conversationService.receive(message, NOBODY_WAITS, late.mailFor(left)))
+        return Mono.justOrEmpty(InboundMessageMapper.toInboundMessage(parser.parse(left.body(), left.call())))
+                .flatMap(message -> conversationService.receive(message, NO_WAIT, deferredMessages.processingFor(left)))
                 .then();
     }
 }

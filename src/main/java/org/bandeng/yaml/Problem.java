@@ -30,7 +30,7 @@ public record Problem(String file, int line, int column, String message) {
     }
 
     /** Translates the problem into Chinese, unless the language is English. */
-    public Problem in(Locale language) {
+    public Problem translated(Locale language) {
         return new Problem(file, line, column, ProblemTranslator.translate(message, language));
     }
 }

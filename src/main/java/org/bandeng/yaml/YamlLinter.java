@@ -38,7 +38,7 @@ public final class YamlLinter {
                     KEY + ": (?=(?:\\[[^\\]]++|\\{[^}]++|\"[^\"]++)(?<!,)$)",
                     "a bracket or quotation mark of this line is not closed with an English one"));
 
-    private static final List<Rule> SILENT = List.of(
+    private static final List<Rule> WARNINGS = List.of(
             new Rule(
                     "(?:text|say): [^\"#]*+(?<= )(?=#\\S)",
                     "residents would not see what follows \"#\"; put the text in plain quotation marks"),
@@ -66,7 +66,7 @@ public final class YamlLinter {
 
     /** Finds valid YAML that the author probably did not intend. */
     public static List<Problem> warnings(String name, String text) {
-        return find(name, text, SILENT);
+        return find(name, text, WARNINGS);
     }
 
     private static List<Problem> find(String name, String text, List<Rule> rules) {

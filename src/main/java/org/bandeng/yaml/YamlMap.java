@@ -77,7 +77,7 @@ public final class YamlMap {
                 file.problem(
                         keyNode,
                         "\"%s\" is not known here; did you mean \"%s\"? (possible: %s)"
-                                .formatted(key, Nearest.to(key, allowed), String.join(", ", allowed)));
+                                .formatted(key, ClosestName.to(key, allowed), String.join(", ", allowed)));
             }
         });
     }
@@ -92,7 +92,7 @@ public final class YamlMap {
     }
 
     /** Returns a text that is allowed to be empty. */
-    public String words(String key) {
+    public String textAllowingEmpty(String key) {
         Node value = values.get(key);
         if (value instanceof ScalarNode scalar) {
             return scalar.getValue().strip();
@@ -195,7 +195,7 @@ public final class YamlMap {
             problemAt(
                     key,
                     "\"%s: %s\" is not possible; did you mean \"%s\"? (possible: %s)"
-                            .formatted(key, text, Nearest.to(text, possible), String.join(", ", possible)));
+                            .formatted(key, text, ClosestName.to(text, possible), String.join(", ", possible)));
         }
         return Optional.of(text).filter(possible::contains);
     }

@@ -7,9 +7,9 @@ import org.bandeng.community.importer.FileDirectory;
 import org.bandeng.conversation.InputInterpreter;
 import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.dialog.ConversationState;
-import org.bandeng.dialog.Engine;
+import org.bandeng.dialog.DialogEngine;
+import org.bandeng.dialog.EngineResult;
 import org.bandeng.dialog.Input;
-import org.bandeng.dialog.Result;
 import org.bandeng.dialog.Variables;
 import org.bandeng.dialog.json.DialogJson;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -33,45 +33,46 @@ public class EngineBenchmark {
 
     private final DialogRelease release = DialogRelease.read(Path.of("dialogs").toAbsolutePath());
     private final LocalDateTime now = LocalDateTime.of(2026, 11, 24, 10, 0);
-    private final Variables variables = release.facts("幸福里社区", null, now);
+    private final Variables variables = release.variables("幸福里社区", null, now);
     private final InputInterpreter inputInterpreter = new InputInterpreter(release, FileDirectory.demo(), null, now);
     private final Input.Words opening = inputInterpreter.interpret("灯不亮", "", ConversationState.EMPTY);
-    private final ConversationState asked = Engine.turn(release.scripts(), ConversationState.EMPTY, opening, variables)
+    private final ConversationState asked = DialogEngine.turn(
+                    release.scripts(), ConversationState.EMPTY, opening, variables)
             .state();
     private final Input.Words place = inputInterpreter.interpret("3号楼2单元", "", asked);
     private final ConversationState askedAgain =
-            Engine.turn(release.scripts(), asked, place, variables).state();
+            DialogEngine.turn(release.scripts(), asked, place, variables).state();
     private final Input.Words lamp = inputInterpreter.interpret("路登", "", askedAgain);
     private final String written = DialogJson.write(askedAgain);
 
     /** The first words of a resident begin a script, which asks where. */
     @Benchmark
-    public Result begin() {
-        return Engine.turn(release.scripts(), ConversationState.EMPTY, opening, variables);
+    public EngineResult begin() {
+        return DialogEngine.turn(release.scripts(), ConversationState.EMPTY, opening, variables);
     }
 
     /** A place is answered, the next question is asked. */
     @Benchmark
-    public Result answerWithAPlace() {
-        return Engine.turn(release.scripts(), asked, place, variables);
+    public EngineResult answerWithAPlace() {
+        return DialogEngine.turn(release.scripts(), asked, place, variables);
     }
 
     /** A choice is answered by a word that only sounds right; a condition follows. */
     @Benchmark
-    public Result answerWithAChoiceBySound() {
-        return Engine.turn(release.scripts(), askedAgain, lamp, variables);
+    public EngineResult answerWithAChoiceBySound() {
+        return DialogEngine.turn(release.scripts(), askedAgain, lamp, variables);
     }
 
     /** A step back and the same question again. */
     @Benchmark
-    public Result goBack() {
-        return Engine.turn(release.scripts(), askedAgain, Input.Words.of("上一步"), variables);
+    public EngineResult goBack() {
+        return DialogEngine.turn(release.scripts(), askedAgain, Input.Words.of("上一步"), variables);
     }
 
     /** The state as it lies in Redis between two turns. */
     @Benchmark
     public ConversationState readAndWriteTheState() {
-        return DialogJson.state(DialogJson.write(DialogJson.state(written)));
+        return DialogJson.readState(DialogJson.write(DialogJson.readState(written)));
     }
 
     /** What is read out of words before the engine hears them. */

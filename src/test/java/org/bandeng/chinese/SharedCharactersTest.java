@@ -14,6 +14,6 @@ class SharedCharactersTest {
     @ParameterizedTest
     @CsvSource({"信箱的那个, 0", "灯那件, 1", "占车位的, 2", "那个, -1", "灯和锁, -1", "电梯的, -1"})
     void whichIsMeant(String words, int index) {
-        assertThat(SharedCharacters.only(words, REPORTS).orElse(-1)).isEqualTo(index);
+        assertThat(SharedCharacters.uniqueMatch(words, REPORTS).orElse(-1)).isEqualTo(index);
     }
 }

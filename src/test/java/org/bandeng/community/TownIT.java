@@ -6,7 +6,7 @@ import java.time.LocalDateTime;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.bandeng.community.importer.DemoTown;
-import org.bandeng.community.importer.DirectoryImport;
+import org.bandeng.community.importer.DirectoryImportService;
 import org.bandeng.support.House;
 import org.bandeng.support.TestProgram;
 import org.junit.jupiter.api.Test;
@@ -19,8 +19,8 @@ class TownIT {
     @Test
     void everyUnitHasOneStewardAndIsFoundAmongSixtyThousandResidents() {
         try (TestProgram program = TestProgram.start(House.temporary())) {
-            DirectoryImport files = program.bean(DirectoryImport.class);
-            files.take(DemoTown.files()).block();
+            DirectoryImportService files = program.bean(DirectoryImportService.class);
+            files.importFiles(DemoTown.files()).block();
             program.rows("insert into resident (open_id, account, home_id) select 'oTown' || i, 'gh',"
                     + " (select id from place where kind = 'unit' order by id offset i %% 675 limit 1) from generate_series(1, %d) i"
                             .formatted(RESIDENTS));
@@ -28,11 +28,11 @@ class TownIT {
                     "update staff s set resident_id = r.id from (select id, row_number() over (order by id) as n from resident) r,"
                             + " (select id, row_number() over (order by id) as n from staff where role = 'steward') t"
                             + " where t.n = r.n and s.id = t.id");
-            program.bean(AreaRoles.class).changed();
+            program.bean(AreaRoleRepository.class).invalidateCache();
             PlaceDirectory directory =
-                    program.bean(PlaceRepository.class).fresh().block();
+                    program.bean(PlaceRepository.class).loadUncached().block();
             RoleAssignments roleAssignments =
-                    program.bean(AreaRoles.class).crew().block();
+                    program.bean(AreaRoleRepository.class).assignments().block();
 
             List<Place> units = town(directory, Place.Kind.UNIT);
             assertThat(town(directory, Place.Kind.COMPOUND)).hasSize(DemoTown.COMPOUNDS);
@@ -43,14 +43,14 @@ class TownIT {
             LocalDateTime now = LocalDateTime.of(2026, 11, 24, 10, 0);
             assertThat(units)
                     .as("every address leads to exactly one steward, and no two to the same")
-                    .allSatisfy(unit -> assertThat(roleAssignments.asked("红管家", unit, directory, now))
+                    .allSatisfy(unit -> assertThat(roleAssignments.onDutyFor("红管家", unit, directory, now))
                             .hasSize(1))
                     .extracting(unit -> roleAssignments
-                            .asked("红管家", unit, directory, now)
+                            .onDutyFor("红管家", unit, directory, now)
                             .get(0)
                             .id())
                     .doesNotHaveDuplicates();
-            assertThat(files.take(DemoTown.files()).block())
+            assertThat(files.importFiles(DemoTown.files()).block())
                     .as("taking it in again changes nothing")
                     .isEmpty();
             assertThat(program.value("select count(*) from resident")).isEqualTo((long) RESIDENTS);

@@ -125,7 +125,7 @@ class WorkingTimeTest {
 
     @Test
     void whoNeverShutsCountsLikeTheClock() {
-        WorkingTime always = new WorkingTime(BusinessCalendar.always());
+        WorkingTime always = new WorkingTime(BusinessCalendar.alwaysOpen());
 
         assertThat(always.deadline(LocalDateTime.parse("2026-11-20T16:30"), Duration.ofHours(72)))
                 .isEqualTo("2026-11-23T16:30");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.bandeng.conversation.release.DialogUpdate;
+import org.bandeng.conversation.release.DialogUpdater;
 import org.bandeng.data.Sql;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.support.House;
@@ -48,7 +48,7 @@ class DialogUpdateIT {
 
     @Test
     void whatNobodyChangedFollowsTheProgram() throws IOException {
-        new DialogUpdate(database).run(folder);
+        new DialogUpdater(database).run(folder);
 
         assertThat(folder.resolve("lighting.yaml")).hasSameTextualContentAs(Path.of("dialogs", "lighting.yaml"));
         assertThat(folder.resolve("pets.yaml")).as("is new").hasSameTextualContentAs(Path.of("dialogs", "pets.yaml"));
@@ -60,7 +60,7 @@ class DialogUpdateIT {
                 .doesNotExist();
 
         Files.writeString(folder.resolve("lighting.yaml"), "the old lamps");
-        new DialogUpdate(database).run(folder);
+        new DialogUpdater(database).run(folder);
         assertThat(folder.resolve("lighting.yaml"))
                 .as("who goes back to an old text has a reason")
                 .hasContent("the old lamps");

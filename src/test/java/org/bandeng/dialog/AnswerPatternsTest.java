@@ -69,6 +69,6 @@ class AnswerPatternsTest {
         "我很满意你们的工作但是灯没修, 0"
     })
     void marks(String words, int mark) {
-        assertThat(Rating.read(words)).isEqualTo(mark == 0 ? OptionalInt.empty() : OptionalInt.of(mark));
+        assertThat(RatingParser.parse(words)).isEqualTo(mark == 0 ? OptionalInt.empty() : OptionalInt.of(mark));
     }
 }

@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.bandeng.community.importer.DirectoryImport;
-import org.bandeng.community.importer.DirectoryImport.NamedFile;
+import org.bandeng.community.importer.DirectoryImportService;
+import org.bandeng.community.importer.DirectoryImportService.NamedFile;
 import org.bandeng.community.importer.DirectoryMistakesException;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
@@ -47,14 +47,14 @@ class DirectoryIT {
 
     private final FakeWeChat weChat = House.weChat();
     private TestProgram program;
-    private DirectoryImport files;
+    private DirectoryImportService files;
     private Clerk clerk;
 
     @BeforeAll
     void openTheOffice() throws Exception {
         program = TestProgram.start(House.temporary(), House.arguments("--bandeng.wechat.compatible=true"));
-        files = program.bean(DirectoryImport.class);
-        files.take(files(PLACES, PEOPLE)).block();
+        files = program.bean(DirectoryImportService.class);
+        files.importFiles(files(PLACES, PEOPLE)).block();
         clerk = new Clerk(program);
         clerk.logIn("admin", Staff.PASSWORD);
     }
@@ -75,7 +75,7 @@ class DirectoryIT {
 
     @Test
     void whatIsTakenInAgainChangesNothing() {
-        assertThat(files.take(files(PLACES, PEOPLE)).block()).isEmpty();
+        assertThat(files.importFiles(files(PLACES, PEOPLE)).block()).isEmpty();
         assertThat(files.preview(List.of(exported("places.csv"), exported("people.csv")))
                         .block())
                 .as("what was exported is what there is")
@@ -93,13 +93,13 @@ class DirectoryIT {
     void aPreviewShowsEveryRowAndChangesNone() {
         String places = PLACES.replace("梦园物业", "新物业") + "梦园,2号楼,,,,,,\n";
 
-        List<DirectoryImport.Change> changes =
+        List<DirectoryImportService.Change> changes =
                 files.preview(files(places, PEOPLE)).block();
 
         assertThat(changes)
                 .containsExactlyInAnyOrder(
-                        new DirectoryImport.Change("梦园,,,,梦园小区,梦园物业,,梦园支部", "梦园,,,,梦园小区,新物业,,梦园支部"),
-                        new DirectoryImport.Change("", "梦园,2号楼,,,,,,"));
+                        new DirectoryImportService.Change("梦园,,,,梦园小区,梦园物业,,梦园支部", "梦园,,,,梦园小区,新物业,,梦园支部"),
+                        new DirectoryImportService.Change("", "梦园,2号楼,,,,,,"));
         assertThat(exported("places.csv").text()).contains("梦园物业").doesNotContain("新物业", "梦园,2号楼");
     }
 
@@ -107,7 +107,7 @@ class DirectoryIT {
     void oneMistakeAndNothingIsTakenIn() {
         String people = PEOPLE + "赵六,红管家,梦园9号楼,one,sometimes,\n,,梦园,1,,\n";
 
-        assertThat(files.take(files(PLACES + "梦园,3号楼,,,,,,a/b/c/d\n梦园,3号楼,,,,,,\n", people))
+        assertThat(files.importFiles(files(PLACES + "梦园,3号楼,,,,,,a/b/c/d\n梦园,3号楼,,,,,,\n", people))
                         .map(List::toString)
                         .onErrorResume(
                                 DirectoryMistakesException.class, e -> reactor.core.publisher.Mono.just(e.getMessage()))
@@ -191,7 +191,7 @@ class DirectoryIT {
                 .extracting(row -> row.get("cause"))
                 .endsWith("left");
         assertThat(zhou.says("我的任务")).doesNotContain("手上要办的");
-        files.take(List.of(new NamedFile("people.csv", "name,role,scope,rank,duty\n周大姐,红管家,梦园1号楼2单元,1,\n")))
+        files.importFiles(List.of(new NamedFile("people.csv", "name,role,scope,rank,duty\n周大姐,红管家,梦园1号楼2单元,1,\n")))
                 .block();
         Document gone = Jsoup.parse(clerk.get("/inbox/staff").body());
         assertThat(gone.select(".people").text())

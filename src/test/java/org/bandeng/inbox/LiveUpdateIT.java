@@ -76,7 +76,7 @@ class LiveUpdateIT {
     /** A colleague begins the work: the list, the ticket and the conversation tell of it. */
     private void aColleagueStarts() {
         wangFang.does(TicketAction.START, number, "");
-        program.bean(ChangeFeed.class).changed(new ResidentId(resident)).block();
+        program.bean(ChangeFeed.class).publish(new ResidentId(resident)).block();
     }
 
     @ParameterizedTest

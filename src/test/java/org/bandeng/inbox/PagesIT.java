@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.bandeng.community.Scopes;
+import org.bandeng.community.ScopeRepository;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.support.Browser;
@@ -186,7 +186,9 @@ class PagesIT {
                         StaffMember.Role.HANDLER,
                         program.bean(PasswordEncoder.class).encode(Staff.PASSWORD))
                 .block();
-        assertThat(program.bean(Scopes.class).narrow(zhou.id(), List.of()).block())
+        assertThat(program.bean(ScopeRepository.class)
+                        .restrictTo(zhou.id(), List.of())
+                        .block())
                 .isEmpty();
         try (Browser first = Browser.open(PC);
                 Browser second = Browser.open(PC)) {

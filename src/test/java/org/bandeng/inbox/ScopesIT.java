@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.ResidentId;
-import org.bandeng.community.Scopes;
+import org.bandeng.community.ScopeRepository;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.live.ChangeFeed;
@@ -80,8 +80,8 @@ class ScopesIT {
                         role,
                         program.bean(PasswordEncoder.class).encode(Staff.PASSWORD))
                 .block();
-        assertThat(program.bean(Scopes.class)
-                        .narrow(member.id(), List.of(scope))
+        assertThat(program.bean(ScopeRepository.class)
+                        .restrictTo(member.id(), List.of(scope))
                         .block())
                 .isEmpty();
         assertThat(clerk.logIn(username, Staff.PASSWORD).headers().firstValue("location"))
@@ -265,8 +265,8 @@ class ScopesIT {
         try (AutoCloseable stream = clerk.listen("/inbox/live", heard::add)) {
             await("the stream").until(() -> !heard.isEmpty());
             ChangeFeed feed = program.bean(ChangeFeed.class);
-            feed.changed(new ResidentId(resident)).block();
-            feed.changed(new ResidentId(near)).block();
+            feed.publish(new ResidentId(resident)).block();
+            feed.publish(new ResidentId(near)).block();
 
             await("what happens in building eleven")
                     .until(() -> heard.stream().anyMatch(line -> line.contains("changed")));

@@ -29,7 +29,7 @@ class CommandSandboxTest {
 
     @Test
     void itSeesNoFileOfTheProgram() throws IOException {
-        assumeTrue(shell.isAlone(), "bubblewrap is installed and allowed");
+        assumeTrue(shell.isIsolated(), "bubblewrap is installed and allowed");
         Path key = Files.writeString(Files.createTempFile(Path.of("target"), "key", ""), "secret");
 
         shell.run(folder, 5, "-c", "cat %s > %s/out".formatted(key.toAbsolutePath(), folder));

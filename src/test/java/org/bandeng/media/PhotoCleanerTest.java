@@ -72,14 +72,14 @@ class PhotoCleanerTest {
 
         assertThat(ImageIO.read(new ByteArrayInputStream(kept)).getWidth()).isEqualTo(400);
         assertThatThrownBy(() -> new PhotoCleaner("no-such-command").clean(heic).block())
-                .isInstanceOf(Media.UnfitMediaException.class);
+                .isInstanceOf(MediaService.UnsupportedMediaException.class);
     }
 
     @Test
     void whatIsNoPictureIsRefused() {
         assertThatThrownBy(() -> cleaner.clean("\u00FF\u00D8\u00FF nothing".getBytes(StandardCharsets.ISO_8859_1))
                         .block())
-                .isInstanceOf(Media.UnfitMediaException.class);
+                .isInstanceOf(MediaService.UnsupportedMediaException.class);
     }
 
     /** Grey, with a red upper left corner. */

@@ -49,7 +49,7 @@ class EmergencyDetectorTest {
                 .filter(EmergencyDetectorTest::isEmergency)
                 .toList();
         long fitting = emergencies.stream()
-                .filter(each -> detector.in(each.text()).kind().equals(each.get("urgency")))
+                .filter(each -> detector.detect(each.text()).kind().equals(each.get("urgency")))
                 .count();
 
         assertThat(share(fitting, emergencies.size())).isGreaterThanOrEqualTo(0.9);
@@ -83,15 +83,16 @@ class EmergencyDetectorTest {
             })
     void wordsAroundADangerDoNotHideIt(String frame) {
         assertThat(List.of("着火了", "起火了", "失火了", "煤气漏了", "有人晕倒了", "有人触电了", "电梯困人了", "有人要跳楼", "孩子掉水里了", "家里进小偷了"))
-                .allMatch(danger -> !detector.in(frame.formatted(danger)).kind().isEmpty());
+                .allMatch(danger ->
+                        !detector.detect(frame.formatted(danger)).kind().isEmpty());
     }
 
     @Test
     void dangerIsHeardAtTheEndOfALongStory() {
         String story = "我们这个楼的灯坏了半个月了，跟物业说过三次，每次都说派人来，";
 
-        assertThat(detector.in(story.repeat(6) + "现在电表箱冒烟了，火都窜出来了").kind()).isEqualTo("fire");
-        assertThat(detector.in(story.repeat(6) + "请尽快来修").kind()).isEmpty();
+        assertThat(detector.detect(story.repeat(6) + "现在电表箱冒烟了，火都窜出来了").kind()).isEqualTo("fire");
+        assertThat(detector.detect(story.repeat(6) + "请尽快来修").kind()).isEmpty();
     }
 
     @ParameterizedTest
@@ -126,7 +127,7 @@ class EmergencyDetectorTest {
         "救命啊, help"
     })
     void hearsWhatEverybodySays(String words, String danger) {
-        assertThat(detector.in(words).kind()).isEqualTo(danger);
+        assertThat(detector.detect(words).kind()).isEqualTo(danger);
     }
 
     @ParameterizedTest
@@ -151,7 +152,7 @@ class EmergencyDetectorTest {
                 "谢谢"
             })
     void isNotAlarmedByWhatIsOverOrOrdinary(String words) {
-        assertThat(detector.in(words).kind()).isEmpty();
+        assertThat(detector.detect(words).kind()).isEmpty();
     }
 
     private static boolean isEmergency(Labelled each) {
@@ -163,6 +164,6 @@ class EmergencyDetectorTest {
     }
 
     private boolean isHeard(Labelled each) {
-        return !detector.in(each.text()).kind().isEmpty();
+        return !detector.detect(each.text()).kind().isEmpty();
     }
 }

@@ -22,7 +22,7 @@ class FaqMatcherTest {
     @ParameterizedTest
     @ValueSource(strings = {"3号楼停水了", "楼上装修太吵了", "电动车堵在楼道口", "你好", "1", ""})
     void aReportIsNoQuestion(String words) {
-        assertThat(RELEASE.understanding().answer(words)).isEmpty();
+        assertThat(RELEASE.understanding().findFaqEntry(words)).isEmpty();
     }
 
     @ParameterizedTest
@@ -33,7 +33,7 @@ class FaqMatcherTest {
 
         assertThat(DialogRelease.of("dialogs", texts)
                         .understanding()
-                        .answer(question)
+                        .findFaqEntry(question)
                         .filter(Faq.Entry::own)
                         .isPresent())
                 .isEqualTo(own);

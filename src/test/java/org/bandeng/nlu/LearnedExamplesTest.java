@@ -22,7 +22,7 @@ class LearnedExamplesTest {
         LearnedExamples taught =
                 new LearnedExamples(List.of(new LearnedExamples.Example("铁疙瘩趴窝了", "elevator")), List.of());
 
-        assertThat(taught.with(SCRIPTS).get("elevator")).containsExactly("电梯坏了", "铁疙瘩趴窝了", "铁疙瘩趴窝了", "铁疙瘩趴窝了");
+        assertThat(taught.applyTo(SCRIPTS).get("elevator")).containsExactly("电梯坏了", "铁疙瘩趴窝了", "铁疙瘩趴窝了", "铁疙瘩趴窝了");
     }
 
     @Test
@@ -33,8 +33,8 @@ class LearnedExamplesTest {
                         new LearnedExamples.Example("3号楼灯坏了", "elevator")),
                 List.of());
 
-        assertThat(taught.with(SCRIPTS).get("lighting")).containsExactly("灯不亮");
-        assertThat(taught.with(SCRIPTS).get("elevator")).contains("3号楼灯坏了");
+        assertThat(taught.applyTo(SCRIPTS).get("lighting")).containsExactly("灯不亮");
+        assertThat(taught.applyTo(SCRIPTS).get("elevator")).contains("3号楼灯坏了");
     }
 
     @Test
@@ -42,7 +42,7 @@ class LearnedExamplesTest {
         LearnedExamples taught =
                 new LearnedExamples(List.of(new LearnedExamples.Example("滑滑梯断了", "playground")), List.of());
 
-        assertThat(taught.with(SCRIPTS)).isEqualTo(SCRIPTS);
+        assertThat(taught.applyTo(SCRIPTS)).isEqualTo(SCRIPTS);
     }
 
     @Test

@@ -24,7 +24,7 @@ class PersonalDataTest {
         "12345热线没人接,12345热线没人接",
     })
     void mostOfItIsHidden(String said, String masked) {
-        assertThat(PersonalData.masked(said)).isEqualTo(masked);
+        assertThat(PersonalData.mask(said)).isEqualTo(masked);
     }
 
     @ParameterizedTest
@@ -41,11 +41,11 @@ class PersonalDataTest {
                 "楼道灯坏了我叫李桂芳13800138000|楼道灯坏了我叫",
             })
     void whoSaysItCanBeLeftOut(String said, String left) {
-        assertThat(PersonalData.without(said)).isEqualTo(left);
+        assertThat(PersonalData.remove(said)).isEqualTo(left);
     }
 
     @Test
     void aNewLineEndsAWordLikeAnythingElse() {
-        assertThat(PersonalData.in("找保安\n我家门坏了")).isEmpty();
+        assertThat(PersonalData.find("找保安\n我家门坏了")).isEmpty();
     }
 }

@@ -17,7 +17,7 @@ import javax.imageio.ImageIO;
 import org.assertj.core.api.Condition;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.ResidentRepository;
-import org.bandeng.inbox.StaffReplies;
+import org.bandeng.inbox.StaffReplyService;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.House;
 import org.bandeng.support.Staff;
@@ -49,7 +49,7 @@ class DeliveryIT {
     @AfterEach
     void thePlatformWorks() {
         weChat.works();
-        program.bean(ApiCircuitBreaker.class).reopen().block();
+        program.bean(ApiCircuitBreaker.class).reset().block();
     }
 
     @Test
@@ -213,7 +213,7 @@ class DeliveryIT {
         assertThat(weChat.pushesTo(auntLi.openId())).as("not even tried").hasSize(tried);
 
         weChat.works();
-        program.bean(ApiCircuitBreaker.class).reopen().block();
+        program.bean(ApiCircuitBreaker.class).reset().block();
         makeDue();
         weChat.awaitPush(auntLi.openId(), "师傅在路上");
     }
@@ -231,13 +231,13 @@ class DeliveryIT {
                 .hasValueSatisfying(new Condition<>(line -> line.contains("40125"), "40125"));
 
         weChat.works();
-        program.bean(ApiCircuitBreaker.class).reopen().block();
+        program.bean(ApiCircuitBreaker.class).reset().block();
         makeDue();
         weChat.awaitPush(auntLi.openId(), "师傅在路上");
     }
 
     private void makeDue() {
-        program.bean(Outbox.class).tryNow().block();
+        program.bean(Outbox.class).retryNow().block();
     }
 
     private List<String> attempts() {
@@ -385,7 +385,7 @@ class DeliveryIT {
         long message = (Long) program.value("select max(message_id) from delivery where resident_id = " + id);
         program.bean(ResidentRepository.class)
                 .find(new ResidentId(id))
-                .flatMap(resident -> program.bean(StaffReplies.class).sendAgain(resident, message))
+                .flatMap(resident -> program.bean(StaffReplyService.class).sendAgain(resident, message))
                 .block();
     }
 

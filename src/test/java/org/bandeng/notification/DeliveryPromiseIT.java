@@ -79,7 +79,7 @@ class DeliveryPromiseIT {
             this.outbox = new Outbox(program.bean(Sql.class), program.bean(JsonMapper.class), clock);
             this.relay = new OutboxRelay(
                     outbox,
-                    new Attempts(program.bean(Sql.class), outbox, messageQuota, transaction, clock),
+                    new DeliveryAttemptRepository(program.bean(Sql.class), outbox, messageQuota, transaction, clock),
                     messageQuota,
                     new HomeVisitTasks(program.bean(Sql.class), clock),
                     Story::ways,
@@ -120,7 +120,7 @@ class DeliveryPromiseIT {
                 case 4 -> interacts(resident, MessagingWindow.TAP);
                 case 5 -> {
                     platform.consents(resident);
-                    messageQuota.consented(resident, "T_ONCE", true).block();
+                    messageQuota.recordConsent(resident, "T_ONCE", true).block();
                 }
                 case 6 -> {
                     platform.unfollows(resident);
@@ -148,7 +148,7 @@ class DeliveryPromiseIT {
             platform.interacts(resident, messagingWindow);
             program.rows("update resident set followed = true where id = %d returning id".formatted(resident.value()));
             messageQuota
-                    .interacted(resident, messagingWindow, clock.instant())
+                    .openWindow(resident, messagingWindow, clock.instant())
                     .then(outbox.releaseHeld(resident))
                     .block();
         }

@@ -109,14 +109,14 @@ final class ModelPlatform implements Delivery {
 
     private Outcome take(Phone phone, PendingMessage message, DeliveryRoute route) {
         if (!phone.follows) {
-            return new Outcome.Closed("43004", MessageQuota.Closed.UNFOLLOWED);
+            return new Outcome.Closed("43004", MessageQuota.ClosedReason.UNFOLLOWED);
         }
         return switch (route.channel()) {
             case SERVICE -> takeService(phone, message);
             case SUBSCRIBE -> {
                 if (phone.subscriptions == 0) {
                     needlessTries.add("subscribe " + message.messageId());
-                    yield new Outcome.Closed("43101", MessageQuota.Closed.USED_UP);
+                    yield new Outcome.Closed("43101", MessageQuota.ClosedReason.USED_UP);
                 }
                 phone.subscriptions--;
                 shown.add(message.messageId());
@@ -133,7 +133,7 @@ final class ModelPlatform implements Delivery {
                 .toList();
         if (open.isEmpty()) {
             needlessTries.add("service " + message.messageId());
-            return new Outcome.Closed("45015", MessageQuota.Closed.WINDOW);
+            return new Outcome.Closed("45015", MessageQuota.ClosedReason.WINDOW);
         }
         open.forEach(window -> window.left--);
         shown.add(message.messageId());

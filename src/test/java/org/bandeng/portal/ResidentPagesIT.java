@@ -81,7 +81,7 @@ class ResidentPagesIT {
     void aLinkThatIsTooOldSaysWhereToGoInstead() throws Exception {
         TicketNumber number = accepted();
         String ticket = number + ":" + program.value("select resident_id from ticket where number = " + number);
-        String old = program.bean(SignedTokens.class).seal("ticket", ticket, Duration.ofSeconds(-1));
+        String old = program.bean(SignedTokens.class).sign("ticket", ticket, Duration.ofSeconds(-1));
 
         HttpResponse<String> answer = open("/r/t/" + old);
 
@@ -94,7 +94,7 @@ class ResidentPagesIT {
         TicketNumber number = accepted();
         String ticket = number + ":" + program.value("select resident_id from ticket where number = " + number);
 
-        assertThat(open("/r/t/" + program.bean(SignedTokens.class).seal("resident", ticket, Duration.ofDays(1)))
+        assertThat(open("/r/t/" + program.bean(SignedTokens.class).sign("resident", ticket, Duration.ofDays(1)))
                         .statusCode())
                 .isEqualTo(404);
     }

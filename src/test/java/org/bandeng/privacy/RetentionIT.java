@@ -48,7 +48,7 @@ class RetentionIT {
     }
 
     private void theProgramTidiesUp() {
-        program.bean(Retention.class).forgetOld().block();
+        program.bean(RetentionJob.class).deleteExpired().block();
     }
 
     @Test

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bandeng.conversation.release.DialogRelease;
-import org.bandeng.dialog.check.Checker;
-import org.bandeng.dialog.check.Report;
+import org.bandeng.dialog.check.ScriptCheckReport;
+import org.bandeng.dialog.check.ScriptChecker;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.ProblemsException;
@@ -35,17 +35,19 @@ class AuthorMistakesTest {
         texts.put("locker.yaml", text);
         try {
             DialogRelease release = DialogRelease.of("dialogs", texts);
-            Report report = Checker.checkChanged(release.scripts(), Set.of("locker"));
+            ScriptCheckReport report = ScriptChecker.checkChanged(release.scripts(), Set.of("locker"));
             return Stream.of(
                             report.problems(),
                             report.notes(),
                             ScriptWarnings.of(release.scripts().named("locker").orElseThrow(), release))
                     .flatMap(List::stream)
                     .filter(each -> each.file().contains("locker"))
-                    .map(each -> each.in(Locale.CHINA))
+                    .map(each -> each.translated(Locale.CHINA))
                     .toList();
         } catch (ProblemsException broken) {
-            return broken.problems().stream().map(each -> each.in(Locale.CHINA)).toList();
+            return broken.problems().stream()
+                    .map(each -> each.translated(Locale.CHINA))
+                    .toList();
         }
     }
 

@@ -15,7 +15,7 @@ import org.bandeng.community.importer.FileDirectory;
 import org.bandeng.conversation.InputInterpreter;
 import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.dialog.ConversationState;
-import org.bandeng.dialog.Engine;
+import org.bandeng.dialog.DialogEngine;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Question;
 import org.bandeng.dialog.Script;
@@ -88,7 +88,7 @@ class FuzzTest {
             this.said = said;
             this.chance = new SplittableRandom(seed);
             LocalDateTime now = NOW.plusHours(chance.nextInt(24 * 7));
-            this.variables = RELEASE.facts("幸福里社区", chance.nextBoolean() ? null : RandomHouse.HOME, now);
+            this.variables = RELEASE.variables("幸福里社区", chance.nextBoolean() ? null : RandomHouse.HOME, now);
         }
 
         void live(boolean closely) {
@@ -102,7 +102,7 @@ class FuzzTest {
                     tell(RandomHouse.brokenBy(turned, input));
                     if (chanceless(turn)) {
                         tell(HOUSE.brokenIn(state, variables));
-                        ConversationState kept = DialogJson.state(DialogJson.write(state));
+                        ConversationState kept = DialogJson.readState(DialogJson.write(state));
                         tell(kept.equals(state) ? "" : "the state is not the same when it is read back");
                     }
                 }
@@ -121,7 +121,8 @@ class FuzzTest {
 
         /** Half the time what the question may be meant to get, else anything. */
         private Input next() {
-            Question question = Engine.waiting(RELEASE.scripts(), state).orElse(null);
+            Question question =
+                    DialogEngine.pendingQuestion(RELEASE.scripts(), state).orElse(null);
             int kind = chance.nextInt(100);
             if (question != null && kind < 45) {
                 return answer(question);

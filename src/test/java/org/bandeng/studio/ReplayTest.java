@@ -23,7 +23,7 @@ class ReplayTest {
 
     private static final DialogRelease PRESENT =
             DialogRelease.read(Path.of("dialogs").toAbsolutePath());
-    private static final Variables FACTS = PRESENT.facts("幸福里社区", null, LocalDateTime.of(2026, 11, 24, 10, 0));
+    private static final Variables FACTS = PRESENT.variables("幸福里社区", null, LocalDateTime.of(2026, 11, 24, 10, 0));
 
     private final List<DialogHistory.Turn> held = List.of(
             turn(true, Input.Words.of("灯不亮")), turn(false, Input.Words.of("3号楼2单元")), turn(true, Input.Words.of("谢谢")));
@@ -62,7 +62,7 @@ class ReplayTest {
     @ValueSource(
             strings = {"我电话13812345678", "138 1234 5678", "１３８１２３４５６７８", "3栋1502", "1502室", "我姓王", "我叫欧阳小明", "3-2-501"})
     void nobodyCanBeTold(String words) {
-        assertThat(Replay.anonymous(words)).contains("***").doesNotContain("501", "502", "138", "１３８", "王", "小明");
+        assertThat(Replay.anonymize(words)).contains("***").doesNotContain("501", "502", "138", "１３８", "王", "小明");
     }
 
     private static DialogRelease edited(String file, String from, String to) {
@@ -76,7 +76,7 @@ class ReplayTest {
         return new DialogHistory.Turn(
                 1,
                 first,
-                new DialogJson.Played(List.of(input), FACTS),
+                new DialogJson.TurnInput(List.of(input), FACTS),
                 List.of(),
                 "lighting",
                 "[]",

@@ -22,7 +22,8 @@ class ScoresOfOwnSetsTest {
 
     @Test
     void nearlyAllThatTellsWhoSomebodyIsIsFoundAndHardlyAnythingElse() throws IOException {
-        Map<String, Object> scores = DetailScores.personal(Tsv.read(SETS.resolve("personal.tsv"), List.of("marked")));
+        Map<String, Object> scores =
+                DetailScores.personalData(Tsv.read(SETS.resolve("personal.tsv"), List.of("marked")));
 
         score(scores, "recall").isGreaterThanOrEqualTo(0.97);
         score(scores, "precision").isGreaterThanOrEqualTo(0.97);
@@ -45,7 +46,7 @@ class ScoresOfOwnSetsTest {
     @Test
     void whatIsAnsweredIsAnsweredRightlyAndMostIsAnswered() throws IOException {
         Map<String, Object> scores =
-                AnswerScores.of(Tsv.read(SETS.resolve("faq.tsv"), List.of("text", "answer")), RELEASE.understanding());
+                FaqScores.of(Tsv.read(SETS.resolve("faq.tsv"), List.of("text", "answer")), RELEASE.understanding());
 
         score(scores, "right").isGreaterThanOrEqualTo(0.94);
         score(scores, "answeredRightly").isGreaterThanOrEqualTo(0.6);

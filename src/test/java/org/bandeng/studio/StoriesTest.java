@@ -43,7 +43,7 @@ class StoriesTest {
         Set<String> told = STORIES.stream().map(Story::dialog).collect(Collectors.toSet());
 
         assertThat(RELEASE.scripts().all())
-                .filteredOn(script -> !script.isPart())
+                .filteredOn(script -> !script.isSubDialog())
                 .extracting(Script::name)
                 .allSatisfy(name -> assertThat(told).contains(name));
     }

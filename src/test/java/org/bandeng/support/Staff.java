@@ -8,8 +8,8 @@ import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.release.PublishedDialogs;
-import org.bandeng.inbox.StaffReplies;
-import org.bandeng.media.Media;
+import org.bandeng.inbox.StaffReplyService;
+import org.bandeng.media.MediaService;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.IllegalTicketActionException;
 import org.bandeng.ticket.NewTicket;
@@ -21,7 +21,7 @@ import org.bandeng.ticket.TicketCommand;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketService;
-import org.bandeng.ticket.TicketTasks;
+import org.bandeng.ticket.TicketTaskService;
 
 /** What 王芳 of the service centre does at her desk. */
 public final class Staff {
@@ -39,7 +39,7 @@ public final class Staff {
     /** Hires her, once a program. */
     public static Staff wangFang(TestProgram program) {
         StaffRepository accounts = program.bean(StaffRepository.class);
-        StaffMember member = accounts.named("wangfang")
+        StaffMember member = accounts.findByUsername("wangfang")
                 .map(StaffRepository.Account::member)
                 .switchIfEmpty(accounts.add("wangfang", "王芳", StaffMember.Role.DISPATCHER, "{noop}never-used"))
                 .block();
@@ -55,7 +55,7 @@ public final class Staff {
                 .change(
                         number,
                         TicketCommand.of(action, Actor.staff(member.id()), note)
-                                .to(action == TicketAction.ACCEPT ? member.id() : null))
+                                .withAssignee(action == TicketAction.ACCEPT ? member.id() : null))
                 .block();
     }
 
@@ -80,7 +80,7 @@ public final class Staff {
 
     /** She notes that a task is done; false if she may not. */
     public boolean finishes(TicketNumber number, long task, String result) {
-        return program.bean(TicketTasks.class)
+        return program.bean(TicketTaskService.class)
                 .finish(number, task, result, member.id())
                 .hasElement()
                 .block();
@@ -89,7 +89,7 @@ public final class Staff {
     /** She cannot go on before the resident answers. */
     public Ticket waits(TicketNumber number, Instant until) {
         return program.bean(TicketService.class)
-                .change(number, TicketCommand.waits(Actor.staff(member.id()), OnHold.For.RESIDENT, until, "什么时候在家"))
+                .change(number, TicketCommand.hold(Actor.staff(member.id()), OnHold.Reason.RESIDENT, until, "什么时候在家"))
                 .block();
     }
 
@@ -125,17 +125,21 @@ public final class Staff {
 
     public void shows(TicketNumber number, byte[] picture) {
         Ticket ticket = program.bean(TicketRepository.class).byNumber(number).block();
-        program.bean(Media.class)
-                .keepPicture(ticket.resident(), picture)
-                .flatMap(kept -> program.bean(StaffReplies.class)
-                        .show(ticket.resident(), member.id(), kept, ticket.id().value()))
+        program.bean(MediaService.class)
+                .storePicture(ticket.resident(), picture)
+                .flatMap(kept -> program.bean(StaffReplyService.class)
+                        .sendPicture(
+                                ticket.resident(),
+                                member.id(),
+                                kept,
+                                ticket.id().value()))
                 .block();
     }
 
     private void writes(TicketNumber number, String text, boolean important) {
         Ticket ticket = program.bean(TicketRepository.class).byNumber(number).block();
-        program.bean(StaffReplies.class)
-                .write(
+        program.bean(StaffReplyService.class)
+                .sendText(
                         ticket.resident(),
                         member.id(),
                         member.name(),

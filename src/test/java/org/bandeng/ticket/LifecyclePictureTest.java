@@ -47,7 +47,7 @@ class LifecyclePictureTest {
                 continue;
             }
             for (TicketStatus status : TicketStatus.values()) {
-                if (action.moves() && action.isPossibleFrom(status)) {
+                if (action.hasTargetStatus() && action.isPossibleFrom(status)) {
                     arrows.merge(
                             "%s --> %s".formatted(status, action.leadsTo(status)),
                             action.code(),
@@ -70,7 +70,7 @@ class LifecyclePictureTest {
                             words(Arrays.stream(TicketStatus.values())
                                     .filter(action::isPossibleFrom)
                                     .toList()),
-                            action.moves() ? word(action.leadsTo(TicketStatus.OPENED)) : "stays",
+                            action.hasTargetStatus() ? word(action.leadsTo(TicketStatus.OPENED)) : "stays",
                             words(Arrays.stream(Actor.Kind.values())
                                     .filter(action::isPossibleBy)
                                     .toList())));

@@ -101,13 +101,13 @@ class LifecycleTest {
         TicketCommand command = SampleTickets.complete(move.action(), actor(kind, WANG), ticket);
         if (move.from().contains(status) && move.by().contains(kind)) {
             TicketStatus to = move.to().equals("=") ? status : TicketStatus.valueOf(move.to());
-            assertThat(SampleTickets.LIFE.after(ticket, command, MONDAY))
+            assertThat(SampleTickets.LIFE.apply(ticket, command, MONDAY))
                     .as("%s from %s by %s", move.action(), status, kind)
                     .satisfies(SampleTickets::keepsItsPromises)
                     .satisfies(after -> assertThat(after.status()).isEqualTo(to))
                     .satisfies(after -> assertThat(after.version()).isEqualTo(ticket.version() + 1));
         } else {
-            assertThatThrownBy(() -> SampleTickets.LIFE.after(ticket, command, MONDAY))
+            assertThatThrownBy(() -> SampleTickets.LIFE.apply(ticket, command, MONDAY))
                     .as("%s from %s by %s", move.action(), status, kind)
                     .isInstanceOf(IllegalTicketActionException.class);
         }
@@ -121,7 +121,7 @@ class LifecycleTest {
     void aStewardDoesNothingToWhatTheyWereNotGiven() {
         Ticket given = SampleTickets.standing(TicketStatus.DISPATCHED, WANG);
 
-        assertThatThrownBy(() -> SampleTickets.LIFE.after(
+        assertThatThrownBy(() -> SampleTickets.LIFE.apply(
                         given, TicketCommand.of(TicketAction.ACCEPT, Actor.steward(LI), ""), MONDAY))
                 .isInstanceOf(IllegalTicketActionException.class)
                 .hasMessage("Ticket 1010 is DISPATCHED; it cannot be changed by ACCEPT of STEWARD");
@@ -129,8 +129,8 @@ class LifecycleTest {
 
     @Test
     void whatIsNowhereKnownHasNoPropertyCompanyAndGoesToTheCommunityAtOnce() {
-        AssignmentPolicy.Given given = SampleTickets.dispatching(MONDAY)
-                .byRule(new AssignmentPolicy.Matter("lighting", null, false))
+        AssignmentPolicy.RoutingDecision given = SampleTickets.dispatching(MONDAY)
+                .byRule(new AssignmentPolicy.RoutingCriteria("lighting", null, false))
                 .orElseThrow();
 
         assertThat(given.promise().level()).isEqualTo(Level.COMMUNITY);
@@ -143,7 +143,7 @@ class LifecycleTest {
         assertThat(dispatched.dueAt()).as("two hours to accept").isEqualTo(SampleTickets.at("2026-11-23T12:00"));
 
         Instant noon = SampleTickets.at("2026-11-23T11:30");
-        Ticket accepted = SampleTickets.LIFE.after(
+        Ticket accepted = SampleTickets.LIFE.apply(
                 dispatched, TicketCommand.of(TicketAction.ACCEPT, Actor.staff(WANG), ""), noon);
 
         assertThat(accepted.dueAt())
@@ -159,8 +159,8 @@ class LifecycleTest {
         Instant until = SampleTickets.at("2026-12-01T18:00");
         Instant arrived = SampleTickets.at("2026-11-27T10:00");
 
-        Ticket parts = resumed(accepted, OnHold.For.PARTS, until, arrived);
-        Ticket office = resumed(accepted, OnHold.For.OFFICE, until, arrived);
+        Ticket parts = resumed(accepted, OnHold.Reason.PARTS, until, arrived);
+        Ticket office = resumed(accepted, OnHold.Reason.OFFICE, until, arrived);
 
         assertThat(accepted.dueAt()).isEqualTo(SampleTickets.at("2026-11-25T11:00"));
         assertThat(parts.dueAt())
@@ -169,10 +169,10 @@ class LifecycleTest {
         assertThat(office.dueAt()).isEqualTo(accepted.dueAt());
     }
 
-    private static Ticket resumed(Ticket ticket, OnHold.For what, Instant until, Instant then) {
+    private static Ticket resumed(Ticket ticket, OnHold.Reason what, Instant until, Instant then) {
         Ticket waiting =
-                SampleTickets.LIFE.after(ticket, TicketCommand.waits(Actor.staff(WANG), what, until, "在路上"), MONDAY);
-        return SampleTickets.LIFE.after(waiting, TicketCommand.of(TicketAction.RESUME, Actor.staff(WANG), ""), then);
+                SampleTickets.LIFE.apply(ticket, TicketCommand.hold(Actor.staff(WANG), what, until, "在路上"), MONDAY);
+        return SampleTickets.LIFE.apply(waiting, TicketCommand.of(TicketAction.RESUME, Actor.staff(WANG), ""), then);
     }
 
     @Test
@@ -180,7 +180,7 @@ class LifecycleTest {
         Instant night = SampleTickets.at("2026-11-22T23:50");
         AssignmentPolicy policy = SampleTickets.dispatching(night);
 
-        Assignment assignment = policy.byRule(new AssignmentPolicy.Matter("emergency", null, true))
+        Assignment assignment = policy.byRule(new AssignmentPolicy.RoutingCriteria("emergency", null, true))
                 .orElseThrow()
                 .promise();
 
@@ -190,19 +190,21 @@ class LifecycleTest {
 
     @Test
     void theThreeEndsAreNeverMixed() {
-        Ticket explained = SampleTickets.LIFE.after(
+        Ticket explained = SampleTickets.LIFE.apply(
                 SampleTickets.acceptedAt(MONDAY), TicketCommand.explained(Actor.staff(WANG), "这不归我们管"), MONDAY);
-        Ticket fixed = SampleTickets.LIFE.after(
+        Ticket fixed = SampleTickets.LIFE.apply(
                 SampleTickets.acceptedAt(MONDAY), TicketCommand.fixed(Actor.staff(WANG), "换了灯泡"), MONDAY);
         TicketCommand silence = TicketCommand.of(TicketAction.CLOSE, Actor.SYSTEM, "")
                 .because(ChangeReason.NO_ANSWER)
-                .as(Resolution.UNCONFIRMED);
+                .withOutcome(Resolution.UNCONFIRMED);
 
         assertThat(explained.outcome()).isEqualTo(Resolution.EXPLAINED);
         assertThat(fixed.outcome()).isEqualTo(Resolution.FIXED);
         assertThat(fixed.dueAt()).as("three days for an answer").isEqualTo(MONDAY.plus(Duration.ofDays(3)));
-        assertThat(SampleTickets.LIFE.after(fixed, silence, MONDAY).outcome()).isEqualTo(Resolution.UNCONFIRMED);
-        assertThat(SampleTickets.LIFE.after(fixed, silence.as(null), MONDAY).outcome())
+        assertThat(SampleTickets.LIFE.apply(fixed, silence, MONDAY).outcome()).isEqualTo(Resolution.UNCONFIRMED);
+        assertThat(SampleTickets.LIFE
+                        .apply(fixed, silence.withOutcome(null), MONDAY)
+                        .outcome())
                 .isEqualTo(Resolution.FIXED);
     }
 }

@@ -24,11 +24,11 @@ class ResolutionFeedbackTest {
         "10, 1, 6, refuted, NOT_FIXED",
         "10, 1, 0, nothing yet, FIXED"
     })
-    void theShareDecides(int asked, int fixed, int notFixed, String now, ResolutionFeedback.Tally.Last last) {
+    void theShareDecides(int asked, int fixed, int notFixed, String now, ResolutionFeedback.Tally.Verdict last) {
         ResolutionFeedback.Tally tally = new ResolutionFeedback.Tally(asked, fixed, notFixed);
 
         assertThat(tally.confirms(HALF)).isEqualTo(now.equals("confirmed"));
         assertThat(tally.refutes(HALF)).isEqualTo(now.equals("refuted"));
-        assertThat(tally.atLast(HALF)).isEqualTo(last);
+        assertThat(tally.finalVerdict(HALF)).isEqualTo(last);
     }
 }

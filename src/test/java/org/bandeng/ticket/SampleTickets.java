@@ -82,7 +82,7 @@ final class SampleTickets {
     }
 
     static AssignmentPolicy dispatching(Instant now) {
-        return dispatching(RoleAssignments.NOBODY, now);
+        return dispatching(RoleAssignments.EMPTY, now);
     }
 
     static AssignmentPolicy dispatching(RoleAssignments roleAssignments, Instant now) {
@@ -92,7 +92,7 @@ final class SampleTickets {
     /** A lamp of which the office of its place has just been told. */
     static Ticket dispatchedAt(Instant now) {
         Assignment assignment = dispatching(now)
-                .byRule(new AssignmentPolicy.Matter(
+                .byRule(new AssignmentPolicy.RoutingCriteria(
                         "lighting", DEMO.ofKind(Place.Kind.COMPOUND).get(0).id(), false))
                 .orElseThrow()
                 .promise();
@@ -100,17 +100,17 @@ final class SampleTickets {
     }
 
     static Ticket acceptedAt(Instant now) {
-        return LIFE.after(
+        return LIFE.apply(
                 dispatchedAt(now), TicketCommand.of(TicketAction.ACCEPT, Actor.staff(new StaffId(5)), ""), now);
     }
 
     /** A ticket as it would stand in a state. */
     static Ticket standing(TicketStatus status, StaffId assignee) {
         Instant now = at("2026-11-23T09:00");
-        Assignment assignment = dispatchedAt(now).assignment().heldBy(assignee);
+        Assignment assignment = dispatchedAt(now).assignment().withAssignee(assignee);
         return switch (status) {
             case OPENED, DISPATCHED, ACCEPTED, IN_PROGRESS -> ticket(status, assignment, null, null);
-            case WAITING -> ticket(status, assignment, null, new OnHold(OnHold.For.PARTS, now));
+            case WAITING -> ticket(status, assignment, null, new OnHold(OnHold.Reason.PARTS, now));
             case RESOLVED -> ticket(status, DEADLINES.resolved(assignment, now), Resolution.FIXED, null);
             case CLOSED -> ticket(status, DEADLINES.closed(assignment, true, now), Resolution.FIXED, null);
             case WITHDRAWN, MERGED -> ticket(status, DEADLINES.closed(assignment, false, now), null, null);
@@ -121,12 +121,12 @@ final class SampleTickets {
     static TicketCommand complete(TicketAction action, Actor actor, Ticket ticket) {
         Instant now = at("2026-11-23T09:00");
         TicketCommand command = action == TicketAction.WAIT
-                ? TicketCommand.waits(actor, OnHold.For.PARTS, at("2026-11-27T18:00"), "")
+                ? TicketCommand.hold(actor, OnHold.Reason.PARTS, at("2026-11-27T18:00"), "")
                 : TicketCommand.of(action, actor, "");
         return switch (action) {
             case DISPATCH, DECLINE, ESCALATE, REOPEN ->
-                command.promising(dispatching(now).byHand(ticket, null, null));
-            case OVERDUE -> command.promising(dispatching(now).again(ticket));
+                command.withAssignment(dispatching(now).manual(ticket, null, null));
+            case OVERDUE -> command.withAssignment(dispatching(now).restartDeadlines(ticket));
             default -> command;
         };
     }

@@ -110,12 +110,12 @@ class TicketHistoryIT {
         StaffId staff = kind == Actor.Kind.STAFF || kind == Actor.Kind.STEWARD ? wang : null;
         Actor actor = new Actor(kind, staff);
         if (action == TicketAction.WAIT) {
-            OnHold.For what = OnHold.For.values()[random.nextInt(OnHold.For.values().length)];
-            return TicketCommand.waits(actor, what, Instant.now().plus(Duration.ofDays(1)), "等一等");
+            OnHold.Reason what = OnHold.Reason.values()[random.nextInt(OnHold.Reason.values().length)];
+            return TicketCommand.hold(actor, what, Instant.now().plus(Duration.ofDays(1)), "等一等");
         }
         TicketCommand command = TicketCommand.of(action, actor, "随便");
         return action == TicketAction.DISPATCH && random.nextBoolean()
-                ? command.to(wang).at(Level.values()[1 + random.nextInt(3)])
+                ? command.withAssignee(wang).withLevel(Level.values()[1 + random.nextInt(3)])
                 : command;
     }
 

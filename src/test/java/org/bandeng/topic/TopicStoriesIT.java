@@ -277,7 +277,7 @@ class TopicStoriesIT extends TownStories {
                 .change(
                         wall,
                         TicketCommand.of(TicketAction.DISPATCH, Actor.staff(wangFang.id()), "")
-                                .to(wangFang.id()))
+                                .withAssignee(wangFang.id()))
                 .block();
         clock.becomes(due + "T17:00");
         program.bean(SlaJobs.class).run().block();

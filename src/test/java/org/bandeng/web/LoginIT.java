@@ -101,7 +101,7 @@ class LoginIT {
 
     private boolean mayTryFrom(String address) {
         return program.bean(LoginThrottle.class)
-                .begin(new LoginThrottle.Try(username, address, ""))
+                .tryAcquire(new LoginThrottle.Attempt(username, address, ""))
                 .block();
     }
 
@@ -189,7 +189,7 @@ class LoginIT {
         program.rows("update staff set totp_key = decode(repeat('2a', 20), 'hex') where id = "
                 + member.id().value());
 
-        accounts.ready().block();
+        accounts.initialize().block();
 
         assertThat(program.value("select octet_length(totp_key) > 40 from staff where id = "
                         + member.id().value()))

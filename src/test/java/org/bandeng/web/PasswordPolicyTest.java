@@ -20,19 +20,19 @@ class PasswordPolicyTest {
         "abababababab, false",
     })
     void isLongAndNotWhatOthersChoose(String password, boolean good) {
-        assertThat(PasswordPolicy.isGood(password)).isEqualTo(good);
+        assertThat(PasswordPolicy.isStrong(password)).isEqualTo(good);
     }
 
     @ParameterizedTest
     @CsvSource({"72, true", "73, false"})
     void isNotLongerThanWhatCounts(int length, boolean good) {
-        assertThat(PasswordPolicy.isGood("abcdefgh".repeat(10).substring(0, length)))
+        assertThat(PasswordPolicy.isStrong("abcdefgh".repeat(10).substring(0, length)))
                 .isEqualTo(good);
     }
 
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource({"Spring-2026, true", "short-1, false", "admin123, false", "88888888, false", "password1, false"})
     void theFirstOneMayBeShorterButNotWhatIsTriedFirst(String password, boolean enough) {
-        assertThat(PasswordPolicy.isEnoughToBeginWith(password)).isEqualTo(enough);
+        assertThat(PasswordPolicy.isValidInitialPassword(password)).isEqualTo(enough);
     }
 }

@@ -135,7 +135,7 @@ class SecurityStandardIT {
     }
 
     private byte[] beginsSecondFactor(StaffMember member) {
-        byte[] key = program.bean(SecondFactor.class).key();
+        byte[] key = program.bean(TotpService.class).generateKey();
         accounts.changeTotpKey(member.id(), key).block();
         return key;
     }

@@ -81,13 +81,13 @@ class AccountFilesTest {
 
     @Test
     void theTemplatesOfTheHouseAreForTheSandboxAlone() {
-        assertThat(new MessageTemplates(Path.of("dialogs"), true).waysFor("resolved"))
+        assertThat(new MessageTemplates(Path.of("dialogs"), true).routesFor("resolved"))
                 .containsExactly(
                         new DeliveryRoute(Channel.SUBSCRIBE, "sandbox-resolved"),
                         new DeliveryRoute(Channel.TEMPLATE, "sandbox-progress"));
-        assertThat(new MessageTemplates(Path.of("dialogs"), false).waysFor("resolved"))
+        assertThat(new MessageTemplates(Path.of("dialogs"), false).routesFor("resolved"))
                 .isEmpty();
-        assertThat(new MessageTemplates(folder, true).waysFor("resolved")).isEmpty();
+        assertThat(new MessageTemplates(folder, true).routesFor("resolved")).isEmpty();
     }
 
     @Test

@@ -24,13 +24,13 @@ class DoorCodesIT {
 
     @Test
     void eachBuildingAndUnitGetsItsCodeOnce() {
-        program.bean(PlaceQrCodes.class).makeMissing().block();
+        program.bean(PlaceQrCodes.class).createMissing().block();
         Object places = program.value("select count(*) from place where kind in ('building', 'unit')");
 
         assertThat(program.value("select count(*) from place_qr")).isEqualTo(places);
         assertThat(weChat.postsTo("/cgi-bin/qrcode/create")).allSatisfy(call -> assertThat(call.getBodyAsString())
                 .contains("QR_LIMIT_STR_SCENE", "\"scene_str\":\"place-"));
-        assertThat(program.bean(PlaceQrCodes.class).makeMissing().block()).isZero();
+        assertThat(program.bean(PlaceQrCodes.class).createMissing().block()).isZero();
     }
 
     @Test

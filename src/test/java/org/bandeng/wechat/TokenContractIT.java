@@ -34,7 +34,7 @@ class TokenContractIT {
     @AfterEach
     void noTokenYet() {
         weChat.works();
-        program.bean(ApiCircuitBreaker.class).reopen().block();
+        program.bean(ApiCircuitBreaker.class).reset().block();
         program.bean(ReactiveStringRedisTemplate.class)
                 .delete("bandeng:{wechat:" + House.APP_ID + "}:token")
                 .block();
@@ -76,7 +76,7 @@ class TokenContractIT {
         int before = weChat.postsTo(TOKEN).size();
 
         assertThat(program.bean(AccessTokens.class)
-                        .instead(String.valueOf(first))
+                        .replaceRejected(String.valueOf(first))
                         .block())
                 .isEqualTo("OF_ANOTHER");
         assertThat(weChat.postsTo(TOKEN)).hasSize(before);

@@ -200,7 +200,7 @@ class WeChatMessageParserTest {
     }
 
     private Optional<InboundMessage> incoming(String type, String elements) {
-        return InboundMessageMapper.incoming(parser.parse(message(type, elements), "call"));
+        return InboundMessageMapper.toInboundMessage(parser.parse(message(type, elements), "call"));
     }
 
     private static String message(String type, String elements) {

@@ -99,7 +99,7 @@ class WeChatVectorsTest {
         if (signed || !text(negative, "expect").contains("signature")) {
             assertThatThrownBy(() -> new MessageCrypto(call.get("encodingAESKey"), call.get("appId"))
                             .decrypt(call.get("encrypt")))
-                    .isInstanceOfAny(MessageCrypto.RefusedException.class, IllegalArgumentException.class);
+                    .isInstanceOfAny(MessageCrypto.DecryptionException.class, IllegalArgumentException.class);
         }
     }
 

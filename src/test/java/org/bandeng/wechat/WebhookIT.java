@@ -123,7 +123,10 @@ class WebhookIT {
     void whatWeChatTellsAboutTheAccountItselfIsKeptForTheStaff() {
         auntLi.posts(auntLi.message("event", "<Event>verify_expired</Event><ExpiredTime>1442400900</ExpiredTime>"));
 
-        assertThat(program.bean(AccountEvents.class).latest(1).blockFirst().kind())
+        assertThat(program.bean(AccountEventRepository.class)
+                        .latest(1)
+                        .blockFirst()
+                        .kind())
                 .isEqualTo("verify_expired");
     }
 

@@ -71,7 +71,7 @@ class WxJavaCompatibilityTest {
             String words = withoutTheirFaults(words());
             String xml = new PassiveReply("o1", "gh_1", Instant.ofEpochSecond(1_700_000_000))
                     .write(new PassiveReply.Text(words));
-            assertThat(WxMpXmlMessage.fromXml(xml).getContent()).isEqualTo(PassiveReply.cut(words));
+            assertThat(WxMpXmlMessage.fromXml(xml).getContent()).isEqualTo(PassiveReply.truncate(words));
 
             String reply = WxMpXmlOutMessage.TEXT()
                     .content(words)

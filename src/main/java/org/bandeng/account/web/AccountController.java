@@ -22,10 +22,10 @@ import reactor.core.publisher.Mono;
 class AccountController {
 
     private final StaffRepository accounts;
-    private final Passwords passwords;
+    private final PasswordService passwords;
     private final Reauthentication reauthentication;
 
-    AccountController(StaffRepository accounts, Passwords passwords, Reauthentication reauthentication) {
+    AccountController(StaffRepository accounts, PasswordService passwords, Reauthentication reauthentication) {
         this.accounts = accounts;
         this.passwords = passwords;
         this.reauthentication = reauthentication;
@@ -47,7 +47,7 @@ class AccountController {
     Mono<String> changePassword(
             @AuthenticationPrincipal StaffUser user, @ModelAttribute NewPassword form, ServerWebExchange exchange) {
         String password = form.password();
-        if (password == null || !PasswordPolicy.isGood(password)) {
+        if (password == null || !PasswordPolicy.isStrong(password)) {
             return refuse("weak", exchange);
         }
         if (!password.equals(form.repeated())) {
@@ -62,7 +62,7 @@ class AccountController {
     }
 
     private static Mono<String> refuse(String why, ServerWebExchange exchange) {
-        AuditLog.tell(exchange, "refused: " + why);
+        AuditLog.setDetail(exchange, "refused: " + why);
         return Mono.just("redirect:/inbox/account?said=" + why);
     }
 

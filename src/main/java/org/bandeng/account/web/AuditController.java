@@ -76,11 +76,11 @@ class AuditController {
 
     private Row row(AuditLog.Entry entry, Map<StaffId, String> names, Locale language) {
         String who = entry.staff() == null ? "" : names.getOrDefault(entry.staff(), "");
-        return new Row(entry, who, times.show(entry.at()), about(entry, names, language));
+        return new Row(entry, who, times.show(entry.at()), describeSubject(entry, names, language));
     }
 
     /** Describes an entry's subject: people/6/invitation becomes 给赵师傅发邀请码. A subject without a message is shown as recorded. */
-    private String about(AuditLog.Entry entry, Map<StaffId, String> names, Locale language) {
+    private String describeSubject(AuditLog.Entry entry, Map<StaffId, String> names, Locale language) {
         Matcher form = FORM.matcher(entry.subject());
         if (entry.action().isReading() || !form.matches()) {
             return entry.subject();

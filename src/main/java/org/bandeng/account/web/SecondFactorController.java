@@ -4,9 +4,9 @@ import org.bandeng.community.StaffRepository;
 import org.bandeng.ui.QrPicture;
 import org.bandeng.web.AuditLog;
 import org.bandeng.web.Reauthentication;
-import org.bandeng.web.RequiredSecondFactor;
-import org.bandeng.web.SecondFactor;
+import org.bandeng.web.RequiredSecondFactorFilter;
 import org.bandeng.web.StaffUser;
+import org.bandeng.web.TotpService;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.core.annotation.AuthenticationPrincipal;
 import org.springframework.stereotype.Controller;
@@ -29,14 +29,14 @@ class SecondFactorController {
     private static final String PENDING = "second-factor-key";
 
     private final StaffRepository accounts;
-    private final SecondFactor secondFactor;
-    private final RequiredSecondFactor required;
+    private final TotpService secondFactor;
+    private final RequiredSecondFactorFilter required;
     private final Reauthentication reauthentication;
 
     SecondFactorController(
             StaffRepository accounts,
-            SecondFactor secondFactor,
-            RequiredSecondFactor required,
+            TotpService secondFactor,
+            RequiredSecondFactorFilter required,
             Reauthentication reauthentication) {
         this.accounts = accounts;
         this.secondFactor = secondFactor;
@@ -45,7 +45,7 @@ class SecondFactorController {
     }
 
     /** The submitted form fields. */
-    record Typed(@Nullable String code, @Nullable String password) {
+    record CredentialsForm(@Nullable String code, @Nullable String password) {
 
         String typedCode() {
             return code == null ? "" : code;
@@ -68,32 +68,32 @@ class SecondFactorController {
         return accounts.totpKey(user.id()).hasElement().map(begun -> {
             model.addAttribute("begun", begun);
             if (!begun) {
-                byte[] key = pending(session);
-                model.addAttribute("qr", QrPicture.of(SecondFactor.address(key, user.getUsername())));
-                model.addAttribute("key", SecondFactor.base32(key));
+                byte[] key = pendingKey(session);
+                model.addAttribute("qr", QrPicture.of(TotpService.provisioningUri(key, user.getUsername())));
+                model.addAttribute("key", TotpService.base32(key));
             }
             return VIEW;
         });
     }
 
-    private byte[] pending(WebSession session) {
+    private byte[] pendingKey(WebSession session) {
         byte[] key = session.getAttribute(PENDING);
         if (key != null) {
             return key;
         }
-        byte[] made = secondFactor.key();
+        byte[] made = secondFactor.generateKey();
         session.getAttributes().put(PENDING, made);
         return made;
     }
 
     @PostMapping("/inbox/account/second-factor")
-    Mono<String> begin(
+    Mono<String> enable(
             @AuthenticationPrincipal StaffUser user,
             WebSession session,
-            @ModelAttribute Typed typed,
+            @ModelAttribute CredentialsForm typed,
             ServerWebExchange exchange) {
         byte[] key = session.getAttribute(PENDING);
-        if (key == null || !secondFactor.isRight(key, typed.typedCode())) {
+        if (key == null || !secondFactor.isValid(key, typed.typedCode())) {
             return refuse("wrong", exchange);
         }
         // An unattended page must not let a stranger replace the user's second factor.
@@ -108,7 +108,10 @@ class SecondFactorController {
 
     /** Disables the second factor after checking the password and the code. Users who lack either need an administrator. */
     @PostMapping("/inbox/account/second-factor/end")
-    Mono<String> end(@AuthenticationPrincipal StaffUser user, @ModelAttribute Typed typed, ServerWebExchange exchange) {
+    Mono<String> disable(
+            @AuthenticationPrincipal StaffUser user,
+            @ModelAttribute CredentialsForm typed,
+            ServerWebExchange exchange) {
         return reauthentication
                 .check(user, typed.typedPassword(), typed.typedCode(), exchange)
                 .flatMap(result -> change(user, null, "redirect:/login?changed", result, exchange));
@@ -128,7 +131,7 @@ class SecondFactorController {
     }
 
     private static Mono<String> refuse(String why, ServerWebExchange exchange) {
-        AuditLog.tell(exchange, "refused: " + why);
+        AuditLog.setDetail(exchange, "refused: " + why);
         return Mono.just("redirect:/inbox/account/second-factor?said=" + why);
     }
 }

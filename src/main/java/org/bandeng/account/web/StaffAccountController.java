@@ -2,7 +2,7 @@ package org.bandeng.account.web;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.bandeng.community.Scopes;
+import org.bandeng.community.ScopeRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
@@ -34,17 +34,17 @@ class StaffAccountController {
     private static final String VIEW = "inbox/staff";
 
     private final StaffRepository accounts;
-    private final Scopes scopes;
+    private final ScopeRepository scopes;
     private final TransactionalOperator transaction;
-    private final Passwords passwords;
+    private final PasswordService passwords;
     private final LoginThrottle throttle;
     private final StaffController people;
 
     StaffAccountController(
             StaffRepository accounts,
-            Scopes scopes,
+            ScopeRepository scopes,
             TransactionalOperator transaction,
-            Passwords passwords,
+            PasswordService passwords,
             LoginThrottle throttle,
             StaffController people) {
         this.accounts = accounts;
@@ -69,14 +69,14 @@ class StaffAccountController {
                     && name != null
                     && !name.isBlank()
                     && name.length() <= 20
-                    && PasswordPolicy.isGood(password);
+                    && PasswordPolicy.isStrong(password);
         }
     }
 
     /** The form for an account's role and scope. */
     record Rights(@Nullable String role, @Nullable String scope) {
 
-        StaffMember.Role wanted() {
+        StaffMember.Role requestedRole() {
             return Stream.of(StaffMember.Role.values())
                     .filter(each ->
                             each != StaffMember.Role.STEWARD && each.code().equals(role))
@@ -85,8 +85,8 @@ class StaffAccountController {
         }
 
         /** Returns the names of the visible areas; empty for the whole community. An administrator sees everything. */
-        List<String> parts() {
-            String typed = scope == null || wanted() == StaffMember.Role.ADMIN ? "" : scope;
+        List<String> areaNames() {
+            String typed = scope == null || requestedRole() == StaffMember.Role.ADMIN ? "" : scope;
             return Stream.of(typed.split("[,，、;；\\n]+"))
                     .map(String::strip)
                     .filter(part -> !part.isEmpty())
@@ -94,8 +94,10 @@ class StaffAccountController {
         }
 
         /** Formats the role and scope for the audit log. */
-        String inWords() {
-            return "%s %s".formatted(wanted().code(), String.join("，", parts())).strip();
+        String describe() {
+            return "%s %s"
+                    .formatted(requestedRole().code(), String.join("，", areaNames()))
+                    .strip();
         }
     }
 
@@ -106,20 +108,20 @@ class StaffAccountController {
             ServerWebExchange exchange,
             Model model) {
         Rights rights = new Rights(form.role(), form.scope());
-        AuditLog.tell(exchange, "%s: %s".formatted(form.username(), rights.inWords()));
+        AuditLog.setDetail(exchange, "%s: %s".formatted(form.username(), rights.describe()));
         if (!form.isComplete()) {
             return refuse("incomplete", user, form, exchange, model);
         }
         // An account without a scope sees everything. So validate the scope first and create both in one transaction.
-        return scopes.unknown(rights.parts())
+        return scopes.unknownNames(rights.areaNames())
                 .flatMap(unknown -> unknown.isEmpty()
-                        ? add(form, rights).thenReturn(said("added"))
+                        ? add(form, rights).thenReturn(redirectWithMessage("added"))
                         : refuse("unknown", user, form, exchange, model))
                 .onErrorResume(DuplicateKeyException.class, taken -> refuse("taken", user, form, exchange, model));
     }
 
     private Mono<String> refuse(String why, StaffUser user, NewAccount form, ServerWebExchange exchange, Model model) {
-        AuditLog.tell(exchange, "%s refused: %s".formatted(form.username(), why));
+        AuditLog.setDetail(exchange, "%s refused: %s".formatted(form.username(), why));
         model.addAttribute("said", why).addAttribute("typed", form);
         return people.fill(user, "", model).thenReturn(VIEW);
     }
@@ -130,9 +132,9 @@ class StaffAccountController {
                 .flatMap(hash -> transaction.transactional(accounts.add(
                                 String.valueOf(form.username()),
                                 String.valueOf(form.name()).strip(),
-                                rights.wanted(),
+                                rights.requestedRole(),
                                 hash)
-                        .flatMap(added -> scopes.narrow(added.id(), rights.parts()))));
+                        .flatMap(added -> scopes.restrictTo(added.id(), rights.areaNames()))));
     }
 
     /** Changes an account's role and scope. */
@@ -153,13 +155,14 @@ class StaffAccountController {
 
     private Mono<String> change(StaffMember member, List<String> partsBefore, Rights form, ServerWebExchange exchange) {
         Rights before = new Rights(member.role().code(), String.join("，", partsBefore));
-        return transaction.transactional(scopes.narrow(member.id(), form.parts())
+        return transaction.transactional(scopes.restrictTo(member.id(), form.areaNames())
                 .flatMap(unknown -> unknown.isEmpty()
-                        ? accounts.changeRole(member.id(), form.wanted())
-                                .then(Mono.fromRunnable(() -> AuditLog.tell(
+                        ? accounts.changeRole(member.id(), form.requestedRole())
+                                .then(Mono.fromRunnable(() -> AuditLog.setDetail(
                                         exchange,
-                                        "%s: %s → %s".formatted(member.username(), before.inWords(), form.inWords()))))
-                                .thenReturn(said("saved"))
+                                        "%s: %s → %s"
+                                                .formatted(member.username(), before.describe(), form.describe()))))
+                                .thenReturn(redirectWithMessage("saved"))
                         : refuse("unknown", exchange)));
     }
 
@@ -171,8 +174,8 @@ class StaffAccountController {
     }
 
     private static Mono<String> refuse(String why, ServerWebExchange exchange) {
-        AuditLog.tell(exchange, "refused: " + why);
-        return Mono.just(said(why));
+        AuditLog.setDetail(exchange, "refused: " + why);
+        return Mono.just(redirectWithMessage(why));
     }
 
     /** The password reset form. */
@@ -189,27 +192,27 @@ class StaffAccountController {
         if (user.id().value() == id) {
             return refuse("self", exchange);
         }
-        if (password == null || !PasswordPolicy.isGood(password)) {
+        if (password == null || !PasswordPolicy.isStrong(password)) {
             return refuse("weak", exchange);
         }
         return account(id)
                 .flatMap(member -> passwords
                         .change(member, password)
-                        .then(throttle.forgive(member.username()))
-                        .then(Mono.fromRunnable(() -> AuditLog.tell(exchange, member.username()))))
-                .thenReturn(said("reset"));
+                        .then(throttle.reset(member.username()))
+                        .then(Mono.fromRunnable(() -> AuditLog.setDetail(exchange, member.username()))))
+                .thenReturn(redirectWithMessage("reset"));
     }
 
     /** Lets an administrator disable the second factor of a user who has lost their phone. */
     @PostMapping("/inbox/staff/{id}/second-factor/end")
-    Mono<String> endSecondFactor(
+    Mono<String> disableSecondFactor(
             @AuthenticationPrincipal StaffUser user, @PathVariable long id, ServerWebExchange exchange) {
         return user.id().value() == id
                 ? refuse("self", exchange)
-                : accounts.changeTotpKey(new StaffId(id), null).thenReturn(said("saved"));
+                : accounts.changeTotpKey(new StaffId(id), null).thenReturn(redirectWithMessage("saved"));
     }
 
-    private static String said(String what) {
+    private static String redirectWithMessage(String what) {
         return "redirect:/inbox/staff?said=" + what;
     }
 }

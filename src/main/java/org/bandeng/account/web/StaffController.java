@@ -3,7 +3,7 @@ package org.bandeng.account.web;
 import java.time.Duration;
 import java.util.List;
 import org.bandeng.community.AreaRole;
-import org.bandeng.community.AreaRoles;
+import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.community.BusinessCalendar;
 import org.bandeng.community.Grid;
 import org.bandeng.community.LinkCodes;
@@ -11,11 +11,11 @@ import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.RoleAssignments;
-import org.bandeng.community.Scopes;
+import org.bandeng.community.ScopeRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
-import org.bandeng.community.importer.DirectoryImport;
+import org.bandeng.community.importer.DirectoryImportService;
 import org.bandeng.community.importer.DirectoryMistakesException;
 import org.bandeng.inbox.TicketActions;
 import org.bandeng.ui.Times;
@@ -35,28 +35,28 @@ import reactor.core.publisher.Mono;
 @Controller
 class StaffController {
 
-    private static final int SHOWN = 100;
+    private static final int MAX_ROWS = 100;
     private static final Duration RECENTLY = Duration.ofDays(30);
     private static final String VIEW = "inbox/staff";
 
     private final StaffRepository staff;
-    private final AreaRoles areaRoles;
+    private final AreaRoleRepository areaRoles;
     private final PlaceRepository places;
     private final LinkCodes linkCodes;
-    private final DirectoryImport files;
+    private final DirectoryImportService files;
     private final TicketActions ticketActions;
     private final Times times;
-    private final Scopes scopes;
+    private final ScopeRepository scopes;
 
     StaffController(
             StaffRepository staff,
-            AreaRoles areaRoles,
+            AreaRoleRepository areaRoles,
             PlaceRepository places,
             LinkCodes linkCodes,
-            DirectoryImport files,
+            DirectoryImportService files,
             TicketActions ticketActions,
             Times times,
-            Scopes scopes) {
+            ScopeRepository scopes) {
         this.staff = staff;
         this.areaRoles = areaRoles;
         this.places = places;
@@ -68,8 +68,8 @@ class StaffController {
     }
 
     /** A staff member with their area roles. */
-    record Person(StaffMember member, List<Held> posts) {
-        private boolean fits(String text) {
+    record Person(StaffMember member, List<AreaRoleView> posts) {
+        private boolean matches(String text) {
             return member.name().contains(text)
                     || posts.stream()
                             .anyMatch(held ->
@@ -82,7 +82,7 @@ class StaffController {
      *
      * @param duty the duty hours; empty means always
      */
-    record Held(String role, String scope, int rank, String duty) {}
+    record AreaRoleView(String role, String scope, int rank, String duty) {}
 
     @GetMapping("/inbox/staff")
     Mono<String> page(
@@ -99,13 +99,13 @@ class StaffController {
         model.addAttribute("user", user)
                 .addAttribute("text", text)
                 .addAttribute("gone", staff.leftSince(times.now().minus(RECENTLY)));
-        return Mono.defer(areaRoles::crew)
-                .flatMap(roles -> places.directory().flatMap(directory -> staff.present()
+        return Mono.defer(areaRoles::assignments)
+                .flatMap(roles -> places.directory().flatMap(directory -> staff.findActive()
                         .map(member -> person(member, roles, directory))
-                        .filter(person -> person.fits(text))
+                        .filter(person -> person.matches(text))
                         .collectList()))
                 .doOnNext(found -> model.addAttribute(
-                                "people", found.stream().limit(SHOWN).toList())
+                                "people", found.stream().limit(MAX_ROWS).toList())
                         .addAttribute("count", found.size()))
                 .then();
     }
@@ -114,15 +114,15 @@ class StaffController {
         return new Person(
                 member,
                 roleAssignments.of(member.id()).stream()
-                        .map(areaRole ->
-                                new Held(areaRole.role(), scope(areaRole, directory), areaRole.rank(), duty(areaRole)))
+                        .map(areaRole -> new AreaRoleView(
+                                areaRole.role(), scope(areaRole, directory), areaRole.rank(), duty(areaRole)))
                         .toList());
     }
 
     private static String duty(AreaRole areaRole) {
-        return areaRole.duty().equals(BusinessCalendar.always())
+        return areaRole.duty().equals(BusinessCalendar.alwaysOpen())
                 ? ""
-                : areaRole.duty().inWords();
+                : areaRole.duty().formatWeeklyHours();
     }
 
     private static String scope(AreaRole areaRole, PlaceDirectory directory) {
@@ -135,7 +135,7 @@ class StaffController {
     }
 
     /** The form that gives an area role to an existing or new person. */
-    record NewPost(
+    record AreaRoleForm(
             @Nullable String name,
             @Nullable String code,
             @Nullable String role,
@@ -144,8 +144,8 @@ class StaffController {
             @Nullable String duty) {}
 
     @PostMapping("/inbox/staff/roles")
-    Mono<String> add(@AuthenticationPrincipal StaffUser user, @ModelAttribute NewPost form, Model model) {
-        return files.appoint(
+    Mono<String> add(@AuthenticationPrincipal StaffUser user, @ModelAttribute AreaRoleForm form, Model model) {
+        return files.assignRole(
                         text(form.name()),
                         text(form.code()),
                         text(form.role()),
@@ -167,7 +167,7 @@ class StaffController {
     /** Issues a WeChat link code and shows it once. */
     @PostMapping("/inbox/staff/{id}/invitation")
     Mono<String> invite(@AuthenticationPrincipal StaffUser user, @PathVariable long id, Model model) {
-        return Mono.zip(staff.find(new StaffId(id)), linkCodes.invite(new StaffId(id)))
+        return Mono.zip(staff.find(new StaffId(id)), linkCodes.issue(new StaffId(id)))
                 .doOnNext(both -> {
                     model.addAttribute("invited", both.getT1().name());
                     model.addAttribute("code", both.getT2());
@@ -178,19 +178,19 @@ class StaffController {
 
     /** Deactivates a staff member and passes their tickets to the next assignee in line. */
     @PostMapping("/inbox/staff/{id}/left")
-    Mono<String> left(@AuthenticationPrincipal StaffUser user, @PathVariable long id) {
+    Mono<String> deactivate(@AuthenticationPrincipal StaffUser user, @PathVariable long id) {
         StaffId who = new StaffId(id);
         return who.equals(user.id())
                 ? Mono.just("redirect:/inbox/staff")
-                : staff.left(who)
+                : staff.deactivate(who)
                         .then(areaRoles.refresh())
-                        .then(ticketActions.passOn(who))
+                        .then(ticketActions.reassignTicketsOf(who))
                         .thenReturn("redirect:/inbox/staff");
     }
 
     /** Reactivates a staff member who has returned or was deactivated by mistake. */
     @PostMapping("/inbox/staff/{id}/back")
-    Mono<String> back(@PathVariable long id) {
-        return staff.returned(new StaffId(id)).then(areaRoles.refresh()).thenReturn("redirect:/inbox/staff");
+    Mono<String> reactivate(@PathVariable long id) {
+        return staff.reactivate(new StaffId(id)).then(areaRoles.refresh()).thenReturn("redirect:/inbox/staff");
     }
 }

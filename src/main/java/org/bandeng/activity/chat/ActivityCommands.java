@@ -164,7 +164,7 @@ class ActivityCommands implements ChatFeature {
     private Mono<Notice> cannotCome(Arguments arguments, MessageContext context) {
         String words = arguments.words();
         if (context.isInDialog()
-                || AnswerPatterns.namesTrouble(words)
+                || AnswerPatterns.describesProblem(words)
                 || words.matches(".*(?:师傅|物业|你们|他们|[上下进出过回][去来]不|水|电|车).*")) {
             return Mono.empty();
         }

@@ -98,9 +98,9 @@ class DutyCommands implements ChatFeature {
         if (!said.matches()
                 || said.group(1) == null
                         && !words.matches("[老小阿].|.{1,2}[姐哥叔姨婶]")
-                        && PersonalData.in("我叫" + words).isEmpty()
-                        && PersonalData.in(words).isEmpty()
-                || AnswerPatterns.namesTrouble(words)
+                        && PersonalData.find("我叫" + words).isEmpty()
+                        && PersonalData.find(words).isEmpty()
+                || AnswerPatterns.describesProblem(words)
                 || words.matches("周[一二三四五六日天].*")) {
             return Mono.empty();
         }

@@ -108,7 +108,7 @@ class ActivityController {
                 .addAttribute("purpose", "sign-in")
                 .addAttribute(
                         "picture",
-                        codes.code("activity-sign-in:" + activity.id(), Duration.ofDays(30))
+                        codes.create("activity-sign-in:" + activity.id(), Duration.ofDays(30))
                                 .map(QrPicture::of));
         return "ui/qr-code";
     }

@@ -105,7 +105,7 @@ class ActivityListController implements TicketPanel {
     }
 
     private Flux<StaffMember> contractors() {
-        return staff.present().filter(member -> member.weChat() != null);
+        return staff.findActive().filter(member -> member.weChat() != null);
     }
 
     private Activity draft(Form form) {
@@ -115,7 +115,7 @@ class ActivityListController implements TicketPanel {
         String hours = form.optional("noiseHours", 80);
         require(place == null || place.kind() != Place.Kind.SPOT, "nobody-lives-there", "place");
         require(!slots.isEmpty() && slots.size() <= 9, "slots", kind == Activity.Kind.DUTY ? "weekday" : "slots");
-        require(hours.isEmpty() || BusinessCalendar.ofDuty(hours).isPresent(), "hours", "noiseHours");
+        require(hours.isEmpty() || BusinessCalendar.parseDutyHours(hours).isPresent(), "hours", "noiseHours");
         return new Activity(
                 0,
                 kind,

@@ -11,7 +11,7 @@ import java.util.Map;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
-import org.bandeng.text.Formulas;
+import org.bandeng.text.FormulaEscaper;
 
 /** A CSV file as Excel saves it, read into memory. It collects errors with their file, row and column. */
 final class CsvFile {
@@ -72,11 +72,11 @@ final class CsvFile {
     }
 
     boolean has(String column) {
-        return header.contains(inFile(column));
+        return header.contains(headerOf(column));
     }
 
     /** Returns the header, Chinese or English, that this file uses for a column. */
-    private String inFile(String column) {
+    private String headerOf(String column) {
         String chinese = IN_CHINESE.getOrDefault(column, column);
         return header.contains(chinese) ? chinese : column;
     }
@@ -107,7 +107,7 @@ final class CsvFile {
             if (record.isConsistent()) {
                 rows.add(row);
             } else {
-                row.mistakeIn(
+                row.addMistake(
                         "", DirectoryMistake.Kind.CELLS, String.valueOf(record.size()), String.valueOf(header.size()));
             }
         }
@@ -133,11 +133,11 @@ final class CsvFile {
 
         /** Returns a cell's text; empty if the column does not exist. */
         String cell(String column) {
-            String written = inFile(column);
-            return record.isMapped(written) ? Formulas.unescaped(record.get(written)) : "";
+            String written = headerOf(column);
+            return record.isMapped(written) ? FormulaEscaper.unescape(record.get(written)) : "";
         }
 
-        void mistakeIn(String column, DirectoryMistake.Kind kind, String... found) {
+        void addMistake(String column, DirectoryMistake.Kind kind, String... found) {
             mistakes.add(new DirectoryMistake(name, number, column, kind, List.of(found)));
         }
     }

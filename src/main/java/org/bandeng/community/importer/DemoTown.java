@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.bandeng.community.importer.DirectoryImport.NamedFile;
+import org.bandeng.community.importer.DirectoryImportService.NamedFile;
 
 /**
  * A fictional town for demos and tests. Its size comes from the founding documents: 36 compounds (one branch each), 391
@@ -25,7 +25,7 @@ public final class DemoTown {
 
     private static final int UNITS_OF_A_BUILDING = 3;
     private static final int MICRO_GRIDS_OF_A_GRID = 4;
-    private static final int NOT_UNDERSTOOD = 2;
+    private static final int EXIT_USAGE = 2;
 
     private static final List<String> FIRST = List.of("梦", "锦", "翠", "金", "紫", "和", "康", "福", "安");
     private static final List<String> SECOND = List.of("园", "绣苑", "竹苑", "桂苑");
@@ -90,7 +90,7 @@ public final class DemoTown {
         }
         if (words.size() != 3 || !words.get(1).equals("demo")) {
             out.println("directory demo FOLDER writes places.csv and people.csv of a made-up town there");
-            return Optional.of(NOT_UNDERSTOOD);
+            return Optional.of(EXIT_USAGE);
         }
         try {
             Path folder = Files.createDirectories(Path.of(words.get(2)));

@@ -24,7 +24,7 @@ public final class DirectoryFile {
     static final String POSITION = "position";
     static final String GRID = "grid";
 
-    private static final String BETWEEN_ALIASES = "|";
+    private static final String ALIAS_SEPARATOR = "|";
 
     private DirectoryFile() {}
 
@@ -57,7 +57,7 @@ public final class DirectoryFile {
                 int at = kinds.indexOf(kind);
                 cells.add(at < 0 ? "" : path.get(at));
             }
-            cells.add(String.join(BETWEEN_ALIASES, aliases));
+            cells.add(String.join(ALIAS_SEPARATOR, aliases));
             cells.add(office);
             cells.add(position == null ? "" : position.longitude() + " " + position.latitude());
             cells.add(String.join(Grid.SEPARATOR, grid));
@@ -72,7 +72,7 @@ public final class DirectoryFile {
         for (CsvFile.Row row : file.rows(COLUMNS)) {
             Row read = read(row);
             if (gridOf.put(read.path(), read.grid()) != null) {
-                row.mistakeIn("compound", Kind.PLACE_TWICE, String.join("", read.path()));
+                row.addMistake("compound", Kind.PLACE_TWICE, String.join("", read.path()));
             }
             rows.add(read);
         }
@@ -81,10 +81,10 @@ public final class DirectoryFile {
 
     private static Row read(CsvFile.Row row) {
         if (row.cell("compound").isEmpty()) {
-            row.mistakeIn("compound", Kind.NO_COMPOUND);
+            row.addMistake("compound", Kind.NO_COMPOUND);
         }
         if (!row.cell("unit").isEmpty() && row.cell("building").isEmpty()) {
-            row.mistakeIn("unit", Kind.NO_BUILDING, row.cell("unit"));
+            row.addMistake("unit", Kind.NO_BUILDING, row.cell("unit"));
         }
         List<String> path = new ArrayList<>();
         List<Place.Kind> kinds = new ArrayList<>();
@@ -102,7 +102,7 @@ public final class DirectoryFile {
         String written = row.cell(POSITION);
         @Nullable Position position = Position.parse(written).orElse(null);
         if (!written.isEmpty() && position == null) {
-            row.mistakeIn(POSITION, Kind.POSITION, written);
+            row.addMistake(POSITION, Kind.POSITION, written);
         }
         return new Row(path, kinds, aliases, position, grid(row), row.cell("office"));
     }
@@ -115,7 +115,7 @@ public final class DirectoryFile {
         List<String> names =
                 Stream.of(written.split(Grid.SEPARATOR, -1)).map(String::strip).toList();
         if (names.size() > Grid.Kind.values().length || names.contains("")) {
-            row.mistakeIn(GRID, Kind.GRID, written);
+            row.addMistake(GRID, Kind.GRID, written);
             return List.of();
         }
         return names;

@@ -19,7 +19,7 @@ public final class PeopleFile {
     static final List<String> COLUMNS = List.of("name", "role", "scope", "rank", "duty");
     static final String CODE = "code";
 
-    private static final int LONGEST_NAME = 20;
+    private static final int MAX_NAME_LENGTH = 20;
 
     private PeopleFile() {}
 
@@ -46,10 +46,10 @@ public final class PeopleFile {
             Row read = read(row, scopes);
             String before = names.put(read.code(), read.name());
             if (before != null && !before.equals(read.name())) {
-                row.mistakeIn(CODE, Kind.CODE, read.code(), before);
+                row.addMistake(CODE, Kind.CODE, read.code(), before);
             }
             if (!posts.add(List.of(read.code(), read.role(), read.scope()))) {
-                row.mistakeIn("role", Kind.POST_TWICE, read.name(), read.role());
+                row.addMistake("role", Kind.POST_TWICE, read.name(), read.role());
             }
             rows.add(read);
         }
@@ -58,18 +58,18 @@ public final class PeopleFile {
 
     private static Row read(CsvFile.Row row, Set<String> scopes) {
         String name = row.cell("name");
-        if (name.isEmpty() || name.length() > LONGEST_NAME) {
-            row.mistakeIn("name", Kind.NAME, String.valueOf(LONGEST_NAME));
+        if (name.isEmpty() || name.length() > MAX_NAME_LENGTH) {
+            row.addMistake("name", Kind.NAME, String.valueOf(MAX_NAME_LENGTH));
         }
         if (row.cell("role").isEmpty()) {
-            row.mistakeIn("role", Kind.NO_ROLE);
+            row.addMistake("role", Kind.NO_ROLE);
         }
         String scope = row.cell("scope");
         if (!scope.isEmpty() && !scopes.contains(scope)) {
-            row.mistakeIn("scope", Kind.SCOPE, scope);
+            row.addMistake("scope", Kind.SCOPE, scope);
         }
-        if (BusinessCalendar.ofDuty(row.cell("duty")).isEmpty()) {
-            row.mistakeIn("duty", Kind.DUTY, row.cell("duty"));
+        if (BusinessCalendar.parseDutyHours(row.cell("duty")).isEmpty()) {
+            row.addMistake("duty", Kind.DUTY, row.cell("duty"));
         }
         String code = row.cell(CODE).isEmpty() ? name : row.cell(CODE);
         return new Row(code, name, row.cell("role"), scope, rank(row), row.cell("duty"));
@@ -81,7 +81,7 @@ public final class PeopleFile {
             return 1;
         }
         if (!rank.matches("[1-9][0-9]?")) {
-            row.mistakeIn("rank", Kind.RANK, rank);
+            row.addMistake("rank", Kind.RANK, rank);
             return 1;
         }
         return Integer.parseInt(rank);

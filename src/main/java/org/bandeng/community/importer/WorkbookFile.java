@@ -22,10 +22,10 @@ import org.dhatim.fastexcel.reader.Row;
 final class WorkbookFile {
 
     /** The limit in bytes for all unpacked entries together; enough for 50,000 places. */
-    private static final long MOST_UNPACKED = 10_000_000;
+    private static final long MAX_UNPACKED_BYTES = 10_000_000;
 
     /** The limit for the sheet's text. Many cells can share one long string that the file stores only once. */
-    private static final long MOST_CHARACTERS = 2_000_000;
+    private static final long MAX_CHARACTERS = 2_000_000;
 
     private static final int BUFFER = 8_192;
 
@@ -39,7 +39,7 @@ final class WorkbookFile {
      */
     static String asCsv(String name, byte[] bytes) {
         try {
-            if (!isSmall(bytes)) {
+            if (!isWithinSizeLimit(bytes)) {
                 throw tooLarge(name);
             }
             return read(name, bytes);
@@ -54,8 +54,8 @@ final class WorkbookFile {
     }
 
     /** Measures the size by unpacking and discarding all entries, because the declared sizes may be wrong. */
-    private static boolean isSmall(byte[] bytes) throws IOException {
-        long left = MOST_UNPACKED;
+    private static boolean isWithinSizeLimit(byte[] bytes) throws IOException {
+        long left = MAX_UNPACKED_BYTES;
         byte[] buffer = new byte[BUFFER];
         try (ZipFile zip = ZipFile.builder()
                 .setSeekableByteChannel(new SeekableInMemoryByteChannel(bytes))
@@ -94,7 +94,7 @@ final class WorkbookFile {
 
     private static void append(StringBuilder text, List<String> cells, String name) {
         long length = cells.stream().mapToLong(cell -> cell.length() + 1L).sum();
-        if (text.length() + length > MOST_CHARACTERS) {
+        if (text.length() + length > MAX_CHARACTERS) {
             throw tooLarge(name);
         }
         text.append(CSVFormat.RFC4180.format(cells.toArray())).append('\n');

@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.bandeng.community.AreaRole;
-import org.bandeng.community.AreaRoles;
+import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.community.Grid;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.RoleAssignments;
 import org.bandeng.community.StaffMember;
-import org.bandeng.community.importer.DirectoryImport;
-import org.bandeng.community.importer.DirectoryImport.NamedFile;
+import org.bandeng.community.importer.DirectoryImportService;
+import org.bandeng.community.importer.DirectoryImportService.NamedFile;
 import org.bandeng.community.importer.DirectoryMistake;
 import org.bandeng.community.importer.DirectoryMistakesException;
 import org.bandeng.conversation.release.PublishedDialogs;
@@ -47,15 +47,19 @@ class DirectoryController {
     /** The limit in bytes. The browser must be able to post both files back in one form. */
     private static final int MAX_FILE = 200_000;
 
-    private static final int SHOWN = 200;
+    private static final int MAX_ROWS = 200;
     private static final String VIEW = "inbox/directory";
 
     private final PlaceRepository places;
-    private final AreaRoles areaRoles;
-    private final DirectoryImport files;
+    private final AreaRoleRepository areaRoles;
+    private final DirectoryImportService files;
     private final PublishedDialogs dialogs;
 
-    DirectoryController(PlaceRepository places, AreaRoles areaRoles, DirectoryImport files, PublishedDialogs dialogs) {
+    DirectoryController(
+            PlaceRepository places,
+            AreaRoleRepository areaRoles,
+            DirectoryImportService files,
+            PublishedDialogs dialogs) {
         this.places = places;
         this.areaRoles = areaRoles;
         this.files = files;
@@ -68,13 +72,13 @@ class DirectoryController {
     }
 
     private Mono<Void> fill(StaffUser user, Model model) {
-        return Mono.defer(() -> Mono.zip(places.directory(), areaRoles.crew()))
+        return Mono.defer(() -> Mono.zip(places.directory(), areaRoles.assignments()))
                 .doOnNext(both -> {
-                    List<StaffMember> people = both.getT2().posts().stream()
+                    List<StaffMember> people = both.getT2().roles().stream()
                             .map(AreaRole::holder)
                             .distinct()
                             .toList();
-                    List<Place> orphans = orphans(both.getT1(), both.getT2());
+                    List<Place> orphans = unitsWithoutSteward(both.getT1(), both.getT2());
                     model.addAttribute("user", user);
                     model.addAttribute("counts", counts(both.getT1()));
                     model.addAttribute("people", people.size());
@@ -83,21 +87,25 @@ class DirectoryController {
                             people.stream()
                                     .filter(member -> member.weChat() != null)
                                     .count());
-                    model.addAttribute("role", stewards());
-                    model.addAttribute("orphans", orphans.stream().limit(SHOWN).toList());
+                    model.addAttribute("role", stewardRole());
+                    model.addAttribute(
+                            "orphans", orphans.stream().limit(MAX_ROWS).toList());
                     model.addAttribute("orphanCount", orphans.size());
                 })
                 .then();
     }
 
     /** Returns the units without a steward. */
-    private List<Place> orphans(PlaceDirectory directory, RoleAssignments roleAssignments) {
-        return stewards().isEmpty() ? List.of() : roleAssignments.without(stewards(), Place.Kind.UNIT, directory);
+    private List<Place> unitsWithoutSteward(PlaceDirectory directory, RoleAssignments roleAssignments) {
+        return stewardRole().isEmpty()
+                ? List.of()
+                : roleAssignments.uncoveredPlaces(stewardRole(), Place.Kind.UNIT, directory);
     }
 
     /** Returns the name of the role at the building level of the routing; empty if there is none. */
-    private String stewards() {
-        Routing.Rung rung = dialogs.release().config(Routing.class).rungs().get(Level.BUILDING);
+    private String stewardRole() {
+        Routing.LevelSettings rung =
+                dialogs.release().config(Routing.class).rungs().get(Level.BUILDING);
         return rung == null ? "" : rung.role();
     }
 
@@ -126,7 +134,8 @@ class DirectoryController {
                 .collectList()
                 .flatMap(given -> files.preview(given).doOnNext(changes -> {
                     model.addAttribute("files", given);
-                    model.addAttribute("changes", changes.stream().limit(SHOWN).toList());
+                    model.addAttribute(
+                            "changes", changes.stream().limit(MAX_ROWS).toList());
                     model.addAttribute("changeCount", changes.size());
                 }))
                 .then(fill(user, model))
@@ -142,7 +151,8 @@ class DirectoryController {
     }
 
     private Mono<Void> mistakes(StaffUser user, DirectoryMistakesException mistakes, Model model) {
-        model.addAttribute("mistakes", mistakes.mistakes().stream().limit(SHOWN).toList());
+        model.addAttribute(
+                "mistakes", mistakes.mistakes().stream().limit(MAX_ROWS).toList());
         return fill(user, model);
     }
 
@@ -151,7 +161,7 @@ class DirectoryController {
      * would split the texts at commas.
      */
     @PostMapping("/inbox/directory")
-    Mono<String> take(@AuthenticationPrincipal StaffUser user, ServerWebExchange exchange, Model model) {
+    Mono<String> importFiles(@AuthenticationPrincipal StaffUser user, ServerWebExchange exchange, Model model) {
         return exchange.getFormData()
                 .flatMap(form -> {
                     List<String> names = form.getOrDefault("name", List.of());
@@ -160,7 +170,7 @@ class DirectoryController {
                     for (int i = 0; i < Math.min(names.size(), texts.size()); i++) {
                         given.add(new NamedFile(names.get(i), texts.get(i)));
                     }
-                    return files.take(given);
+                    return files.importFiles(given);
                 })
                 .doOnNext(changes -> model.addAttribute("taken", changes.size()))
                 .then(fill(user, model))
@@ -170,9 +180,9 @@ class DirectoryController {
 
     /** Adds or updates a place. The form fields match the file's columns. */
     @PostMapping("/inbox/directory/place")
-    Mono<String> place(@AuthenticationPrincipal StaffUser user, ServerWebExchange exchange, Model model) {
+    Mono<String> savePlace(@AuthenticationPrincipal StaffUser user, ServerWebExchange exchange, Model model) {
         return exchange.getFormData()
-                .flatMap(form -> files.place(form.toSingleValueMap()))
+                .flatMap(form -> files.savePlace(form.toSingleValueMap()))
                 .then(fill(user, model))
                 .doOnSuccess(done -> model.addAttribute("taken", 1))
                 .onErrorResume(DirectoryMistakesException.class, mistakes -> mistakes(user, mistakes, model))

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bandeng.dialog.AnswerPatterns;
-import org.bandeng.dialog.Rating;
+import org.bandeng.dialog.RatingParser;
 import org.bandeng.notification.ChatQuestion;
 
 /**
@@ -63,14 +63,14 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
     /** Returns the number of the only option that a text names; 0 if there is none. */
     public static int optionOf(ChatQuestion question, String words) {
         return new AnswerMatcher(question, Recency.ADJACENT)
-                .single(plain(words))
+                .matchSingle(normalize(words))
                 .map(Integer::parseInt)
                 .orElse(0);
     }
 
     /** Returns whether a text shares a two-character word with a question's options or subject. */
     static boolean mentions(ChatQuestion question, String text) {
-        String words = plain(text).replaceAll("小区|社区|是否|什么|怎么|我们|[0-9]+号?楼?", " ");
+        String words = normalize(text).replaceAll("小区|社区|是否|什么|怎么|我们|[0-9]+号?楼?", " ");
         String asked = question.context()
                 + question.options().stream().map(ChatQuestion.Option::caption).toList();
         return !question.context().isEmpty() && has(STANCE, words) && takesStance(question)
@@ -83,10 +83,10 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
 
     /** Returns whether a text sounds like an undecided or withdrawn choice. */
     static boolean hesitates(ChatQuestion question, String text) {
-        return !question.options().isEmpty() && has(HESITATES, plain(text));
+        return !question.options().isEmpty() && has(HESITATES, normalize(text));
     }
 
-    static boolean asks(String text) {
+    static boolean isQuestion(String text) {
         return has(ASKS, text);
     }
 
@@ -97,32 +97,32 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
 
     /** Returns whether a text is just the number or a wording of the first option, apart from polite words. */
     static boolean isExactlyFirst(ChatQuestion question, String text) {
-        String words = plain(text).replaceAll("^(?:好的?)?(?:我们?)?也?|谢谢$", "");
+        String words = normalize(text).replaceAll("^(?:好的?)?(?:我们?)?也?|谢谢$", "");
         return words.equals("1")
                 || question.options().get(0).wordings().stream()
-                        .anyMatch(each -> plain(each).equals(words));
+                        .anyMatch(each -> normalize(each).equals(words));
     }
 
     Optional<Match> match(String text) {
         if (question.type() == ChatQuestion.Type.RATING) {
-            return Rating.read(text).stream()
+            return RatingParser.parse(text).stream()
                     .filter(score -> recency != Recency.EARLIER
                             && (recency == Recency.ADJACENT || text.matches("(?s).*[\\p{Nd}分星意].*")))
-                    .mapToObj(score -> new Match(String.valueOf(score), Rating.remark(text)))
+                    .mapToObj(score -> new Match(String.valueOf(score), RatingParser.remark(text)))
                     .findFirst();
         }
         if (recency == Recency.ADJACENT && !question.context().isEmpty() && !has(ASKS, text)) {
             if (question.followUp() && text.matches(".{0,4}(?:取消|撤回)[吧了]?(?:[,，].*)?")) {
                 return Optional.of(new Match("0", ""));
             }
-            if (names("捐") && !has(NEGATION, text) && text.matches(".*(?:捐|[0-9一两三四五六七八九十几有]件(?!事)).*")) {
+            if (anyOptionCovers("捐") && !has(NEGATION, text) && text.matches(".*(?:捐|[0-9一两三四五六七八九十几有]件(?!事)).*")) {
                 return Optional.of(new Match("1", text));
             }
         }
         return valueOf(text)
                 .map(value -> new Match(value, ""))
                 .or(() -> withComment(text))
-                .or(() -> Optional.of(new Match("", "")).filter(unclear -> isAttempt(plain(text))));
+                .or(() -> Optional.of(new Match("", "")).filter(unclear -> isAttempt(normalize(text))));
     }
     /** Matches an answer with a comment, such as 不同意，晚上太吵 or 晚上太黑了，同意装. */
     private Optional<Match> withComment(String text) {
@@ -141,12 +141,12 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
 
     private Optional<Match> commented(String answer, String comment) {
         // 南门 路灯坏了 and 1 号楼漏水 are reports. In 同意，但是反对收费 the comment may reverse the answer.
-        boolean phrase = only(option ->
+        boolean phrase = uniqueOption(option ->
                         option.wordings().size() > 1 && option.wordings().contains(answer))
                 .isPresent();
         boolean report = !has(STANCE, answer)
                 && !phrase
-                && (AnswerPatterns.namesTrouble(comment)
+                && (AnswerPatterns.describesProblem(comment)
                                 && !answer.matches("我?选.+")
                                 && !(recency == Recency.ADJACENT && answer.matches("[1-9]") && !question.followUp())
                         || ADDRESS_GOES_ON.matcher(comment).lookingAt()
@@ -154,7 +154,7 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
         boolean goesOn = question.type() == ChatQuestion.Type.MULTIPLE_CHOICE && has(NEGATION, comment);
         return (report || goesOn) && !comment.matches("(?:另外|对了|顺便).*")
                         || has(STANCE, comment)
-                        || SHORT_REPLY.matcher(plain(answer)).matches()
+                        || SHORT_REPLY.matcher(normalize(answer)).matches()
                 ? Optional.empty()
                 : valueOf(answer).map(value -> new Match(value, comment));
     }
@@ -163,7 +163,7 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
         return !question.followUp()
                 && recency != Recency.EARLIER
                 && !has(ASKS, words)
-                && !AnswerPatterns.namesTrouble(words)
+                && !AnswerPatterns.describesProblem(words)
                 && (NUMBER.matcher(words).matches()
                         || has(STANCE, words) && words.length() <= 4
                         || recency == Recency.ADJACENT
@@ -173,15 +173,15 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
     }
 
     private Optional<String> valueOf(String text) {
-        String words = plain(text);
+        String words = normalize(text);
         if (words.isEmpty()
                 || words.length() > LONGEST_ANSWER
                 || has(ASKS, text)
                 || SHORT_REPLY.matcher(words).matches() && recency != Recency.ADJACENT) {
             return Optional.empty();
         }
-        Optional<String> exact = only(option ->
-                option.wordings().stream().anyMatch(each -> plain(each).equals(words)));
+        Optional<String> exact = uniqueOption(option ->
+                option.wordings().stream().anyMatch(each -> normalize(each).equals(words)));
         if (recency == Recency.EARLIER) {
             return exact.filter(value -> words.length() > 3).or(() -> inOwnWords(words)
                     .filter(value -> has(STANCE, words) && !core(words).isEmpty()));
@@ -193,10 +193,12 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
         return exact.or(() -> Optional.of("0")
                         .filter(none ->
                                 question.context().length() > 0 && core(words).equals("弃权")))
-                .or(() -> question.type() == ChatQuestion.Type.MULTIPLE_CHOICE ? several(text) : single(words));
+                .or(() -> question.type() == ChatQuestion.Type.MULTIPLE_CHOICE
+                        ? matchMultiple(text)
+                        : matchSingle(words));
     }
 
-    private Optional<String> single(String words) {
+    private Optional<String> matchSingle(String words) {
         Matcher number = NUMBER.matcher(core(words));
         return number.matches() && !has(NEGATION, words) ? byNumber(number.group(1)) : inOwnWords(words);
     }
@@ -215,25 +217,25 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
         if (core.isEmpty()) {
             // 好的 may only say that the message has arrived.
             boolean decided = has(STANCE, words)
-                    || words.matches(".*(?:报名|参加).*") && names("报名参加")
+                    || words.matches(".*(?:报名|参加).*") && anyOptionCovers("报名参加")
                     || recency == Recency.ADJACENT && words.matches(".*(?:可以|行|愿意|要|不).*");
-            return yesOrNo && decided ? only(sameSide) : Optional.empty();
+            return yesOrNo && decided ? uniqueOption(sameSide) : Optional.empty();
         }
         if (core.length() == 1 && !has(STANCE, words) && recency != Recency.ADJACENT) {
             return Optional.empty();
         }
-        return only(sameSide.and(option -> option.wordings().stream()
+        return uniqueOption(sameSide.and(option -> option.wordings().stream()
                         .limit(core.length() == 1 ? 1 : Long.MAX_VALUE)
                         .anyMatch(each -> covers(each, core))))
-                .or(() -> only(sameSide.and(option ->
+                .or(() -> uniqueOption(sameSide.and(option ->
                         yesOrNo && has(STANCE, words) && covers(option.caption() + question.context(), core))));
     }
 
-    private boolean names(String words) {
+    private boolean anyOptionCovers(String words) {
         return question.options().stream().anyMatch(option -> covers(String.join("", option.wordings()), words));
     }
     /** Matches a multiple-choice answer: 1、2、4; 都同意; 除了补绿都赞成; 3反对，其他同意. */
-    private Optional<String> several(String text) {
+    private Optional<String> matchMultiple(String text) {
         String narrow = AGREES.matcher(Normalizer.normalize(text, Normalizer.Form.NFKC))
                 .replaceAll("同意")
                 .replace("去掉", "不要");
@@ -252,11 +254,11 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
             List<String> items = Stream.of(VERDICT.matcher(named)
                             .replaceAll("")
                             .split("[、,和跟与只 ]|还有|(?<=[1-9一二三四五六七八九个项])(?=[1-9一二三四五六七八九第])"))
-                    .map(AnswerMatcher::plain)
+                    .map(AnswerMatcher::normalize)
                     .filter(item -> !core(item).isEmpty())
                     .toList();
             List<String> values =
-                    items.stream().flatMap(item -> single(item).stream()).toList();
+                    items.stream().flatMap(item -> matchSingle(item).stream()).toList();
             if (values.size() < items.size() || items.isEmpty() && !has(VERDICT, clause)) {
                 return Optional.empty();
             }
@@ -285,11 +287,12 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
                             .replace("只\n", "只")
                             .split("\n"));
                 })
-                .filter(clause -> has(VERDICT, clause) || !core(plain(clause)).isEmpty())
+                .filter(clause ->
+                        has(VERDICT, clause) || !core(normalize(clause)).isEmpty())
                 .toList();
     }
 
-    private Optional<String> only(Predicate<ChatQuestion.Option> fits) {
+    private Optional<String> uniqueOption(Predicate<ChatQuestion.Option> fits) {
         List<ChatQuestion.Option> found =
                 question.options().stream().filter(fits).toList();
         return found.size() == 1 ? Optional.of(found.get(0).value()) : Optional.empty();
@@ -300,7 +303,7 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
     }
 
     private static boolean covers(String text, String words) {
-        String plain = plain(text);
+        String plain = normalize(text);
         return words.chars().allMatch(sign -> plain.indexOf(sign) >= 0);
     }
     /** Returns the subject of a text, without stance, filler and negation words. */
@@ -310,8 +313,8 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
                 .replaceAll("");
     }
 
-    private static String plain(String text) {
-        return AGREES.matcher(AnswerPatterns.plain(text))
+    private static String normalize(String text) {
+        return AGREES.matcher(AnswerPatterns.normalize(text))
                 .replaceAll("同意")
                 .replace("去掉", "不要")
                 .replace("星期", "周")

@@ -64,11 +64,11 @@ public record ChatCommand(String name, @Nullable Pattern line, Set<Flag> flags, 
                 "", Pattern.compile("(?:" + regex + ")[。.!！?？~\\s]{0,9}", Pattern.DOTALL), Set.of(flags), action);
     }
 
-    boolean is(Flag flag) {
+    boolean hasFlag(Flag flag) {
         return flags.contains(flag);
     }
 
-    Optional<Arguments> ofLine(String said) {
+    Optional<Arguments> parseArguments(String said) {
         return Optional.ofNullable(line)
                 .map(pattern -> pattern.matcher(said))
                 .filter(Matcher::matches)

@@ -15,7 +15,7 @@ import org.bandeng.conversation.TurnResult;
 import org.bandeng.conversation.command.AnswerMatcher.Recency;
 import org.bandeng.conversation.command.ChatCommand.Arguments;
 import org.bandeng.conversation.command.ChatCommand.Flag;
-import org.bandeng.conversation.command.ChatQuestionRepository.Asked;
+import org.bandeng.conversation.command.ChatQuestionRepository.AskedQuestion;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Scripts;
@@ -64,28 +64,28 @@ public class ChatCommandHandler {
      */
     public record Handled(TurnResult result, String rest) {}
     /** Handles the inputs with the highest priority: taps, urgent commands and dictation. */
-    public Mono<Handled> first(MessageContext context, String words, String choice) {
+    public Mono<Handled> handlePriority(MessageContext context, String words, String choice) {
         if (choice.contains(":")) {
-            return chosen(context, choice, false);
+            return runById(context, choice, false);
         }
-        return typed(context, words, command -> command.is(Flag.URGENT))
+        return runTyped(context, words, command -> command.hasFlag(Flag.URGENT))
                 .switchIfEmpty(questions
-                        .open(context)
+                        .findOpen(context)
                         .filter(asked -> asked.question().type() == Type.DICTATION)
                         .concatMap(asked -> answer(context, asked.question(), words, ""))
                         .next());
     }
     /** Handles a scanned QR code. */
-    public Mono<Handled> scanned(MessageContext context, String scene) {
-        return chosen(context, scene, true);
+    public Mono<Handled> handleScan(MessageContext context, String scene) {
+        return runById(context, scene, true);
     }
 
-    private Mono<Handled> chosen(MessageContext context, String id, boolean scanned) {
+    private Mono<Handled> runById(MessageContext context, String id, boolean scanned) {
         Matcher choice = CHOICE.matcher(id);
         return !choice.matches()
                 ? Mono.empty()
-                : named(choice.group(1))
-                        .filter(command -> command.is(Flag.SCANNED) == scanned)
+                : findCommand(choice.group(1))
+                        .filter(command -> command.hasFlag(Flag.SCANNED) == scanned)
                         .flatMap(command -> run(
                                 context,
                                 command,
@@ -100,15 +100,16 @@ public class ChatCommandHandler {
      *
      * @param otherQuestion when the resident was last asked by anything other than a feature or dialog
      */
-    public Mono<Handled> words(MessageContext context, Input.Words input, Instant otherQuestion) {
+    public Mono<Handled> handleText(MessageContext context, Input.Words input, Instant otherQuestion) {
         boolean danger = !input.reading().alarm().isEmpty();
-        return questions.open(context).collectList().flatMap(open -> choice(context, input, open, otherQuestion)
-                .switchIfEmpty(Mono.defer(() -> typed(
+        return questions.findOpen(context).collectList().flatMap(open -> handleChoice(
+                        context, input, open, otherQuestion)
+                .switchIfEmpty(Mono.defer(() -> runTyped(
                         context,
                         input.text(),
-                        command -> !command.is(Flag.URGENT)
+                        command -> !command.hasFlag(Flag.URGENT)
                                 && !(danger && String.valueOf(command.line()).contains("<words>")))))
-                .switchIfEmpty(Mono.defer(() -> unclear(context, input, open, otherQuestion)))
+                .switchIfEmpty(Mono.defer(() -> askAgainIfUnclear(context, input, open, otherQuestion)))
                 .switchIfEmpty(Flux.fromIterable(open)
                         .filter(asked -> !danger && takesText(context, asked, input))
                         .concatMap(asked -> answer(
@@ -119,25 +120,26 @@ public class ChatCommandHandler {
                         .next()));
     }
     /** Handles a picture. */
-    public Mono<Handled> picture(MessageContext context, Instant otherQuestion) {
+    public Mono<Handled> handlePicture(MessageContext context, Instant otherQuestion) {
         return questions
-                .open(context)
+                .findOpen(context)
                 .filter(asked -> asked.question().type() == Type.DICTATION
                         || isLast(context, asked, otherQuestion)
                         || asked.question().continuous() && !context.isInDialog())
-                .concatMap(asked -> named(asked.question().command())
-                        .filter(command -> command.is(Flag.PICTURES))
+                .concatMap(asked -> findCommand(asked.question().command())
+                        .filter(command -> command.hasFlag(Flag.PICTURES))
                         .flatMap(command -> answer(context, asked.question(), "", "")))
                 .next();
     }
 
-    private Mono<Handled> choice(MessageContext context, Input.Words input, List<Asked> open, Instant otherQuestion) {
+    private Mono<Handled> handleChoice(
+            MessageContext context, Input.Words input, List<AskedQuestion> open, Instant otherQuestion) {
         // A text about an earlier question does not answer the latest one.
-        List<Asked> mentioned = open.stream()
+        List<AskedQuestion> mentioned = open.stream()
                 .filter(asked -> AnswerMatcher.mentions(asked.question(), input.text()))
                 .toList();
         boolean latest = true;
-        for (Asked asked : open) {
+        for (AskedQuestion asked : open) {
             ChatQuestion question = asked.question();
             String unclear = question.unclear();
             if (unclear != null
@@ -177,25 +179,26 @@ public class ChatCommandHandler {
     }
 
     /** Repeats the question if a text was probably meant to answer it. Otherwise an opinion would become a repair ticket. */
-    private Mono<Handled> unclear(MessageContext context, Input.Words input, List<Asked> open, Instant otherQuestion) {
+    private Mono<Handled> askAgainIfUnclear(
+            MessageContext context, Input.Words input, List<AskedQuestion> open, Instant otherQuestion) {
         String words = input.text();
         if (open.isEmpty()
                 || context.isInDialog()
                 || !input.reading().alarm().isEmpty()
-                || AnswerPatterns.namesTrouble(words)
+                || AnswerPatterns.describesProblem(words)
                 || words.matches(".*(?:[号栋幢]楼?|单元|投诉|[报来]修|人工).*")
-                || words.matches(".*(?:不[了紧上严]|被).*") && context.release().soundsLikeMatter(words)) {
+                || words.matches(".*(?:不[了紧上严]|被).*") && context.release().soundsLikeReport(words)) {
             return Mono.empty();
         }
         Scripts scripts = context.release().scripts();
-        boolean meansNothingElse = !AnswerMatcher.asks(words)
+        boolean meansNothingElse = !AnswerMatcher.isQuestion(words)
                 && !input.reading().place().named()
                 && scripts.startedBy(words).isEmpty()
                 && scripts.named(input.reading().matter())
                         .map(script -> script.answersQuestions()
                                 || script.isMatter() && script.head().about().isEmpty())
                         .orElse(true)
-                && context.release().understanding().answer(words).isEmpty();
+                && context.release().understanding().findFaqEntry(words).isEmpty();
         return Flux.fromIterable(open)
                 .filter(asked -> isLast(context, asked, otherQuestion)
                         && !asked.question().context().isEmpty()
@@ -208,7 +211,7 @@ public class ChatCommandHandler {
                 .flatMap(asked -> askAgain(context, asked.question(), input));
     }
     /** Returns whether no dialog, survey or staff member has asked anything since this question. */
-    private static boolean isLast(MessageContext context, Asked asked, Instant otherQuestion) {
+    private static boolean isLast(MessageContext context, AskedQuestion asked, Instant otherQuestion) {
         Instant dialog = context.before().askedAt();
         boolean afterDialog = dialog == null
                 || asked.messageId() > context.before().waits()
@@ -216,7 +219,7 @@ public class ChatCommandHandler {
         return afterDialog && (asked.adjacent() || asked.at().isAfter(otherQuestion));
     }
 
-    private static boolean takesText(MessageContext context, Asked asked, Input.Words input) {
+    private static boolean takesText(MessageContext context, AskedQuestion asked, Input.Words input) {
         Scripts scripts = context.release().scripts();
         return asked.question().options().isEmpty()
                 && isLast(context, asked, Instant.MIN)
@@ -229,7 +232,7 @@ public class ChatCommandHandler {
         if (match.value().equals("1")
                 && commands.stream()
                         .anyMatch(command ->
-                                command.is(Flag.STRICT) && command.name().equals(question.command()))) {
+                                command.hasFlag(Flag.STRICT) && command.name().equals(question.command()))) {
             return answer(
                             context,
                             question,
@@ -246,24 +249,25 @@ public class ChatCommandHandler {
         boolean report = OTHER_SUBJECT.matcher(comment).lookingAt()
                 || !input.reading().alarm().isEmpty()
                 || context.isReport(comment)
-                || AnswerPatterns.namesTrouble(comment)
+                || AnswerPatterns.describesProblem(comment)
                         && input.text().matches(".{0,3}\\p{Nd}.*")
-                        && context.release().soundsLikeMatter(comment);
+                        && context.release().soundsLikeReport(comment);
         return answer(context, question, match.value(), report ? "" : comment)
                 .map(handled -> report && !comment.isEmpty() ? new Handled(handled.result, comment) : handled);
     }
 
     private Mono<Handled> answer(MessageContext context, ChatQuestion question, String words, String comment) {
-        Arguments arguments = new Arguments(question.subject(), Markup.removed(words), Markup.removed(comment));
-        return named(question.command())
+        Arguments arguments = new Arguments(question.subject(), Markup.strip(words), Markup.strip(comment));
+        return findCommand(question.command())
                 .flatMap(command -> run(context, command, arguments, !question.continuous()))
-                .switchIfEmpty(context.change(() -> questions.close(context, question.command(), question.subject()))
+                .switchIfEmpty(context.requireTransaction(
+                                () -> questions.close(context, question.command(), question.subject()))
                         .then(Mono.empty()));
     }
 
     private Mono<Handled> askAgain(MessageContext context, ChatQuestion question, Input.Words input) {
-        return named(question.command())
-                .flatMap(command -> context.change(() -> reply(
+        return findCommand(question.command())
+                .flatMap(command -> context.requireTransaction(() -> reply(
                         context,
                         command,
                         Notice.of(question.followUp() ? "answer-unchanged" : "answer-unclear")
@@ -271,11 +275,11 @@ public class ChatCommandHandler {
                                 .asking(question.askedAgainAfter(input.text())))));
     }
 
-    private Mono<Handled> typed(MessageContext context, String words, Predicate<ChatCommand> allowed) {
+    private Mono<Handled> runTyped(MessageContext context, String words, Predicate<ChatCommand> allowed) {
         Mono<Handled> handled = Mono.empty();
-        String line = Markup.removed(words).strip();
+        String line = Markup.strip(words).strip();
         for (ChatCommand command : commands) {
-            Optional<Arguments> arguments = allowed.test(command) ? command.ofLine(line) : Optional.empty();
+            Optional<Arguments> arguments = allowed.test(command) ? command.parseArguments(line) : Optional.empty();
             if (arguments.isPresent()) {
                 handled = handled.switchIfEmpty(run(context, command, arguments.get(), false));
             }
@@ -283,7 +287,7 @@ public class ChatCommandHandler {
         return handled;
     }
 
-    private Mono<ChatCommand> named(String name) {
+    private Mono<ChatCommand> findCommand(String name) {
         return Flux.fromIterable(commands)
                 .filter(command -> command.name().equals(name))
                 .next();
@@ -291,7 +295,7 @@ public class ChatCommandHandler {
 
     private Mono<Handled> run(
             MessageContext context, ChatCommand command, Arguments arguments, boolean closesQuestion) {
-        return context.change(() -> command.action().run(arguments, context))
+        return context.requireTransaction(() -> command.action().run(arguments, context))
                 .delayUntil(reply ->
                         closesQuestion ? questions.close(context, command.name(), arguments.number()) : Mono.empty())
                 .flatMap(reply -> reply(context, command, reply));
@@ -301,10 +305,10 @@ public class ChatCommandHandler {
         Notification reply = notifications.render(notice);
         ChatQuestion question = reply.notice().question();
         // An open dialog repeats its question, unless the reply needs an answer itself.
-        boolean alone = command.is(Flag.URGENT)
-                || command.is(Flag.PICTURES)
+        boolean alone = command.hasFlag(Flag.URGENT)
+                || command.hasFlag(Flag.PICTURES)
                 || question != null && (!question.followUp() || question.type() == Type.TEXT);
-        return (command.is(Flag.CONFIDENTIAL) || notice.confidential()
+        return (command.hasFlag(Flag.CONFIDENTIAL) || notice.confidential()
                         ? transcript.redact(context.messageId())
                         : Mono.<Void>empty())
                 .then(question == null ? Mono.empty() : questions.add(context, question))

@@ -29,11 +29,11 @@ class ChatQuestionRepository {
      *
      * @param adjacent whether nothing was said since
      */
-    record Asked(long messageId, ChatQuestion question, Instant at, boolean adjacent) {}
+    record AskedQuestion(long messageId, ChatQuestion question, Instant at, boolean adjacent) {}
 
     private record Row(long id, String question, Instant at, boolean adjacent) {}
     /** Returns the open questions, latest first. */
-    Flux<Asked> open(MessageContext context) {
+    Flux<AskedQuestion> findOpen(MessageContext context) {
         if (!context.subjects().questionUntil().isAfter(clock.instant())) {
             return Flux.empty();
         }
@@ -46,7 +46,8 @@ class ChatQuestionRepository {
                 where m.resident_id = $1 and m.question_until > $3 and (m.direction = 'in'
                     or d.status in ('sending', 'sent', 'unconfirmed') or m.question ->> 'type' = 'DICTATION')
                 order by at desc, m.id desc""", context.resident().id(), context.messageId(), clock.instant())
-                .map(row -> new Asked(row.id, json.readValue(row.question, ChatQuestion.class), row.at, row.adjacent))
+                .map(row -> new AskedQuestion(
+                        row.id, json.readValue(row.question, ChatQuestion.class), row.at, row.adjacent))
                 .filter(asked -> asked.adjacent || !asked.question.followUp());
     }
 

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.bandeng.data.Sql;
 import org.bandeng.dialog.ConversationState;
-import org.bandeng.dialog.Result;
+import org.bandeng.dialog.EngineResult;
 import org.bandeng.dialog.json.DialogJson;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,7 +26,7 @@ public class DialogHistory {
     private static final Logger LOG = LoggerFactory.getLogger(DialogHistory.class);
 
     /** The retention period, twice the period that pages show. */
-    public static final Duration KEPT = Duration.ofDays(60);
+    public static final Duration RETENTION = Duration.ofDays(60);
 
     private final Clock clock;
     private final Sql sql;
@@ -48,7 +48,7 @@ public class DialogHistory {
     public record Turn(
             long resident,
             boolean first,
-            DialogJson.Played played,
+            DialogJson.TurnInput played,
             List<String> deeds,
             String dialog,
             String trace,
@@ -56,9 +56,9 @@ public class DialogHistory {
 
     /** Deletes turns that are older than the retention period. */
     @Scheduled(fixedDelay = 6 * 60 * 60 * 1_000L, initialDelay = 60_000)
-    Mono<Void> forgetOld() {
+    Mono<Void> deleteExpired() {
         return sql.execute(
-                        "delete from dialog_turn where at < $1", clock.instant().minus(KEPT))
+                        "delete from dialog_turn where at < $1", clock.instant().minus(RETENTION))
                 .onErrorResume(problem -> {
                     LOG.warn("Old turns could not be forgotten yet, trying again", problem);
                     return Mono.empty();
@@ -69,7 +69,7 @@ public class DialogHistory {
      * Returns the turns since a time for up to {@code limit} residents, most recently active first. Each resident's turns are
      * together and in order.
      */
-    public Flux<Turn> since(Instant since, int limit) {
+    public Flux<Turn> turnsSince(Instant since, int limit) {
         return sql.query(Row.class, """
                         select t.* from dialog_turn t join (
                             select resident_id, max(id) as latest from dialog_turn where at >= $1
@@ -80,7 +80,7 @@ public class DialogHistory {
     }
 
     /** The turns of the resident's last conversation, in order. */
-    public Flux<Turn> lastOf(String openId) {
+    public Flux<Turn> lastConversationOf(String openId) {
         return sql.query(Row.class, """
                         select t.* from dialog_turn t join resident r on r.id = t.resident_id
                         where r.open_id = $1 and t.id >= (
@@ -104,11 +104,11 @@ public class DialogHistory {
             return Optional.of(new Turn(
                     row.resident(),
                     row.first(),
-                    DialogJson.played(row.inputs()),
+                    DialogJson.readTurnInput(row.inputs()),
                     row.deeds(),
                     row.dialog(),
                     row.trace(),
-                    DialogJson.state(row.state())));
+                    DialogJson.readState(row.state())));
         } catch (JacksonException outdated) {
             return Optional.empty();
         }
@@ -134,7 +134,7 @@ public class DialogHistory {
                         where at >= $1 and (why = $2 or slot = step_before and why <> $3 and what not like '%∅')
                     union all select w.resident_id, t.dialog, t.step, 'waiting' from conversation_wait w,
                         lateral (select dialog, step from dialog_turn where resident_id = w.resident_id order by id desc limit 1) t) events
-                where step <> '' group by dialog, step, what""", since, Result.Note.CORRECTED, Result.Note.MISSED);
+                where step <> '' group by dialog, step, what""", since, EngineResult.Note.CORRECTED, EngineResult.Note.MISSED);
     }
 
     /** A text that was not understood. {@code dialog} and {@code step} are empty if it began a conversation. */
@@ -146,7 +146,7 @@ public class DialogHistory {
                 select dialog_before as dialog, step_before as step, m.content as words, count(*) as times from dialog_turn t join message m on m.id = t.message_id
                 where t.at >= $1 and m.kind in ('text', 'voice') and length(m.content) between 2 and 100 and (t.first and t.dialog = any($2)
                     or exists (select from jsonb_to_recordset(trace) note (what text, why text) where why = $3 or t.first and substr(what, 3) = any($2)))
-                group by 1, 2, 3 order by times desc, max(t.id) desc limit 500""", since, catchAll, Result.Note.MISSED);
+                group by 1, 2, 3 order by times desc, max(t.id) desc limit 500""", since, catchAll, EngineResult.Note.MISSED);
     }
 
     /**

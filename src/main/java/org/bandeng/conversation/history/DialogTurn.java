@@ -6,8 +6,8 @@ import org.bandeng.conversation.MessageContext;
 import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.DialogFrame;
+import org.bandeng.dialog.EngineResult;
 import org.bandeng.dialog.Input;
-import org.bandeng.dialog.Result;
 import org.bandeng.dialog.Step;
 import org.bandeng.dialog.Variables;
 import org.bandeng.dialog.json.DialogJson;
@@ -45,7 +45,7 @@ public record DialogTurn(
             List<Input> inputs,
             Variables facts,
             List<DialogAction> done,
-            List<Result.Note> notes,
+            List<EngineResult.Note> notes,
             List<String> steps,
             ConversationState after) {}
 
@@ -54,19 +54,19 @@ public record DialogTurn(
         DialogFrame before = context.talk().top();
         return new DialogTurn(
                 context.talk().stack().isEmpty(),
-                DialogJson.write(new DialogJson.Played(run.inputs(), run.facts())),
-                top == null ? lastOf(run) : top.dialog(),
+                DialogJson.write(new DialogJson.TurnInput(run.inputs(), run.facts())),
+                top == null ? lastDialog(run) : top.dialog(),
                 top == null ? "" : top.revision(),
-                waiting(context, top),
+                pendingStep(context, top),
                 before == null ? "" : before.dialog(),
-                waiting(context, before),
+                pendingStep(context, before),
                 ending(context, run),
                 run.done().stream().map(each -> each.getClass().getSimpleName()).toList(),
                 DialogJson.write(run.notes()),
                 DialogJson.write(run.after()));
     }
 
-    private static String waiting(MessageContext context, @Nullable DialogFrame top) {
+    private static String pendingStep(MessageContext context, @Nullable DialogFrame top) {
         return top == null
                 ? ""
                 : context.release()
@@ -76,7 +76,7 @@ public record DialogTurn(
                         .orElse("");
     }
 
-    private static String lastOf(Run run) {
+    private static String lastDialog(Run run) {
         return run.steps().isEmpty() ? "" : dialogOf(run.steps().get(run.steps().size() - 1));
     }
 

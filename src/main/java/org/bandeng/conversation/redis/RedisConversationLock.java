@@ -27,7 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Implements the conversation lock with a queue, a lease and a fencing token in Redis.
  *
  * <p>A resident's keys share a hash tag, so that they are on one cluster node. A dead holder loses its lease after {@link
- * #LEASE}, and a dead waiter is skipped after {@link #PATIENCE}. If a holder resumes after being replaced, the database rejects
+ * #LEASE}, and a dead waiter is skipped after {@link #WAITER_TIMEOUT}. If a holder resumes after being replaced, the database rejects
  * its fencing token.
  */
 @Component
@@ -36,16 +36,16 @@ class RedisConversationLock implements ConversationLock {
     private static final Logger LOG = LoggerFactory.getLogger(RedisConversationLock.class);
 
     private static final Duration LEASE = Duration.ofSeconds(15);
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
-    private static final Duration PACE = Duration.ofSeconds(20);
-    private static final Duration ASK_AGAIN = Duration.ofMillis(25);
+    private static final Duration WAITER_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration RATE_WINDOW = Duration.ofSeconds(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(25);
 
     /** WeChat redelivers within 15 s ("接收普通消息", reported practice). Caching replies for hours costs little. */
-    private static final Duration REPLY_LIFE = Duration.ofHours(6);
+    private static final Duration REPLY_TTL = Duration.ofHours(6);
 
     private static final RedisScript<?> BEGIN = RedisScripts.read("begin-turn");
     private static final RedisScript<?> END = RedisScripts.read("end-turn");
-    private static final RedisScript<?> KEEP = RedisScripts.read("keep-turn");
+    private static final RedisScript<?> RENEW = RedisScripts.read("keep-turn");
 
     private final ReactiveStringRedisTemplate redis;
     private final RedisScripts scripts;
@@ -79,17 +79,17 @@ class RedisConversationLock implements ConversationLock {
                 messageKey,
                 lease,
                 String.valueOf(LEASE.toMillis()),
-                String.valueOf(PATIENCE.toMillis()),
-                String.valueOf(PACE.toMillis()));
-        return untilBegun(scripts.strings(BEGIN, names, arguments)
+                String.valueOf(WAITER_TIMEOUT.toMillis()),
+                String.valueOf(RATE_WINDOW.toMillis()));
+        return retryUntilAcquired(scripts.runForStrings(BEGIN, names, arguments)
                 .publishOn(Schedulers.parallel())
                 .mapNotNull(answer -> turn(answer, openId, messageKey, lease)));
     }
 
     /** Nearly every first attempt succeeds, so the retry chain is built lazily. */
-    private static Mono<Turn> untilBegun(Mono<Turn> attempt) {
+    private static Mono<Turn> retryUntilAcquired(Mono<Turn> attempt) {
         return attempt.switchIfEmpty(
-                Mono.defer(() -> attempt.delaySubscription(ASK_AGAIN).repeatWhenEmpty(again -> again)));
+                Mono.defer(() -> attempt.delaySubscription(POLL_INTERVAL).repeatWhenEmpty(again -> again)));
     }
 
     private @Nullable Turn turn(List<String> answer, OpenId openId, String messageKey, String lease) {
@@ -108,7 +108,7 @@ class RedisConversationLock implements ConversationLock {
     }
 
     @Override
-    public Mono<StoredConversation> look(OpenId openId) {
+    public Mono<StoredConversation> peek(OpenId openId) {
         return redis.opsForValue()
                 .get(new Keys(openId).state())
                 .defaultIfEmpty("")
@@ -134,8 +134,8 @@ class RedisConversationLock implements ConversationLock {
     @Override
     public Mono<Void> renew(Acquired turn) {
         return Flux.interval(LEASE.dividedBy(3))
-                .concatMap(tick -> scripts.succeeds(
-                        KEEP,
+                .concatMap(tick -> scripts.runForBoolean(
+                        RENEW,
                         List.of(new Keys(turn.openId()).lock()),
                         List.of(turn.lease(), String.valueOf(LEASE.toMillis()))))
                 .takeUntil(kept -> !kept)
@@ -155,7 +155,7 @@ class RedisConversationLock implements ConversationLock {
 
     private Mono<Void> commit(Acquired turn, String state, String reply, String change) {
         Keys keys = new Keys(turn.openId());
-        return scripts.succeeds(
+        return scripts.runForBoolean(
                         END,
                         List.of(keys.reply(turn.messageKey()), keys.lock(), keys.state()),
                         List.of(
@@ -163,7 +163,7 @@ class RedisConversationLock implements ConversationLock {
                                 state,
                                 String.valueOf(stateLife.toSeconds()),
                                 reply,
-                                String.valueOf(REPLY_LIFE.toSeconds()),
+                                String.valueOf(REPLY_TTL.toSeconds()),
                                 ChangeFeed.CHANNEL,
                                 change))
                 .then();

@@ -18,7 +18,7 @@ import org.bandeng.yaml.YamlMap;
  */
 public record Announcements(List<Announcement> all) {
 
-    private static final int LONGEST = 200;
+    private static final int MAX_LENGTH = 200;
 
     public Announcements {
         all = List.copyOf(all);
@@ -36,7 +36,7 @@ public record Announcements(List<Announcement> all) {
     }
 
     /** Returns the current announcements for a script. */
-    public Stream<String> on(String dialog, boolean matter, LocalDateTime now) {
+    public Stream<String> activeFor(String dialog, boolean matter, LocalDateTime now) {
         return all.stream()
                 .filter(each -> !now.isBefore(each.from()) && now.isBefore(each.until()))
                 .filter(each ->
@@ -59,10 +59,10 @@ public record Announcements(List<Announcement> all) {
     private static Announcement announcement(YamlMap map, Set<String> dialogs) {
         map.allowOnly(List.of("text", "from", "until", "with"));
         String text = map.text("text");
-        if (text.length() > LONGEST) {
+        if (text.length() > MAX_LENGTH) {
             map.problemAt(
                     "text",
-                    "an announcement has at most %d characters; this one has %d".formatted(LONGEST, text.length()));
+                    "an announcement has at most %d characters; this one has %d".formatted(MAX_LENGTH, text.length()));
         }
         List<String> with = map.texts("with");
         with.stream()
@@ -70,7 +70,7 @@ public record Announcements(List<Announcement> all) {
                 .forEach(each -> map.problemAt(
                         "with",
                         "there is no dialog \"%s\"; did you mean \"%s\"?"
-                                .formatted(each, org.bandeng.yaml.Nearest.to(each, dialogs))));
+                                .formatted(each, org.bandeng.yaml.ClosestName.to(each, dialogs))));
         LocalDateTime from = time(map, "from", false);
         LocalDateTime until = time(map, "until", true);
         if (!from.isBefore(until)) {

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.DueJob;
 import org.bandeng.dialog.Script;
-import org.bandeng.dialog.check.Checker;
+import org.bandeng.dialog.check.ScriptChecker;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.ProblemsException;
@@ -48,10 +48,10 @@ public class DialogPublisher {
     private static final Logger LOG = LoggerFactory.getLogger(DialogPublisher.class);
 
     /** How far back script versions are loaded for conversations that are still open. */
-    private static final Duration CONVERSATIONS_LAST = Duration.ofDays(14);
+    private static final Duration VERSION_LOOKBACK = Duration.ofDays(14);
 
     private final PublishedDialogs dialogs;
-    private final DialogVersions versions;
+    private final DialogVersionRepository versions;
     private final LearnedExamplesSource staffCorrections;
     private final Clock clock;
     private static final Pattern MENU_CLICK = Pattern.compile("click: *+[\"']?([^\\n,}#\"']+)");
@@ -60,13 +60,13 @@ public class DialogPublisher {
     private static final Scheduler DRAFTS = Schedulers.newBoundedElastic(1, 100, "drafts", 60, true);
 
     /** Each release is based on the previous one, so only one is built at a time. */
-    private final Semaphore turn = new Semaphore(1);
+    private final Semaphore releaseLock = new Semaphore(1);
 
     private volatile Map<String, FileTime> seen = Map.of();
 
     DialogPublisher(
             PublishedDialogs dialogs,
-            DialogVersions versions,
+            DialogVersionRepository versions,
             LearnedExamplesSource staffCorrections,
             DialogProperties properties,
             Clock clock) {
@@ -78,22 +78,22 @@ public class DialogPublisher {
 
     /** Stores the published versions and loads the older ones that open conversations may still use. */
     @EventListener(ApplicationReadyEvent.class)
-    void begin() {
+    void initialize() {
         DialogFiles.misnamed(dialogs.folder()).forEach(problem -> LOG.warn("{}", problem));
-        Map<String, FileTime> stamps = stamps();
+        Map<String, FileTime> stamps = modificationTimes();
         seen = folderIsPublished() ? stamps : Map.of();
-        keep(dialogs.release().texts(), null, "")
-                .flatMap(kept -> versions.since(Instant.now(clock).minus(CONVERSATIONS_LAST))
+        storeVersions(dialogs.release().texts(), null, "")
+                .flatMap(kept -> versions.activeSince(Instant.now(clock).minus(VERSION_LOOKBACK))
                         .publishOn(Schedulers.boundedElastic())
                         .flatMap(version -> Mono.justOrEmpty(script(version)))
                         .collectList()
                         .publishOn(Schedulers.boundedElastic())
-                        .doOnNext(dialogs::remember)
+                        .doOnNext(dialogs::addOlderRevisions)
                         .thenReturn(kept))
                 // Previously published versions were checked at that time.
-                .filter(kept ->
-                        kept > 0 && !ShippedDialogs.areAll(dialogs.release().texts()))
-                .flatMap(kept -> Mono.fromRunnable(this::walkWhatRuns).subscribeOn(Schedulers.boundedElastic()))
+                .filter(kept -> kept > 0
+                        && !ShippedDialogs.areUnmodified(dialogs.release().texts()))
+                .flatMap(kept -> Mono.fromRunnable(this::checkPublished).subscribeOn(Schedulers.boundedElastic()))
                 .subscribe(done -> {}, problem -> LOG.error("The versions of the dialogs could not be kept", problem));
     }
 
@@ -106,12 +106,12 @@ public class DialogPublisher {
     }
 
     /** Checks the published scripts and only logs their errors. At the first start there is no release to fall back to. */
-    private void walkWhatRuns() {
-        List<Problem> problems = Checker.check(dialogs.scripts()).problems();
+    private void checkPublished() {
+        List<Problem> problems = ScriptChecker.check(dialogs.scripts()).problems();
         problems.forEach(problem -> LOG.error("Residents meet a script with a mistake: {}", problem));
     }
 
-    private java.util.Optional<Script> script(DialogVersions.Version version) {
+    private java.util.Optional<Script> script(DialogVersionRepository.Version version) {
         boolean present = version.content().equals(dialogs.release().texts().get(version.file()));
         if (present || !version.content().contains("dialog:")) {
             return java.util.Optional.empty();
@@ -126,9 +126,9 @@ public class DialogPublisher {
     /** Polls the folder for changed files. */
     @DueJob
     Mono<Void> watch() {
-        return alone(Mono.fromCallable(this::stamps)
+        return withReleaseLock(Mono.fromCallable(this::modificationTimes)
                         .filter(stamps -> !stamps.equals(seen))
-                        .flatMap(stamps -> saved().doOnSuccess(done -> seen = stamps)))
+                        .flatMap(stamps -> publishFolder().doOnSuccess(done -> seen = stamps)))
                 .onErrorResume(problem -> {
                     LOG.warn("The folder of the dialogs could not be read, trying again", problem);
                     return Mono.empty();
@@ -143,11 +143,11 @@ public class DialogPublisher {
     @DueJob
     public Mono<Void> learn() {
         // Take the lock even if nothing seems new: a correction that is being learned may have been withdrawn.
-        return alone(staffCorrections
-                        .taught()
+        return withReleaseLock(staffCorrections
+                        .learnedExamples()
                         .publishOn(Schedulers.boundedElastic())
                         .filter(taught -> !taught.equals(dialogs.taught()))
-                        .doOnNext(dialogs::teach))
+                        .doOnNext(dialogs::retrain))
                 .onErrorResume(problem -> {
                     LOG.warn("What staff taught could not be learned, trying again", problem);
                     return Mono.empty();
@@ -160,15 +160,15 @@ public class DialogPublisher {
      *
      * @return the resulting release
      */
-    public Mono<DialogRelease> tried(String file, String text) {
-        return draft(file, text)
-                .doOnNext(next -> walk(next, dialogs.release()))
+    public Mono<DialogRelease> checkDraft(String file, String text) {
+        return parseDraft(file, text)
+                .doOnNext(next -> checkChanges(next, dialogs.release()))
                 .map(next -> next.withLearned(dialogs.taught()));
     }
 
     /** Parses a file's new text on a worker thread, without checking the script's paths. */
-    public Mono<DialogRelease> draft(String file, String text) {
-        return Mono.fromCallable(() -> DialogRelease.of(dialogs.name(), with(file, text)))
+    public Mono<DialogRelease> parseDraft(String file, String text) {
+        return Mono.fromCallable(() -> DialogRelease.of(dialogs.name(), textsWith(file, text)))
                 .subscribeOn(DRAFTS);
     }
 
@@ -187,10 +187,10 @@ public class DialogPublisher {
 
     /** Removes a script that nothing else needs, with its stories. Its versions stay, so it can be published again. */
     public Mono<Void> unpublish(String file) {
-        return alone(Mono.fromCallable(() -> {
+        return withReleaseLock(Mono.fromCallable(() -> {
                     Map<String, String> texts = new HashMap<>(dialogs.release().texts());
                     texts.remove(file);
-                    DialogRelease next = checked(texts);
+                    DialogRelease next = parseAndCheck(texts);
                     Files.deleteIfExists(dialogs.folder().resolve(file));
                     Files.deleteIfExists(dialogs.folder().resolve(file.replace(".yaml", ".test.yaml")));
                     return next;
@@ -220,11 +220,11 @@ public class DialogPublisher {
 
     /** Applies a change to the currently published text and publishes the result, so that concurrent changes are not lost. */
     public Mono<Void> publish(String file, UnaryOperator<String> next, StaffId staff, String note) {
-        return alone(Mono.fromCallable(
+        return withReleaseLock(Mono.fromCallable(
                                 () -> next.apply(dialogs.release().texts().getOrDefault(file, "")))
-                        .flatMap(text -> Mono.fromCallable(() -> checked(with(file, text)))
-                                .flatMap(release ->
-                                        keep(Map.of(file, text), staff, note).thenReturn(release))
+                        .flatMap(text -> Mono.fromCallable(() -> parseAndCheck(textsWith(file, text)))
+                                .flatMap(release -> storeVersions(Map.of(file, text), staff, note)
+                                        .thenReturn(release))
                                 .flatMap(release -> Mono.fromCallable(
                                                 () -> DialogFiles.save(dialogs.folder(), file, text))
                                         .thenReturn(release)))
@@ -235,49 +235,49 @@ public class DialogPublisher {
     }
 
     /** Runs work off the event loop while holding the release lock. */
-    private <T> Mono<T> alone(Mono<T> work) {
+    private <T> Mono<T> withReleaseLock(Mono<T> work) {
         return Mono.usingWhen(
                 Mono.fromCallable(() -> {
-                            turn.acquire();
-                            return turn;
+                            releaseLock.acquire();
+                            return releaseLock;
                         })
                         .subscribeOn(Schedulers.boundedElastic()),
                 taken -> work.subscribeOn(Schedulers.boundedElastic()),
                 taken -> Mono.fromRunnable(taken::release));
     }
 
-    private Map<String, String> with(String file, String text) {
+    private Map<String, String> textsWith(String file, String text) {
         Map<String, String> texts = new HashMap<>(dialogs.release().texts());
         texts.put(file, text);
         return texts;
     }
 
     /** Publishes the changes in the folder, or rejects them if they are invalid. */
-    private Mono<Void> saved() {
+    private Mono<Void> publishFolder() {
         DialogFiles.misnamed(dialogs.folder()).forEach(problem -> LOG.warn("{}", problem));
         Map<String, String> before = dialogs.release().texts();
         try {
             Map<String, String> texts = DialogFiles.texts(dialogs.folder());
             if (texts.equals(before)) {
-                return Mono.fromRunnable(this::folderIsWhatRuns);
+                return Mono.fromRunnable(this::clearRejection);
             }
-            DialogRelease next = checked(texts);
+            DialogRelease next = parseAndCheck(texts);
             Map<String, String> changed = new TreeMap<>(texts);
             changed.entrySet().removeIf(each -> each.getValue().equals(before.get(each.getKey())));
-            return keep(changed, null, "").then(Mono.fromRunnable(() -> {
+            return storeVersions(changed, null, "").then(Mono.fromRunnable(() -> {
                 dialogs.publish(next);
                 LOG.info(
                         "Published: {}",
                         changed.isEmpty() ? "files were taken away" : String.join(", ", changed.keySet()));
             }));
         } catch (ProblemsException e) {
-            dialogs.refuse(new PublishedDialogs.Refused(e.problems(), Instant.now(clock)));
+            dialogs.refuse(new PublishedDialogs.Rejection(e.problems(), Instant.now(clock)));
             return Mono.empty();
         }
     }
 
     /** Clears the rejection once the folder matches the published release again. */
-    private void folderIsWhatRuns() {
+    private void clearRejection() {
         if (dialogs.refused() != null) {
             LOG.info("The folder holds what is published again.");
             dialogs.publish(dialogs.release());
@@ -285,9 +285,9 @@ public class DialogPublisher {
     }
 
     /** Parses and checks the files. */
-    private DialogRelease checked(Map<String, String> texts) {
+    private DialogRelease parseAndCheck(Map<String, String> texts) {
         DialogRelease next = DialogRelease.of(dialogs.name(), texts);
-        walk(next, dialogs.release());
+        checkChanges(next, dialogs.release());
         return next;
     }
 
@@ -296,7 +296,7 @@ public class DialogPublisher {
      *
      * @throws ProblemsException if there are errors
      */
-    private static void walk(DialogRelease next, DialogRelease before) {
+    private static void checkChanges(DialogRelease next, DialogRelease before) {
         // The menu is read at startup, which would fail if an entry had no script.
         MENU_CLICK
                 .matcher(next.texts().getOrDefault("menu.yaml", ""))
@@ -310,7 +310,7 @@ public class DialogPublisher {
                             "start:",
                             "the account's menu needs \"%s\" under \"start\"".formatted(word))));
                 }));
-        if (ShippedDialogs.areAll(next.texts())) {
+        if (ShippedDialogs.areUnmodified(next.texts())) {
             return;
         }
         boolean phrases =
@@ -325,21 +325,21 @@ public class DialogPublisher {
                 .collect(Collectors.toSet());
         List<Problem> problems = changed.isEmpty()
                 ? List.of()
-                : Checker.checkChanged(next.scripts(), changed).problems();
+                : ScriptChecker.checkChanged(next.scripts(), changed).problems();
         if (!problems.isEmpty()) {
             throw new ProblemsException(problems);
         }
     }
 
     /** Stores the texts as versions and returns how many were new. */
-    private Mono<Long> keep(Map<String, String> texts, @Nullable StaffId staff, String note) {
+    private Mono<Long> storeVersions(Map<String, String> texts, @Nullable StaffId staff, String note) {
         return Flux.fromIterable(new TreeMap<>(texts).entrySet())
-                .concatMap(each -> versions.keep(
+                .concatMap(each -> versions.storeIfChanged(
                         each.getKey(), DialogFiles.revision(each.getValue()), each.getValue(), staff, note))
                 .reduce(0L, Long::sum);
     }
 
-    private Map<String, FileTime> stamps() {
+    private Map<String, FileTime> modificationTimes() {
         Map<String, FileTime> stamps = new HashMap<>();
         List<Path> files = new ArrayList<>();
         try (Stream<Path> all = Files.list(dialogs.folder())) {

@@ -49,7 +49,7 @@ public record DialogRelease(
         Understanding understanding,
         Map<String, String> texts) {
 
-    private static final int ORDINARY = 3;
+    private static final int COMMON_WORD_COUNT = 3;
 
     private static final String CALENDAR = "calendar.yaml";
 
@@ -86,7 +86,7 @@ public record DialogRelease(
      *
      * @param alarm the kind of emergency; empty if there is none
      */
-    public String advisedFor(String alarm) {
+    public String supportedAlarm(String alarm) {
         String name = "\"" + alarm + "\"";
         return alarm.isEmpty() || texts.values().stream().anyMatch(text -> text.contains(name)) ? alarm : "help";
     }
@@ -99,7 +99,7 @@ public record DialogRelease(
                 folder,
                 CALENDAR,
                 texts,
-                BusinessCalendar.always(),
+                BusinessCalendar.alwaysOpen(),
                 (name, text) -> BusinessCalendar.read(name, text, problems));
         Set<String> matters = files.scripts().all().stream()
                 .filter(Script::isMatter)
@@ -113,7 +113,8 @@ public record DialogRelease(
                 new Announcements(List.of()),
                 (name, text) -> Announcements.read(name, text, names, problems));
         Faq faq = optional(folder, FAQ, texts, Faq.NONE, (name, text) -> Faq.read(name, text, problems))
-                .with(optional(folder, OFFICE_FAQ, texts, Faq.NONE, (name, text) -> Faq.read(name, text, problems)));
+                .withOfficeEntries(
+                        optional(folder, OFFICE_FAQ, texts, Faq.NONE, (name, text) -> Faq.read(name, text, problems)));
         Map<Class<?>, Object> featureFiles =
                 ServiceLoader.load(FeatureFile.class, FeatureFile.class.getClassLoader()).stream()
                         .map(ServiceLoader.Provider::get)
@@ -169,7 +170,7 @@ public record DialogRelease(
         return new ExampleUnderstanding(
                 examples,
                 requests(scripts),
-                answering(scripts).map(Script::name).orElse(""),
+                faqScript(scripts).map(Script::name).orElse(""),
                 faq,
                 taught);
     }
@@ -193,14 +194,14 @@ public record DialogRelease(
     /** Finds the FAQ answer to a question and fills its placeholders. Returns empty if there is no clear match. */
     public Optional<Faq.Entry> answer(String question, Variables variables) {
         return understanding
-                .answer(question)
-                .filter(entry -> entry.isGoodOn(
+                .findFaqEntry(question)
+                .filter(entry -> entry.isValidOn(
                         LocalDateTime.parse(variables.values().get("now")).toLocalDate()))
                 .map(entry -> entry.filled(name -> variables.values().getOrDefault(name, "")));
     }
 
     /** Returns whether a text clearly asks for something to be done. */
-    public boolean soundsLikeMatter(String words) {
+    public boolean soundsLikeReport(String words) {
         return understanding.categories(words).stream()
                 .limit(1)
                 .filter(Analysis.Guess::isSure)
@@ -212,11 +213,11 @@ public record DialogRelease(
     public boolean isUnsureOf(String words) {
         return understanding.categories(words).stream().limit(1).noneMatch(Analysis.Guess::isSure)
                 && scripts.startedBy(words).isEmpty()
-                && understanding.answer(words).isEmpty();
+                && understanding.findFaqEntry(words).isEmpty();
     }
 
     /** Returns the description of each report category, by name. */
-    public Map<String, String> matters() {
+    public Map<String, String> categoryDescriptions() {
         return scripts.all().stream()
                 .filter(Script::isMatter)
                 .collect(Collectors.toMap(
@@ -225,11 +226,11 @@ public record DialogRelease(
     }
 
     /** The script that answers questions. */
-    public Optional<Script> answering() {
-        return answering(scripts);
+    public Optional<Script> faqScript() {
+        return faqScript(scripts);
     }
 
-    private static Optional<Script> answering(Scripts scripts) {
+    private static Optional<Script> faqScript(Scripts scripts) {
         return scripts.all().stream().filter(Script::answersQuestions).findFirst();
     }
 
@@ -254,13 +255,13 @@ public record DialogRelease(
     }
 
     /** Returns whether a word occurs in several examples. Such a word, like 楼下, cannot be a place name. */
-    public boolean isOrdinary(String word) {
+    public boolean isCommonWord(String word) {
         return scripts.all().stream()
                         .flatMap(script -> script.head().examples().stream())
                         .filter(example -> example.contains(word))
-                        .limit(ORDINARY)
+                        .limit(COMMON_WORD_COUNT)
                         .count()
-                == ORDINARY;
+                == COMMON_WORD_COUNT;
     }
 
     /** Finds the place named in a text. */
@@ -269,18 +270,18 @@ public record DialogRelease(
     }
 
     /** Returns a copy with the given scripts, which include older revisions for open conversations. */
-    public DialogRelease with(Scripts more) {
+    public DialogRelease withScripts(Scripts more) {
         return new DialogRelease(more, notices, calendar, announcements, faq, featureFiles, understanding, texts);
     }
 
     /** Returns the variables available to scripts at the given time. */
-    public Variables facts(String community, @Nullable Candidate home, LocalDateTime now) {
+    public Variables variables(String community, @Nullable Candidate home, LocalDateTime now) {
         Map<String, String> values = new HashMap<>();
         values.put("community.name", community);
         values.put("resident.home", home == null ? "" : home.name());
         values.put("office.open", String.valueOf(calendar.isOpen(now)));
-        values.put("office.hours", calendar.inWords());
-        values.put("office.next", calendar.opensNextInWords(now));
+        values.put("office.hours", calendar.formatWeeklyHours());
+        values.put("office.next", calendar.formatNextOpening(now));
         values.put("now", now.withSecond(0).withNano(0).toString());
         values.put("hour", String.valueOf(now.getHour()));
         values.put("weekday", String.valueOf(now.getDayOfWeek().getValue()));

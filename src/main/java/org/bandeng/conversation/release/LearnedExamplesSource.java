@@ -7,5 +7,5 @@ import reactor.core.publisher.Mono;
 public interface LearnedExamplesSource {
 
     /** Returns all corrections that have not been withdrawn. */
-    Mono<LearnedExamples> taught();
+    Mono<LearnedExamples> learnedExamples();
 }

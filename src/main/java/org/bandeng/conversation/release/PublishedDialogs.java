@@ -35,13 +35,13 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
     private final CompletableFuture<Void> read;
 
     private volatile LearnedExamples taught = LearnedExamples.NOTHING;
-    private volatile @Nullable DialogRelease present;
-    private volatile @Nullable Refused refused;
+    private volatile @Nullable DialogRelease current;
+    private volatile @Nullable Rejection refused;
 
     PublishedDialogs(
             DialogProperties properties,
-            DialogVersions versions,
-            DialogUpdate update,
+            DialogVersionRepository versions,
+            DialogUpdater update,
             LearnedExamplesSource staffCorrections,
             Clock clock,
             @Value("${bandeng.data-dir}") Path dataDir) {
@@ -50,10 +50,10 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
         // Runs in parallel with the rest of the startup, which takes about as long.
         updated = CompletableFuture.runAsync(() -> update.run(folder));
         read = updated.thenRunAsync(() -> {
-            taught = staffCorrections.taught().blockOptional().orElse(LearnedExamples.NOTHING);
-            DialogRelease first = begin(versions, clock).withLearned(taught);
+            taught = staffCorrections.learnedExamples().blockOptional().orElse(LearnedExamples.NOTHING);
+            DialogRelease first = loadInitialRelease(versions, clock).withLearned(taught);
             first.understanding().prepare(trained);
-            present = first;
+            current = first;
         });
     }
 
@@ -62,8 +62,8 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
      *
      * @param at when it was rejected
      */
-    public record Refused(List<Problem> problems, Instant at) {
-        public Refused {
+    public record Rejection(List<Problem> problems, Instant at) {
+        public Rejection {
             problems = List.copyOf(problems);
         }
     }
@@ -72,20 +72,20 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
      * Loads the last published release, if there is one, so that a file broken during downtime cannot prevent startup. {@link
      * DialogPublisher} publishes the folder's changes after startup.
      */
-    private DialogRelease begin(DialogVersions versions, Clock clock) {
+    private DialogRelease loadInitialRelease(DialogVersionRepository versions, Clock clock) {
         Map<String, String> published =
                 versions.latest(DialogFiles.names(folder)).blockOptional().orElse(Map.of());
         try {
             Map<String, String> texts = DialogFiles.texts(folder);
             DialogRelease inFolder = DialogRelease.of(name(), texts);
-            if (published.isEmpty() || published.equals(texts) || ShippedDialogs.areAll(texts)) {
+            if (published.isEmpty() || published.equals(texts) || ShippedDialogs.areUnmodified(texts)) {
                 return inFolder;
             }
         } catch (ProblemsException broken) {
             if (published.isEmpty()) {
                 throw broken;
             }
-            refuse(new Refused(broken.problems(), Instant.now(clock)));
+            refuse(new Rejection(broken.problems(), Instant.now(clock)));
         }
         try {
             return DialogRelease.of(name(), published);
@@ -112,8 +112,8 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
 
     /** Returns the current release. Call it once per turn, so that a turn uses only one release. */
     public DialogRelease release() {
-        DialogRelease now = present;
-        return now == null ? first() : now;
+        DialogRelease now = current;
+        return now == null ? awaitInitialRelease() : now;
     }
 
     /** Aborts startup on script errors, before connections are accepted. */
@@ -127,10 +127,10 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
      *
      * @throws ProblemsException if there is no valid release
      */
-    private DialogRelease first() {
+    private DialogRelease awaitInitialRelease() {
         try {
             read.join();
-            return Objects.requireNonNull(present);
+            return Objects.requireNonNull(current);
         } catch (CompletionException e) {
             throw e.getCause() instanceof RuntimeException problem ? problem : e;
         }
@@ -161,7 +161,7 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
     }
 
     /** Returns the rejection of the folder's content; null if that content is published. */
-    public @Nullable Refused refused() {
+    public @Nullable Rejection refused() {
         return refused;
     }
 
@@ -170,19 +170,19 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
         DialogRelease knowing = next.withLearned(taught);
         knowing.understanding().prepare(trained);
         synchronized (this) {
-            present = knowing.with(knowing.scripts().withOlderOf(scripts()));
+            current = knowing.withScripts(knowing.scripts().withOlderOf(scripts()));
             refused = null;
         }
     }
 
     /** Trains on the staff's corrections and activates the new model. */
-    void teach(LearnedExamples lessons) {
+    void retrain(LearnedExamples lessons) {
         DialogRelease next = release().withLearned(lessons);
         next.understanding().prepare(trained);
         synchronized (this) {
             taught = lessons;
             // Keep the scripts that were added during training.
-            present = next.with(scripts());
+            current = next.withScripts(scripts());
         }
     }
 
@@ -191,11 +191,11 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
     }
 
     /** Registers older script revisions that open conversations may use. */
-    synchronized void remember(List<Script> older) {
-        present = release().with(scripts().withOlder(older));
+    synchronized void addOlderRevisions(List<Script> older) {
+        current = release().withScripts(scripts().withOlder(older));
     }
 
-    void refuse(Refused release) {
+    void refuse(Rejection release) {
         refused = release;
         release.problems().forEach(problem -> LOG.error("Not published: {}", problem));
         LOG.error("Residents go on with the dialogs that were published last; mend these places and save.");

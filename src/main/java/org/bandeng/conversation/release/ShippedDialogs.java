@@ -21,7 +21,7 @@ public final class ShippedDialogs {
      *
      * @param texts the file contents by name; files other than scripts may differ
      */
-    static boolean areAll(Map<String, String> texts) {
+    static boolean areUnmodified(Map<String, String> texts) {
         return texts.entrySet().stream()
                 .filter(file -> DialogFiles.isChecked(file.getKey()))
                 .allMatch(file -> file.getValue().equals(text(file.getKey())));

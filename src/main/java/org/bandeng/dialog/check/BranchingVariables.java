@@ -28,15 +28,15 @@ final class BranchingVariables {
 
     /** Collects the variables of a script and of the scripts that it calls. */
     BranchingVariables(Script script, Scripts scripts) {
-        this(within(script, scripts, new LinkedHashSet<>()));
+        this(withCalledScripts(script, scripts, new LinkedHashSet<>()));
     }
 
-    private static Collection<Script> within(Script script, Scripts scripts, Set<Script> found) {
+    private static Collection<Script> withCalledScripts(Script script, Scripts scripts, Set<Script> found) {
         if (found.add(script)) {
             script.steps().stream()
                     .filter(Step.Call.class::isInstance)
                     .flatMap(call -> scripts.named(((Step.Call) call).dialog()).stream())
-                    .forEach(called -> within(called, scripts, found));
+                    .forEach(called -> withCalledScripts(called, scripts, found));
         }
         return found;
     }
@@ -45,14 +45,14 @@ final class BranchingVariables {
     BranchingVariables(Collection<Script> scripts) {
         scripts.forEach(script -> script.steps().forEach(step -> {
             if (step instanceof Step.Branch branch) {
-                learn(branch.condition());
+                collectLiterals(branch.condition());
             } else if (step instanceof Step.Set set) {
-                learn(set.to());
+                collectLiterals(set.to());
             }
         }));
     }
 
-    private void learn(Expression expression) {
+    private void collectLiterals(Expression expression) {
         Set<String> said = new LinkedHashSet<>();
         Matcher text = TEXT.matcher(expression.source());
         while (text.find()) {
@@ -70,7 +70,7 @@ final class BranchingVariables {
     }
 
     /** Whether any expression reads the variable. */
-    boolean decides(String name) {
+    boolean affectsBranching(String name) {
         return literals.containsKey(name);
     }
 
@@ -85,7 +85,7 @@ final class BranchingVariables {
      * @param other a text that stands for any other value
      */
     Set<String> values(Variable variable, String other) {
-        if (!decides(variable.name())) {
+        if (!affectsBranching(variable.name())) {
             return Set.of(
                     variable.type() == ValueType.TEXT ? other : variable.type() == ValueType.NUMBER ? "1" : "true");
         }

@@ -27,7 +27,7 @@ final class EnvironmentModel {
     private static final int OFFERED = 6;
 
     /** Variables derived from the resident's messages rather than from outside. */
-    private static final List<String> OF_THE_WORDS = List.of("request", "note", "located");
+    private static final List<String> FROM_MESSAGE = List.of("request", "note", "located");
 
     private final BranchingVariables branching;
     private boolean complete = true;
@@ -37,7 +37,7 @@ final class EnvironmentModel {
     }
 
     /** Returns filler text of the given length that no script recognises. */
-    static String words(int length) {
+    static String fillerText(int length) {
         return "㐂".repeat(length);
     }
 
@@ -47,14 +47,14 @@ final class EnvironmentModel {
     }
 
     /** Returns every relevant combination of the variables that are always available. */
-    List<Variables> facts() {
+    List<Variables> globalVariables() {
         List<Variable> always = Variable.all().values().stream()
                 .filter(variable -> variable.from().equals("always"))
-                .filter(variable -> !OF_THE_WORDS.contains(variable.name()))
+                .filter(variable -> !FROM_MESSAGE.contains(variable.name()))
                 .toList();
         List<Map<String, Set<String>>> choices = new ArrayList<>();
         for (Variable variable : always) {
-            choices.add(Map.of(variable.name(), branching.values(variable, words(variable.longest()))));
+            choices.add(Map.of(variable.name(), branching.values(variable, fillerText(variable.longest()))));
         }
         return combined(choices).stream()
                 .map(values -> new Variables(values, null))
@@ -62,15 +62,15 @@ final class EnvironmentModel {
     }
 
     /** Returns every relevant combination of the variables that a script receives at its start. */
-    List<Map<String, String>> known(Script script) {
+    List<Map<String, String>> initialVariables(Script script) {
         Set<String> events = script.head().events();
         List<Map<String, Set<String>>> choices = new ArrayList<>();
         for (Variable variable : Variable.all().values()) {
-            boolean given = script.isPart()
+            boolean given = script.isSubDialog()
                     ? !variable.from().equals("always")
                     : events.stream().anyMatch(event -> gives(event, variable));
             if (given) {
-                choices.add(Map.of(variable.name(), branching.values(variable, words(variable.longest()))));
+                choices.add(Map.of(variable.name(), branching.values(variable, fillerText(variable.longest()))));
             }
         }
         List<Map<String, String>> known = new ArrayList<>(combined(choices));
@@ -105,15 +105,15 @@ final class EnvironmentModel {
     /** Returns the possible outcomes of an action. */
     List<Input.Outcome> outcomes(DialogAction action) {
         if (action instanceof DialogAction.FindTickets) {
-            return found();
+            return ticketListOutcomes();
         }
         if (action instanceof DialogAction.Work work && work.deed().equals("list")) {
-            return found();
+            return ticketListOutcomes();
         }
 
-        List<Map<String, String>> outcomes = new ArrayList<>(combined(givenBy(action).stream()
+        List<Map<String, String>> outcomes = new ArrayList<>(combined(variablesSetBy(action).stream()
                 .map(each -> Variable.of(each).orElseThrow())
-                .map(variable -> Map.of(variable.name(), branching.values(variable, words(variable.longest()))))
+                .map(variable -> Map.of(variable.name(), branching.values(variable, fillerText(variable.longest()))))
                 .toList()));
         boolean mayFail = action instanceof DialogAction.FindTicket || action instanceof DialogAction.Join;
         if (mayFail) {
@@ -133,7 +133,7 @@ final class EnvironmentModel {
         return Stream.of(done, lacks, unknown).filter(each -> each).count() <= 1;
     }
 
-    private List<Input.Outcome> found() {
+    private List<Input.Outcome> ticketListOutcomes() {
         List<Input.Outcome> outcomes = new ArrayList<>();
         for (String count : branching.values(Variable.of("tickets.count").orElseThrow(), "")) {
             for (String open : branching.values(Variable.of("tickets.open").orElseThrow(), "")) {
@@ -141,7 +141,7 @@ final class EnvironmentModel {
                 Map<String, String> values = Map.of(
                         "tickets.count", count,
                         "tickets.open", String.valueOf(atMost),
-                        "tickets", words(Variable.LONGEST_LIST));
+                        "tickets", fillerText(Variable.MAX_LIST_LENGTH));
                 outcomes.add(new Input.Outcome(values, count.equals("0") ? List.of() : offered()));
             }
         }
@@ -151,11 +151,12 @@ final class EnvironmentModel {
     /** Returns ticket candidates with names of maximum length. */
     List<Candidate> offered() {
         return IntStream.rangeClosed(1, OFFERED)
-                .mapToObj(number -> new Candidate("10" + number, words(Variable.LONGEST_LIST / OFFERED - 3) + number))
+                .mapToObj(number ->
+                        new Candidate("10" + number, fillerText(Variable.MAX_LIST_LENGTH / OFFERED - 3) + number))
                 .toList();
     }
 
-    private static List<String> givenBy(DialogAction action) {
+    private static List<String> variablesSetBy(DialogAction action) {
         List<String> ticket = List.of(
                 "ticket.number",
                 "ticket.office",

@@ -24,15 +24,15 @@ final class SampleInputs {
     /** Text that has no special meaning to any question. */
     static final String NONSENSE = "嗯哼";
 
-    private static final Candidate DOOR = new Candidate("7", EnvironmentModel.words(40));
+    private static final Candidate DOOR = new Candidate("7", EnvironmentModel.fillerText(40));
     private static final PlaceMatch ONE = new PlaceMatch(List.of(DOOR), true, true);
     private static final PlaceMatch COARSE = new PlaceMatch(List.of(DOOR), false, true);
     private static final PlaceMatch SEVERAL =
-            new PlaceMatch(List.of(DOOR, new Candidate("8", EnvironmentModel.words(39) + "二")), false, true);
+            new PlaceMatch(List.of(DOOR, new Candidate("8", EnvironmentModel.fillerText(39) + "二")), false, true);
     private static final MessageAnalysis PAST = new MessageAnalysis(
-            PlaceMatch.NOWHERE, new TimeMatch("2026-11-23T22:00", EnvironmentModel.words(44), true), "", "");
+            PlaceMatch.NOWHERE, new TimeMatch("2026-11-23T22:00", EnvironmentModel.fillerText(44), true), "", "");
     private static final MessageAnalysis FUTURE = new MessageAnalysis(
-            PlaceMatch.NOWHERE, new TimeMatch("2026-11-25T15:00", EnvironmentModel.words(44), false), "", "");
+            PlaceMatch.NOWHERE, new TimeMatch("2026-11-25T15:00", EnvironmentModel.fillerText(44), false), "", "");
 
     private final BranchingVariables branching;
 
@@ -43,30 +43,30 @@ final class SampleInputs {
     /** Returns sample opening messages. */
     List<Input.Words> openings(Script script) {
         List<Input.Words> openings = new ArrayList<>();
-        openings.add(Input.Words.of(EnvironmentModel.words(60)));
+        openings.add(Input.Words.of(EnvironmentModel.fillerText(60)));
         branching.literals("request").stream()
                 .filter(text -> !text.isEmpty() && !text.matches("-?[0-9]+"))
                 .forEach(text -> openings.add(Input.Words.of(text)));
-        openings.add(all(script));
-        if (branching.decides("vague")) {
+        openings.add(fullOpening(script));
+        if (branching.affectsBranching("vague")) {
             openings.add(Input.Words.of("的事"));
         }
         script.questions()
-                .filter(question -> !question.isAsked() && branching.decides(question.slot()))
+                .filter(question -> !question.isAsked() && branching.affectsBranching(question.slot()))
                 .filter(question -> question.kind() instanceof ChoiceSlot)
                 .flatMap(question -> labels(question).stream())
                 .filter(label -> !label.matches("[0-9]"))
                 .forEach(label -> openings.add(new Input.Words(label, MessageAnalysis.of(ONE))));
         if (script.asksForPlace()) {
             for (PlaceMatch place : List.of(ONE, COARSE, SEVERAL)) {
-                openings.add(new Input.Words(EnvironmentModel.words(60), MessageAnalysis.of(place)));
+                openings.add(new Input.Words(EnvironmentModel.fillerText(60), MessageAnalysis.of(place)));
             }
         }
         return openings;
     }
 
     /** Builds a message that fills all choices and the place at once, to produce the longest turn. */
-    private static Input.Words all(Script script) {
+    private static Input.Words fullOpening(Script script) {
         String words = script.questions()
                 .map(Question::kind)
                 .filter(ChoiceSlot.class::isInstance)
@@ -74,19 +74,19 @@ final class SampleInputs {
                         ((ChoiceSlot) slotType).options().values().stream().limit(1))
                 .map(ChoiceSlot.Option::label)
                 .collect(Collectors.joining("，"));
-        return new Input.Words(words + EnvironmentModel.words(60), MessageAnalysis.of(ONE));
+        return new Input.Words(words + EnvironmentModel.fillerText(60), MessageAnalysis.of(ONE));
     }
 
     /** Returns the sample inputs for a waiting step. */
-    List<Input> at(Step step, DialogFrame state) {
+    List<Input> forStep(Step step, DialogFrame state) {
         List<Input> inputs = new ArrayList<>();
         if (step instanceof Step.Ask ask) {
             inputs.addAll(answers(ask.question(), state));
         } else if (step instanceof Step.Confirm) {
             List.of("是", "不对", "1", "2", NONSENSE).forEach(words -> inputs.add(Input.Words.of(words)));
         } else {
-            inputs.add(Input.Words.of(EnvironmentModel.words(60)));
-            inputs.add(new Input.Words(EnvironmentModel.words(60), MessageAnalysis.of(ONE)));
+            inputs.add(Input.Words.of(EnvironmentModel.fillerText(60)));
+            inputs.add(new Input.Words(EnvironmentModel.fillerText(60), MessageAnalysis.of(ONE)));
         }
         for (String words : List.of("没有", "上一步", "重来")) {
             inputs.add(Input.Words.of(words));
@@ -110,23 +110,23 @@ final class SampleInputs {
             case "rating" -> words.addAll(List.of("1", "3", "5"));
             case "phone" -> words.add("13812345678");
             case "time" -> {
-                inputs.add(new Input.Words(EnvironmentModel.words(44), PAST));
-                inputs.add(new Input.Words(EnvironmentModel.words(44), FUTURE));
+                inputs.add(new Input.Words(EnvironmentModel.fillerText(44), PAST));
+                inputs.add(new Input.Words(EnvironmentModel.fillerText(44), FUTURE));
             }
             case "place" -> {
                 for (PlaceMatch place : List.of(ONE, COARSE, SEVERAL)) {
-                    inputs.add(new Input.Words(EnvironmentModel.words(60), MessageAnalysis.of(place)));
+                    inputs.add(new Input.Words(EnvironmentModel.fillerText(60), MessageAnalysis.of(place)));
                 }
-                inputs.add(new Input.Position(EnvironmentModel.words(40), "112.9,28.2", PlaceMatch.NOWHERE));
+                inputs.add(new Input.Position(EnvironmentModel.fillerText(40), "112.9,28.2", PlaceMatch.NOWHERE));
                 words.add("1");
             }
             case "location" ->
-                inputs.add(new Input.Position(EnvironmentModel.words(40), "112.9,28.2", PlaceMatch.NOWHERE));
+                inputs.add(new Input.Position(EnvironmentModel.fillerText(40), "112.9,28.2", PlaceMatch.NOWHERE));
             case "ticket" -> {
                 words.add("1");
                 words.add(String.valueOf(state.offered().size()));
             }
-            default -> words.add(EnvironmentModel.words(60));
+            default -> words.add(EnvironmentModel.fillerText(60));
         }
         words.add(NONSENSE);
         words.forEach(text -> inputs.add(Input.Words.of(text)));
@@ -137,7 +137,7 @@ final class SampleInputs {
     private List<String> labels(Question question) {
         List<String> labels = ((ChoiceSlot) question.kind())
                 .options().values().stream().map(ChoiceSlot.Option::label).toList();
-        if (!branching.decides(question.slot())) {
+        if (!branching.affectsBranching(question.slot())) {
             return labels.stream()
                     .max(Comparator.comparingInt(String::length))
                     .map(List::of)
@@ -155,7 +155,7 @@ final class SampleInputs {
     }
 
     /** Describes an input for the report. */
-    static String told(Input input) {
+    static String describe(Input input) {
         if (input instanceof Input.Words words) {
             boolean any = words.text().startsWith("㐂");
             boolean place = !words.reading().place().places().isEmpty();

@@ -30,14 +30,14 @@ final class ScriptGraph {
     }
 
     void check() {
-        circles();
-        exits();
-        scripts.all().forEach(this::hiddenAnswers);
-        sameWords();
+        checkCycles();
+        checkExits();
+        scripts.all().forEach(this::checkShadowedOptions);
+        checkDuplicateTriggers();
     }
 
     /** Reports unbounded cycles between scripts, which would ask or call for ever. */
-    private void circles() {
+    private void checkCycles() {
         for (Script script : scripts.all()) {
             for (int i = 0; i < script.steps().size(); i++) {
                 String target = unbounded(script.steps().get(i));
@@ -74,9 +74,9 @@ final class ScriptGraph {
                         .anyMatch(next -> !next.isEmpty() && leadsTo(next, goal, visited));
     }
 
-    private void exits() {
+    private void checkExits() {
         for (String event : EXITS) {
-            scripts.on(event).ifPresent(script -> {
+            scripts.forEvent(event).ifPresent(script -> {
                 if (script.head().starts().isEmpty() || !script.head().interrupts()) {
                     problem(
                             script,
@@ -86,15 +86,15 @@ final class ScriptGraph {
                 }
             });
         }
-        needs("person", Step.Action.HAND_OVER, "hand over");
-        scripts.on("cancel")
+        requireAction("person", Step.Action.HAND_OVER, "hand over");
+        scripts.forEvent("cancel")
                 .filter(script -> script.steps().stream().noneMatch(Step.Cancel.class::isInstance))
                 .ifPresent(script ->
                         problem(script, 0, "who cancels is not let go: this script needs the step \"cancel\""));
     }
 
-    private void needs(String event, Step.Action action, String step) {
-        scripts.on(event)
+    private void requireAction(String event, Step.Action action, String step) {
+        scripts.forEvent(event)
                 .filter(script -> script.steps().stream()
                         .noneMatch(each -> each instanceof Step.Perform perform && perform.action() == action))
                 .ifPresent(script -> problem(
@@ -104,21 +104,21 @@ final class ScriptGraph {
     }
 
     /** Reports options that a command or an interrupting script would intercept. */
-    private void hiddenAnswers(Script script) {
+    private void checkShadowedOptions(Script script) {
         for (int i = 0; i < script.steps().size(); i++) {
             if (script.steps().get(i) instanceof Step.Ask ask && ask.question().kind() instanceof ChoiceSlot choice) {
                 for (ChoiceSlot.Option option : choice.options().values()) {
                     List<String> said = new ArrayList<>(option.words());
                     said.add(0, option.label());
                     for (String words : said) {
-                        hidden(script, i, ask.question(), words);
+                        checkShadowed(script, i, ask.question(), words);
                     }
                 }
             }
         }
     }
 
-    private void hidden(Script script, int at, Question question, String words) {
+    private void checkShadowed(Script script, int at, Question question, String words) {
         scripts.startedBy(words)
                 .filter(other -> other.head().interrupts() && !other.name().equals(script.name()))
                 .ifPresent(other -> problem(
@@ -127,7 +127,7 @@ final class ScriptGraph {
                         "\"%s\" can never answer \"%s\": it starts the script \"%s\"; use another word"
                                 .formatted(words, question.slot(), other.name())));
         for (String command : StandardReplies.COMMANDS) {
-            if (!command.equals("resume") && scripts.phrases().means(command, words)) {
+            if (!command.equals("resume") && scripts.standardReplies().isCommand(command, words)) {
                 problem(
                         script,
                         at,
@@ -138,7 +138,7 @@ final class ScriptGraph {
     }
 
     /** Reports start phrases, events and examples that belong to two scripts. */
-    private void sameWords() {
+    private void checkDuplicateTriggers() {
         Map<String, Script> first = new LinkedHashMap<>();
         for (Script script : scripts.all()) {
             for (String word : script.head().starts()) {

@@ -29,14 +29,15 @@ final class StateEquivalence {
     }
 
     /** Returns the state without its irrelevant details. */
-    ConversationState of(ConversationState state) {
-        return new ConversationState(state.stack().stream().map(this::plain).toList(), state.asides(), List.of(), 0);
+    ConversationState canonical(ConversationState state) {
+        return new ConversationState(
+                state.stack().stream().map(this::normalize).toList(), state.asides(), List.of(), 0);
     }
 
-    private DialogFrame plain(DialogFrame state) {
+    private DialogFrame normalize(DialogFrame state) {
         Script of = scripts.named(state.dialog()).orElseThrow();
         Map<String, Answer> answers = new HashMap<>();
-        state.answers().forEach((name, answer) -> answers.put(name, plain(name, answer, of)));
+        state.answers().forEach((name, answer) -> answers.put(name, normalize(name, answer, of)));
         return new DialogFrame(
                 state.dialog(),
                 state.revision(),
@@ -56,12 +57,12 @@ final class StateEquivalence {
         boolean placed = of.questions()
                 .filter(question -> question.kind().name().equals("place"))
                 .allMatch(question -> state.answers().containsKey(question.slot()));
-        return placed && !branching.decides("located")
+        return placed && !branching.affectsBranching("located")
                 ? Input.Words.of(state.opening().text())
                 : state.opening();
     }
 
-    private Answer plain(String name, Answer answer, Script of) {
+    private Answer normalize(String name, Answer answer, Script of) {
         boolean house = Variable.of(name).isPresent();
         ValueType valueType =
                 of.question(name).map(question -> question.kind().type()).orElse(ValueType.TEXT);
@@ -69,8 +70,8 @@ final class StateEquivalence {
             return answer;
         }
         if (answer.value().isEmpty() || branching.literals(name).contains(answer.value())) {
-            return branching.decides(name) ? answer : new Answer("", EnvironmentModel.words(60));
+            return branching.affectsBranching(name) ? answer : new Answer("", EnvironmentModel.fillerText(60));
         }
-        return new Answer(branching.decides(name) ? "x" : "", EnvironmentModel.words(60));
+        return new Answer(branching.affectsBranching(name) ? "x" : "", EnvironmentModel.fillerText(60));
     }
 }

@@ -21,8 +21,8 @@ public final class DialogJson {
      *
      * @param inputs in order, including the outcomes of actions
      */
-    public record Played(List<Input> inputs, Variables facts) {
-        public Played {
+    public record TurnInput(List<Input> inputs, Variables facts) {
+        public TurnInput {
             inputs = List.copyOf(inputs);
         }
     }
@@ -31,11 +31,11 @@ public final class DialogJson {
         return MAPPER.writeValueAsString(value);
     }
 
-    public static Played played(String json) {
-        return MAPPER.readValue(json, Played.class);
+    public static TurnInput readTurnInput(String json) {
+        return MAPPER.readValue(json, TurnInput.class);
     }
 
-    public static ConversationState state(String json) {
+    public static ConversationState readState(String json) {
         return MAPPER.readValue(json, ConversationState.class);
     }
 

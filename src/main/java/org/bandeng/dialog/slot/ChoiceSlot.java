@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.bandeng.chinese.Sounds;
+import org.bandeng.chinese.FuzzyPinyin;
 import org.bandeng.dialog.Answer;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Input;
@@ -23,7 +23,7 @@ import org.bandeng.dialog.ValueType;
 public record ChoiceSlot(Map<String, Option> options) implements SlotType {
 
     private static final Pattern NEGATION = Pattern.compile("(不是|并非|不在|没在|没有|不要|不属于|不算)$");
-    private static final List<String> REST = List.of("other", "unknown", "unsure");
+    private static final List<String> CATCH_ALL_KEYS = List.of("other", "unknown", "unsure");
 
     public ChoiceSlot {
         options = Collections.unmodifiableMap(new LinkedHashMap<>(options));
@@ -41,7 +41,7 @@ public record ChoiceSlot(Map<String, Option> options) implements SlotType {
         }
 
         Stream<String> names() {
-            return Stream.concat(Stream.of(label), words.stream()).map(AnswerPatterns::plain);
+            return Stream.concat(Stream.of(label), words.stream()).map(AnswerPatterns::normalize);
         }
     }
 
@@ -66,7 +66,7 @@ public record ChoiceSlot(Map<String, Option> options) implements SlotType {
     }
 
     @Override
-    public String again() {
+    public String retryPromptName() {
         return "again-choice";
     }
 
@@ -79,37 +79,37 @@ public record ChoiceSlot(Map<String, Option> options) implements SlotType {
     }
 
     @Override
-    public Map<String, String> options(Moment moment) {
+    public Map<String, String> options(ParseContext moment) {
         Map<String, String> captions = new LinkedHashMap<>();
         options.forEach((key, option) -> captions.put(key, option.label()));
         return captions;
     }
 
     @Override
-    public SlotMatch parse(Input input, Moment moment) {
+    public SlotMatch parse(Input input, ParseContext moment) {
         if (!(input instanceof Input.Words words)) {
             return SlotMatch.NONE;
         }
         Optional<String> key = chosenBy(words.text());
         if (key.isPresent()) {
-            return got(key.get(), "“" + words.text() + "”");
+            return filled(key.get(), "“" + words.text() + "”");
         }
         return AnswerPatterns.isRefusal(words.text()) ? declined(moment) : SlotMatch.NONE;
     }
 
     /** Handles a refusal: skips an optional question, or else selects the catch-all option if there is one. */
-    private SlotMatch declined(Moment moment) {
+    private SlotMatch declined(ParseContext moment) {
         if (moment.optional()) {
             return SlotMatch.SKIPPED;
         }
-        return REST.stream()
+        return CATCH_ALL_KEYS.stream()
                 .filter(options::containsKey)
                 .findFirst()
-                .map(key -> got(key, "说不清"))
+                .map(key -> filled(key, "说不清"))
                 .orElse(SlotMatch.NONE);
     }
 
-    private SlotMatch got(String key, String why) {
+    private SlotMatch filled(String key, String why) {
         return new SlotMatch.Filled(answer(key), why);
     }
 
@@ -119,11 +119,11 @@ public record ChoiceSlot(Map<String, Option> options) implements SlotType {
     }
 
     @Override
-    public Optional<Answer> volunteered(Input.Words words) {
-        String plain = AnswerPatterns.plain(words.text());
-        return one(String::equals, plain)
-                .or(() -> one((name, said) -> mentions(said, name), plain))
-                .filter(key -> !REST.contains(key))
+    public Optional<Answer> extractMentioned(Input.Words words) {
+        String plain = AnswerPatterns.normalize(words.text());
+        return uniqueMatch(String::equals, plain)
+                .or(() -> uniqueMatch((name, said) -> mentions(said, name), plain))
+                .filter(key -> !CATCH_ALL_KEYS.contains(key))
                 .map(this::answer);
     }
 
@@ -135,28 +135,29 @@ public record ChoiceSlot(Map<String, Option> options) implements SlotType {
                     ? Optional.of(List.copyOf(options.keySet()).get(number - 1))
                     : Optional.empty();
         }
-        return spokenOf(words);
+        return matchByText(words);
     }
 
     /** Whether the words are just the name of an option. */
-    public boolean names(String words) {
-        return one(String::equals, AnswerPatterns.plain(words)).isPresent();
+    public boolean isOptionName(String words) {
+        return uniqueMatch(String::equals, AnswerPatterns.normalize(words)).isPresent();
     }
 
     /** Matches an option by text, trying the most reliable method first. Returns empty if none or several match. */
-    Optional<String> spokenOf(String words) {
-        String plain = AnswerPatterns.plain(words);
+    Optional<String> matchByText(String words) {
+        String plain = AnswerPatterns.normalize(words);
         if (plain.isEmpty()) {
             return Optional.empty();
         }
-        String sound = Sounds.of(plain);
-        return one(String::equals, plain)
-                .or(() -> one((name, said) -> mentions(said, name), plain))
-                .or(() -> one((name, said) -> said.length() > 1 && name.contains(said), plain))
-                .or(() -> one((name, said) -> name.length() > 1 && sound.contains(Sounds.of(name)), plain));
+        String sound = FuzzyPinyin.of(plain);
+        return uniqueMatch(String::equals, plain)
+                .or(() -> uniqueMatch((name, said) -> mentions(said, name), plain))
+                .or(() -> uniqueMatch((name, said) -> said.length() > 1 && name.contains(said), plain))
+                .or(() ->
+                        uniqueMatch((name, said) -> name.length() > 1 && sound.contains(FuzzyPinyin.of(name)), plain));
     }
 
-    private Optional<String> one(BiPredicate<String, String> means, String plain) {
+    private Optional<String> uniqueMatch(BiPredicate<String, String> means, String plain) {
         List<String> fitting = options.entrySet().stream()
                 .filter(option -> option.getValue().names().anyMatch(name -> means.test(name, plain)))
                 .map(Map.Entry::getKey)

@@ -23,7 +23,7 @@ public record ImageSlot() implements SlotType {
     }
 
     @Override
-    public String again() {
+    public String retryPromptName() {
         return "again-image";
     }
 
@@ -33,7 +33,7 @@ public record ImageSlot() implements SlotType {
     }
 
     @Override
-    public SlotMatch parse(Input input, Moment moment) {
+    public SlotMatch parse(Input input, ParseContext moment) {
         if (input instanceof Input.Picture picture) {
             return new SlotMatch.Filled(new Answer(picture.media(), "有照片"), "照片");
         }
@@ -46,7 +46,7 @@ public record ImageSlot() implements SlotType {
     }
 
     /** Adds a picture to an answer. */
-    public static Answer more(Answer before, String media) {
+    public static Answer addPicture(Answer before, String media) {
         String all = before.value().isEmpty() ? media : before.value() + "," + media;
         return new Answer(all, "有照片");
     }

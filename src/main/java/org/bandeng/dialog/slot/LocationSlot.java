@@ -23,7 +23,7 @@ record LocationSlot() implements SlotType {
     }
 
     @Override
-    public String again() {
+    public String retryPromptName() {
         return "again-location";
     }
 
@@ -33,7 +33,7 @@ record LocationSlot() implements SlotType {
     }
 
     @Override
-    public SlotMatch parse(Input input, Moment moment) {
+    public SlotMatch parse(Input input, ParseContext moment) {
         if (input instanceof Input.Position position) {
             String label = position.label().isBlank() ? position.position() : position.label();
             return new SlotMatch.Filled(new Answer(position.position(), label), "位置");

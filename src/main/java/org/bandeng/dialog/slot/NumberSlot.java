@@ -38,7 +38,7 @@ public record NumberSlot(long min, long max, String unit) implements SlotType {
     }
 
     @Override
-    public String again() {
+    public String retryPromptName() {
         return "again-number";
     }
 
@@ -48,14 +48,14 @@ public record NumberSlot(long min, long max, String unit) implements SlotType {
     }
 
     @Override
-    public SlotMatch parse(Input input, Moment moment) {
+    public SlotMatch parse(Input input, ParseContext moment) {
         if (!(input instanceof Input.Words words)) {
             return SlotMatch.NONE;
         }
         if (moment.optional() && AnswerPatterns.isRefusal(words.text())) {
             return SlotMatch.SKIPPED;
         }
-        String plain = ABOUT.matcher(AnswerPatterns.plain(words.text())).replaceAll("");
+        String plain = ABOUT.matcher(AnswerPatterns.normalize(words.text())).replaceAll("");
         String bare = AFTER.matcher(plain).replaceAll("");
         if (!unit.isEmpty() && bare.endsWith(unit)) {
             bare = AFTER.matcher(bare.substring(0, bare.length() - unit.length()))
@@ -74,12 +74,12 @@ public record NumberSlot(long min, long max, String unit) implements SlotType {
     }
 
     @Override
-    public Optional<Answer> volunteered(Input.Words words) {
+    public Optional<Answer> extractMentioned(Input.Words words) {
         if (unit.isEmpty()) {
             return Optional.empty();
         }
         Matcher found = Pattern.compile("(" + NUMBER.pattern() + ")\\s*[个多]*" + Pattern.quote(unit))
-                .matcher(AnswerPatterns.plain(words.text()));
+                .matcher(AnswerPatterns.normalize(words.text()));
         if (!found.find()) {
             return Optional.empty();
         }

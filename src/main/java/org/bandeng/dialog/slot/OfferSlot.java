@@ -6,8 +6,8 @@ import java.util.Optional;
 import org.bandeng.dialog.Answer;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Candidate;
+import org.bandeng.dialog.CandidateMatcher;
 import org.bandeng.dialog.Input;
-import org.bandeng.dialog.Offers;
 import org.bandeng.dialog.ValueType;
 
 /**
@@ -39,12 +39,12 @@ record OfferSlot(String name, String label, int longest, String none) implements
     }
 
     @Override
-    public String again() {
+    public String retryPromptName() {
         return "again-choice";
     }
 
     @Override
-    public Map<String, String> options(Moment moment) {
+    public Map<String, String> options(ParseContext moment) {
         Map<String, String> captions = new LinkedHashMap<>();
         moment.offered().forEach(each -> captions.put(each.value(), each.name()));
         if (!none.isEmpty()) {
@@ -54,11 +54,11 @@ record OfferSlot(String name, String label, int longest, String none) implements
     }
 
     @Override
-    public SlotMatch parse(Input input, Moment moment) {
+    public SlotMatch parse(Input input, ParseContext moment) {
         if (!(input instanceof Input.Words words)) {
             return SlotMatch.NONE;
         }
-        Optional<Candidate> one = Offers.chosen(words.text(), moment.offered());
+        Optional<Candidate> one = CandidateMatcher.match(words.text(), moment.offered());
         if (one.isPresent()) {
             return new SlotMatch.Filled(one.get().answer(), "选了一个");
         }
@@ -68,10 +68,10 @@ record OfferSlot(String name, String label, int longest, String none) implements
         return moment.optional() && AnswerPatterns.isRefusal(words.text()) ? SlotMatch.SKIPPED : SlotMatch.NONE;
     }
 
-    private boolean isNone(String words, Moment moment) {
+    private boolean isNone(String words, ParseContext moment) {
         return !none.isEmpty()
                 && (AnswerPatterns.ordinal(words) == moment.offered().size() + 1
-                        || AnswerPatterns.plain(words).contains(none)
+                        || AnswerPatterns.normalize(words).contains(none)
                         || AnswerPatterns.isRefusal(words)
                         || AnswerPatterns.isNo(words));
     }

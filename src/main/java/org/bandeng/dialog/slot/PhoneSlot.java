@@ -33,7 +33,7 @@ record PhoneSlot() implements SlotType {
     }
 
     @Override
-    public String again() {
+    public String retryPromptName() {
         return "again-phone";
     }
 
@@ -43,11 +43,11 @@ record PhoneSlot() implements SlotType {
     }
 
     @Override
-    public SlotMatch parse(Input input, Moment moment) {
+    public SlotMatch parse(Input input, ParseContext moment) {
         if (!(input instanceof Input.Words words)) {
             return SlotMatch.NONE;
         }
-        Optional<Answer> number = volunteered(words);
+        Optional<Answer> number = extractMentioned(words);
         if (number.isPresent()) {
             return new SlotMatch.Filled(number.get(), "号码");
         }
@@ -55,7 +55,7 @@ record PhoneSlot() implements SlotType {
     }
 
     @Override
-    public Optional<Answer> volunteered(Input.Words words) {
+    public Optional<Answer> extractMentioned(Input.Words words) {
         String digits = SPOKEN.matcher(Normalizer.normalize(words.text(), Normalizer.Form.NFKC))
                 .replaceAll(spoken -> digits(spoken.group()));
         Matcher number = NUMBER.matcher(digits.replaceAll("(?<=[0-9])[\\s-]+(?=[0-9])", ""));

@@ -5,8 +5,8 @@ import java.util.regex.Pattern;
 import org.bandeng.dialog.Answer;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Candidate;
+import org.bandeng.dialog.CandidateMatcher;
 import org.bandeng.dialog.Input;
-import org.bandeng.dialog.Offers;
 import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.dialog.ValueType;
 
@@ -21,7 +21,7 @@ public record PlaceSlot(boolean home) implements SlotType {
     private static final int TRIES = 2;
 
     /** A resident who says twice that they do not know is not asked again. */
-    private static final int PATIENCE = 1;
+    private static final int RETRIES_BEFORE_SKIP = 1;
 
     /** Matches a freely described place: 喷水池旁边, 车棚最里头. */
     private static final Pattern SOMEWHERE = Pattern.compile(
@@ -48,7 +48,7 @@ public record PlaceSlot(boolean home) implements SlotType {
     }
 
     @Override
-    public String again() {
+    public String retryPromptName() {
         return "again-place";
     }
 
@@ -58,7 +58,7 @@ public record PlaceSlot(boolean home) implements SlotType {
     }
 
     @Override
-    public SlotMatch parse(Input input, Moment moment) {
+    public SlotMatch parse(Input input, ParseContext moment) {
         if (input instanceof Input.Position position && position.place().isOne()) {
             return new SlotMatch.Filled(position.place().one().answer(), "位置");
         }
@@ -71,7 +71,7 @@ public record PlaceSlot(boolean home) implements SlotType {
         if (!(input instanceof Input.Words words)) {
             return SlotMatch.NONE;
         }
-        Optional<Candidate> chosen = Offers.chosen(words.text(), moment.offered());
+        Optional<Candidate> chosen = CandidateMatcher.match(words.text(), moment.offered());
         if (chosen.isPresent()) {
             return new SlotMatch.Filled(chosen.get().answer(), "选了一个");
         }
@@ -85,13 +85,13 @@ public record PlaceSlot(boolean home) implements SlotType {
         return match.isAmbiguous() ? new SlotMatch.Several(match.places()) : unknown(words, moment);
     }
 
-    private static SlotMatch unknown(Input.Words words, Moment moment) {
+    private static SlotMatch unknown(Input.Words words, ParseContext moment) {
         if (moment.optional() && AnswerPatterns.isRefusal(words.text())) {
             return SlotMatch.SKIPPED;
         }
         boolean coarse = !moment.coarse().equals(Answer.NOTHING);
         if (!coarse && isNoPlace(words.text())) {
-            return moment.tries() < PATIENCE ? SlotMatch.NONE : SlotMatch.SKIPPED;
+            return moment.tries() < RETRIES_BEFORE_SKIP ? SlotMatch.NONE : SlotMatch.SKIPPED;
         }
         if (!coarse
                 && moment.tries() == 0
@@ -101,8 +101,10 @@ public record PlaceSlot(boolean home) implements SlotType {
         }
         return coarse
                         || moment.tries() + 1 >= TRIES
-                        || SOMEWHERE.matcher(AnswerPatterns.plain(words.text())).find()
-                ? new SlotMatch.Filled(asSaid(moment.coarse(), words.text()), "原话")
+                        || SOMEWHERE
+                                .matcher(AnswerPatterns.normalize(words.text()))
+                                .find()
+                ? new SlotMatch.Filled(withDescription(moment.coarse(), words.text()), "原话")
                 : SlotMatch.NONE;
     }
 
@@ -112,11 +114,11 @@ public record PlaceSlot(boolean home) implements SlotType {
                 || AnswerPatterns.isNo(words)
                 || AnswerPatterns.ordinal(words) > 0
                 || AnswerPatterns.isUnknown(words)
-                || AnswerPatterns.plain(words).length() < SHORTEST;
+                || AnswerPatterns.normalize(words).length() < SHORTEST;
     }
 
     /** Combines the partial place with the resident's description. */
-    private static Answer asSaid(Answer coarse, String words) {
+    private static Answer withDescription(Answer coarse, String words) {
         if (coarse.text().isEmpty()) {
             return new Answer("", words);
         }
@@ -127,7 +129,7 @@ public record PlaceSlot(boolean home) implements SlotType {
     }
 
     @Override
-    public Optional<Answer> volunteered(Input.Words words) {
+    public Optional<Answer> extractMentioned(Input.Words words) {
         PlaceMatch match = words.reading().place();
         return match.isClear() ? Optional.of(match.one().answer()) : Optional.empty();
     }

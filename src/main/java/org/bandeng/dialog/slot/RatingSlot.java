@@ -7,7 +7,7 @@ import java.util.OptionalInt;
 import org.bandeng.dialog.Answer;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Input;
-import org.bandeng.dialog.Rating;
+import org.bandeng.dialog.RatingParser;
 import org.bandeng.dialog.ValueType;
 
 /** A slot for a rating from 1 to 5. */
@@ -28,7 +28,7 @@ record RatingSlot() implements SlotType {
     }
 
     @Override
-    public String again() {
+    public String retryPromptName() {
         return "again-rating";
     }
 
@@ -38,26 +38,26 @@ record RatingSlot() implements SlotType {
     }
 
     @Override
-    public Optional<Answer> volunteered(Input.Words words) {
-        OptionalInt score = Rating.read(words.text());
+    public Optional<Answer> extractMentioned(Input.Words words) {
+        OptionalInt score = RatingParser.parse(words.text());
         return score.isPresent() ? Optional.of(Answer.of(String.valueOf(score.getAsInt()))) : Optional.empty();
     }
 
     @Override
-    public Map<String, String> options(Moment moment) {
+    public Map<String, String> options(ParseContext moment) {
         Map<String, String> captions = new LinkedHashMap<>();
-        Rating.CAPTIONS.entrySet().stream()
+        RatingParser.CAPTIONS.entrySet().stream()
                 .sorted(Map.Entry.<Integer, String>comparingByKey().reversed())
                 .forEach(each -> captions.put(String.valueOf(each.getKey()), each.getValue()));
         return captions;
     }
 
     @Override
-    public SlotMatch parse(Input input, Moment moment) {
+    public SlotMatch parse(Input input, ParseContext moment) {
         if (!(input instanceof Input.Words words)) {
             return SlotMatch.NONE;
         }
-        OptionalInt score = Rating.read(words.text());
+        OptionalInt score = RatingParser.parse(words.text());
         if (score.isPresent()) {
             return new SlotMatch.Filled(Answer.of(String.valueOf(score.getAsInt())), "分数");
         }

@@ -34,15 +34,15 @@ public sealed interface SlotType
     int longest();
 
     /** Parses the answer to a question of this type. */
-    SlotMatch parse(Input input, Moment moment);
+    SlotMatch parse(Input input, ParseContext moment);
 
     /** Extracts a value from a message that was not an answer to this question. */
-    default Optional<Answer> volunteered(Input.Words words) {
+    default Optional<Answer> extractMentioned(Input.Words words) {
         return Optional.empty();
     }
 
     /** Returns the captions of the selectable answers by value, in display order. */
-    default Map<String, String> options(Moment moment) {
+    default Map<String, String> options(ParseContext moment) {
         return Map.of();
     }
 
@@ -52,7 +52,7 @@ public sealed interface SlotType
     }
 
     /** Returns the name of the default retry prompt in phrases.yaml. */
-    default String again() {
+    default String retryPromptName() {
         return "again";
     }
 
@@ -117,8 +117,8 @@ public sealed interface SlotType
      *
      * @param tries the number of failed answers
      * @param offered the offered candidates
-     * @param coarse an earlier partial answer, or {@link Answer#NOTHING}
+     * @param coarse an earlier partial answer, or {@link Open311Response#NOTHING}
      * @param optional whether the question may be skipped
      */
-    record Moment(int tries, java.util.List<Candidate> offered, Answer coarse, boolean optional) {}
+    record ParseContext(int tries, java.util.List<Candidate> offered, Answer coarse, boolean optional) {}
 }

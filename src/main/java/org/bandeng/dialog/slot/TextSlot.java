@@ -13,7 +13,7 @@ import org.bandeng.dialog.ValueType;
 public record TextSlot(boolean sentence) implements SlotType {
 
     /** The most characters echoed in a reply. The ticket stores the full text. */
-    private static final int SHOWN = 60;
+    private static final int MAX_ECHO_LENGTH = 60;
 
     @Override
     public String name() {
@@ -32,11 +32,11 @@ public record TextSlot(boolean sentence) implements SlotType {
 
     @Override
     public int longest() {
-        return SHOWN;
+        return MAX_ECHO_LENGTH;
     }
 
     @Override
-    public SlotMatch parse(Input input, Moment moment) {
+    public SlotMatch parse(Input input, ParseContext moment) {
         if (!(input instanceof Input.Words words) || words.text().isBlank()) {
             return SlotMatch.NONE;
         }

@@ -36,7 +36,7 @@ record TimeSlot(Side side) implements SlotType {
     }
 
     @Override
-    public String again() {
+    public String retryPromptName() {
         return "again-time";
     }
 
@@ -51,7 +51,7 @@ record TimeSlot(Side side) implements SlotType {
      * best when they are at home.
      */
     @Override
-    public SlotMatch parse(Input input, Moment moment) {
+    public SlotMatch parse(Input input, ParseContext moment) {
         if (!(input instanceof Input.Words words)) {
             return SlotMatch.NONE;
         }
@@ -68,7 +68,7 @@ record TimeSlot(Side side) implements SlotType {
     }
 
     @Override
-    public Optional<Answer> volunteered(Input.Words words) {
+    public Optional<Answer> extractMentioned(Input.Words words) {
         TimeMatch time = words.reading().time();
         return time != null && side != Side.ANY && time.past() == (side == Side.PAST)
                 ? Optional.of(time.answer())

@@ -44,7 +44,7 @@ record YesNoSlot(boolean joins) implements SlotType {
     }
 
     @Override
-    public String again() {
+    public String retryPromptName() {
         return joins ? "again-joins" : "again-yes-no";
     }
 
@@ -54,7 +54,7 @@ record YesNoSlot(boolean joins) implements SlotType {
     }
 
     @Override
-    public Map<String, String> options(Moment moment) {
+    public Map<String, String> options(ParseContext moment) {
         Map<String, String> captions = new LinkedHashMap<>();
         captions.put("true", "是");
         captions.put("false", "不是");
@@ -62,12 +62,12 @@ record YesNoSlot(boolean joins) implements SlotType {
     }
 
     @Override
-    public SlotMatch parse(Input input, Moment moment) {
+    public SlotMatch parse(Input input, ParseContext moment) {
         if (!(input instanceof Input.Words words)) {
             return SlotMatch.NONE;
         }
         int number = AnswerPatterns.ordinal(words.text());
-        String plain = AnswerPatterns.plain(words.text());
+        String plain = AnswerPatterns.normalize(words.text());
         boolean tellsWhoIsThere = NOBODY.matcher(plain).matches();
         if (joins && tellsWhoIsThere) {
             return SlotMatch.NONE;

@@ -31,7 +31,7 @@ import org.bandeng.dialog.StandardReplies;
 import org.bandeng.dialog.Step;
 import org.bandeng.dialog.Template;
 import org.bandeng.dialog.ValueType;
-import org.bandeng.yaml.Nearest;
+import org.bandeng.yaml.ClosestName;
 import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.ProblemsException;
 import org.bandeng.yaml.YamlFile;
@@ -50,7 +50,7 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
     private static final Pattern CALL = Pattern.compile("- call: *([a-z0-9-]+)");
 
     /** Caches compiled scripts, because publishing one script reloads all of them. */
-    private static final Cache<Source, Script> READ =
+    private static final Cache<Source, Script> SCRIPT_CACHE =
             Caffeine.newBuilder().maximumSize(100).build();
 
     /** The cache key: all inputs to the compilation of a script. */
@@ -62,7 +62,7 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
     private static final String PHRASES = "phrases.yaml";
 
     /** Files in the folder that are not scripts. */
-    private static final Set<String> OTHERS = Set.of(
+    private static final Set<String> NON_SCRIPT_FILES = Set.of(
             PHRASES,
             "templates.yaml",
             "menu.yaml",
@@ -124,7 +124,7 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
 
     /** Whether a file of the folder has a script. */
     public static boolean isScript(String name) {
-        return !OTHERS.contains(name) && !NoticeFiles.contains(name) && !name.endsWith(EXAMPLES);
+        return !NON_SCRIPT_FILES.contains(name) && !NotificationFiles.contains(name) && !name.endsWith(EXAMPLES);
     }
 
     /** Whether the checker reads the file: a script, its examples or the standard replies. */
@@ -177,7 +177,7 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
                 .filter(each -> isScript(each.getKey()))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (a, b) -> a, TreeMap::new));
         Map<String, Script> scripts = scripts(folder, sources, texts, problems);
-        NotificationTexts notificationTexts = NoticeFiles.read(folder, texts, problems);
+        NotificationTexts notificationTexts = NotificationFiles.read(folder, texts, problems);
         StandardReplies standardReplies = phrases(folder, texts.get(PHRASES), problems);
         if (problems.isEmpty()) {
             checkTogether(folder, scripts, problems);
@@ -210,10 +210,10 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
      * @param name the file name without folder
      * @throws ProblemsException if there are problems
      */
-    public static void readAlone(Path folder, String name) {
+    public static void validateScript(Path folder, String name) {
         Map<String, String> sources = texts(folder);
         Set<String> order = new LinkedHashSet<>();
-        inOrder(name, sources, order, new HashSet<>());
+        addInCallOrder(name, sources, order, new HashSet<>());
         sources.keySet().retainAll(order);
         List<Problem> problems = new ArrayList<>();
         scripts(String.valueOf(folder.getFileName()), sources, texts(folder), problems);
@@ -228,22 +228,22 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
         Map<String, Script> scripts = new LinkedHashMap<>();
 
         Set<String> order = new LinkedHashSet<>();
-        sources.keySet().forEach(name -> inOrder(name, sources, order, new HashSet<>()));
+        sources.keySet().forEach(name -> addInCallOrder(name, sources, order, new HashSet<>()));
         for (String fileName : order) {
             String text = Objects.requireNonNull(sources.get(fileName));
             String file = folder + "/" + fileName;
-            Map<String, Map<String, ValueType>> called = called(text, scripts);
+            Map<String, Map<String, ValueType>> called = calledSlotTypes(text, scripts);
             String examples = texts.getOrDefault(fileName.replace(".yaml", EXAMPLES), "");
             YamlFile examplesFile = new YamlFile(file.replace(".yaml", EXAMPLES));
             Source source = new Source(file, text, examples, called);
-            Script known = READ.getIfPresent(source);
+            Script known = SCRIPT_CACHE.getIfPresent(source);
             ScriptReader reader = new ScriptReader(file);
             Optional.ofNullable(known)
                     .or(() -> reader.read(
                             text, examples(examplesFile, examples), name -> called.getOrDefault(name, Map.of())))
                     .filter(script -> examplesFile.problems().isEmpty())
                     .ifPresent(script -> {
-                        READ.put(source, script);
+                        SCRIPT_CACHE.put(source, script);
                         String own = fileName.replace(".yaml", "");
                         if (own.equals(script.name())) {
                             scripts.put(own, script);
@@ -272,7 +272,7 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
     }
 
     /** Returns the slot types of each called script, by script name. */
-    private static Map<String, Map<String, ValueType>> called(String text, Map<String, Script> scripts) {
+    private static Map<String, Map<String, ValueType>> calledSlotTypes(String text, Map<String, Script> scripts) {
         return CALL.matcher(text)
                 .results()
                 .map(call -> scripts.get(call.group(1)))
@@ -280,14 +280,15 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
                 .collect(Collectors.toMap(Script::name, DialogFiles::slots, (a, b) -> a));
     }
 
-    private static void inOrder(String name, Map<String, String> sources, Set<String> order, Set<String> visited) {
+    private static void addInCallOrder(
+            String name, Map<String, String> sources, Set<String> order, Set<String> visited) {
         String text = sources.get(name);
         if (text == null || !visited.add(name)) {
             return;
         }
         Matcher call = CALL.matcher(text);
         while (call.find()) {
-            inOrder(call.group(1) + ".yaml", sources, order, visited);
+            addInCallOrder(call.group(1) + ".yaml", sources, order, visited);
         }
         order.add(name);
     }
@@ -319,7 +320,7 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
                 phrases.put(
                         each,
                         top.texts(each).stream()
-                                .map(said -> checked(top, each, said, StandardReplies.GIVEN, "a phrase"))
+                                .map(said -> checkedTemplate(top, each, said, StandardReplies.PLACEHOLDERS, "a phrase"))
                                 .toList());
             }
             top.map("words")
@@ -340,18 +341,18 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
         }
     }
 
-    static Template checked(YamlMap map, String key, String text, Set<String> given, String what) {
+    static Template checkedTemplate(YamlMap map, String key, String text, Set<String> given, String what) {
         Template template = new Template(text);
         template.names().stream()
                 .filter(used -> !given.contains(used))
                 .forEach(used -> map.problemAt(
                         key,
-                        "%s knows no \"%s\"; did you mean \"%s\"?".formatted(what, used, Nearest.to(used, given))));
+                        "%s knows no \"%s\"; did you mean \"%s\"?".formatted(what, used, ClosestName.to(used, given))));
         return template;
     }
 
     private static void checkTogether(String folder, Map<String, Script> scripts, List<Problem> problems) {
-        for (String event : Grammar.NEEDED_EVENTS) {
+        for (String event : Grammar.REQUIRED_EVENTS) {
             if (scripts.values().stream()
                     .noneMatch(script -> script.head().events().contains(event))) {
                 problems.add(new Problem(
@@ -363,7 +364,7 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
                 .map(DialogFiles::target)
                 .collect(Collectors.toSet());
         scripts.values().stream()
-                .filter(script -> script.isPart() && !targets.contains(script.name()))
+                .filter(script -> script.isSubDialog() && !targets.contains(script.name()))
                 .forEach(
                         script -> problems.add(
                                 new Problem(
@@ -381,7 +382,7 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
                             line.line(),
                             line.column(),
                             "there is no dialog \"%s\"; did you mean \"%s\"?"
-                                    .formatted(target, Nearest.to(target, scripts.keySet()))));
+                                    .formatted(target, ClosestName.to(target, scripts.keySet()))));
                 }
             }
         }

@@ -49,11 +49,11 @@ final class Grammar {
         }
     }
 
-    static final List<String> ACCEPTS =
+    static final List<String> SLOT_TYPES =
             List.of("text", "yes-no", "number", "phone", "time", "place", "image", "location", "rating", "ticket");
-    static final List<String> DEEDS = List.of("open", "add", "locate", "urge", "reopen", "withdraw", "find");
+    static final List<String> TICKET_ACTIONS = List.of("open", "add", "locate", "urge", "reopen", "withdraw", "find");
 
-    static final List<String> WORK = List.of(
+    static final List<String> WORK_ACTIONS = List.of(
             "find",
             "list",
             "accept",
@@ -69,11 +69,11 @@ final class Grammar {
             "explain");
 
     /** Assignee commands that require a note. */
-    static final List<String> SAYING =
+    static final List<String> ACTIONS_REQUIRING_NOTE =
             List.of("decline", "hand-over", "note", "wait-resident", "wait-parts", "wait-office", "resolve", "explain");
 
     /** Events that must have a script. Otherwise residents could get no reply. */
-    static final List<String> NEEDED_EVENTS = List.of(
+    static final List<String> REQUIRED_EVENTS = List.of(
             "subscribe",
             "scanned",
             "not-understood",
@@ -98,13 +98,13 @@ final class Grammar {
 
     /** All events, including the optional ones, for which other scripts can reply. */
     static final List<String> EVENTS =
-            Stream.concat(NEEDED_EVENTS.stream(), Stream.of("thanks")).toList();
+            Stream.concat(REQUIRED_EVENTS.stream(), Stream.of("thanks")).toList();
 
     static final List<Key> SCRIPT = List.of(
-            needed("dialog", Shape.TEXT, "名字，英文小写加短横；文件名和它一样"),
-            needed("title", Shape.TEXT, "给人看的名字"),
-            needed("purpose", Shape.TEXT, "这份脚本是干什么的"),
-            needed("owner", Shape.TEXT, "谁负责维护"),
+            requiredKey("dialog", Shape.TEXT, "名字，英文小写加短横；文件名和它一样"),
+            requiredKey("title", Shape.TEXT, "给人看的名字"),
+            requiredKey("purpose", Shape.TEXT, "这份脚本是干什么的"),
+            requiredKey("owner", Shape.TEXT, "谁负责维护"),
             key("start", Shape.TEXTS, "居民只发这个词就开始"),
             key("interrupts", Shape.FLAG, "在别的对话中间也能用这些词打断"),
             words("on", Shape.TEXTS, EVENTS, "发生什么事的时候开始"),
@@ -112,14 +112,14 @@ final class Grammar {
             key("in passing", Shape.FLAG, "居民常在别的事里顺口提到它；一句话里有几件事时，不把它单独拆出来"),
             key("spreads", Shape.TEXTS, "说到这些词时，一个原因会让整个小区都有人来报，例如 停电；找同一件事时看整个小区，别的只看同一处"),
             key("about", Shape.TEXTS, "居民后来提起这件事会用的词，例如 灯"),
-            needed("steps", Shape.STEPS, "一步一步怎么谈"));
+            requiredKey("steps", Shape.STEPS, "一步一步怎么谈"));
 
     static final List<Form> STEPS = List.of(
-            form(needed("say", Shape.TEXTS, "说一句话；写几种说法就轮流用")),
+            form(requiredKey("say", Shape.TEXTS, "说一句话；写几种说法就轮流用")),
             form(
-                    needed("ask", Shape.SLOT, "问一个问题，答案记在这个名字下面"),
-                    words("accept", Shape.WORD, ACCEPTS, "要哪种答案；不写就是 text"),
-                    needed("text", Shape.TEXTS, "怎么问"),
+                    requiredKey("ask", Shape.SLOT, "问一个问题，答案记在这个名字下面"),
+                    words("accept", Shape.WORD, SLOT_TYPES, "要哪种答案；不写就是 text"),
+                    requiredKey("text", Shape.TEXTS, "怎么问"),
                     key("label", Shape.TEXT, "用一个词说明问的是什么，改答案时用"),
                     key("again", Shape.TEXTS, "没答对时怎么再问：第一次、第二次、第三次"),
                     key("optional", Shape.FLAG, "可以不答"),
@@ -130,33 +130,33 @@ final class Grammar {
                     words("when", Shape.WORD, List.of("past", "future", "any"), "accept: time 要过去还是将来的时间"),
                     key("home", Shape.FLAG, "accept: place 没说地点时用不用登记的住址；不写就是 true")),
             form(
-                    needed("choose", Shape.SLOT, "从几个里选一个"),
-                    needed("text", Shape.TEXTS, "怎么问"),
-                    needed("options", Shape.OPTIONS, "有哪些可选，2 到 9 个"),
+                    requiredKey("choose", Shape.SLOT, "从几个里选一个"),
+                    requiredKey("text", Shape.TEXTS, "怎么问"),
+                    requiredKey("options", Shape.OPTIONS, "有哪些可选，2 到 9 个"),
                     key("label", Shape.TEXT, "用一个词说明选的是什么"),
                     key("again", Shape.TEXTS, "没答对时怎么再问"),
                     key("optional", Shape.FLAG, "可以不选")),
             form(
-                    needed("hear", Shape.SLOT, "不问，只从居民自己说的话里听；没说就是空的"),
-                    words("accept", Shape.WORD, ACCEPTS, "要听哪种；不写就是 text，由别的脚本给"),
+                    requiredKey("hear", Shape.SLOT, "不问，只从居民自己说的话里听；没说就是空的"),
+                    words("accept", Shape.WORD, SLOT_TYPES, "要听哪种；不写就是 text，由别的脚本给"),
                     key("options", Shape.OPTIONS, "几样里的哪一样，2 到 9 个"),
                     key("label", Shape.TEXT, "用一个词说明是什么"),
                     words("when", Shape.WORD, List.of("past", "future", "any"), "accept: time 要过去还是将来的时间"),
                     key("home", Shape.FLAG, "accept: place 没说地点时用不用登记的住址；不写就是 true")),
             form(
-                    needed("fill", Shape.TEXTS, "一句话问齐几样；答了几样算几样，缺的再一样一样问"),
-                    needed("questions", Shape.QUESTIONS, "是哪几样：ask 或者 choose")),
-            form(needed("confirm", Shape.TEXTS, "念一遍请居民过目；不对可以只改一样")),
+                    requiredKey("fill", Shape.TEXTS, "一句话问齐几样；答了几样算几样，缺的再一样一样问"),
+                    requiredKey("questions", Shape.QUESTIONS, "是哪几样：ask 或者 choose")),
+            form(requiredKey("confirm", Shape.TEXTS, "念一遍请居民过目；不对可以只改一样")),
             form(
-                    needed("when", Shape.EXPRESSION, "条件，例如 lamp == \"street\""),
-                    needed("then", Shape.STEPS, "成立时做什么"),
+                    requiredKey("when", Shape.EXPRESSION, "条件，例如 lamp == \"street\""),
+                    requiredKey("then", Shape.STEPS, "成立时做什么"),
                     key("otherwise", Shape.STEPS, "不成立时做什么")),
-            form(needed("set", Shape.SLOT, "记下一个值"), needed("to", Shape.EXPRESSION, "值")),
+            form(requiredKey("set", Shape.SLOT, "记下一个值"), requiredKey("to", Shape.EXPRESSION, "值")),
             form(
                     words(
                             "ticket",
                             Shape.WORD,
-                            DEEDS,
+                            TICKET_ACTIONS,
                             "工单：open 开、add 补充、locate 记下问到的地点、urge 催、reopen 重新打开、withdraw 撤回、find 查"),
                     key("summary", Shape.TEXT, "open：写给去办的人看"),
                     key("urgent", Shape.FLAG, "open：要马上去人"),
@@ -166,31 +166,31 @@ final class Grammar {
                     words(
                             "work",
                             Shape.WORD,
-                            WORK,
+                            WORK_ACTIONS,
                             "办单的人做的：find 找一张、list 看任务、accept 接单、decline 退回、hand-over 转给别人、start 开始、note 写进展、wait-resident 等居民、wait-parts 等配件、wait-office 等别的单位、photo 刚发的照片记到工单上、resolve 办结、explain 办不了并说明原因"),
                     key("note", Shape.TEXT, "记进工单的话"),
                     key("to", Shape.TEXT, "hand-over：转给谁，名字"),
                     key("days", Shape.SLOT, "wait-：等几天，问到的数字"),
                     key("number", Shape.SLOT, "哪张工单；不写就是刚说到的那张")),
             form(
-                    needed("offer to join", Shape.TEXTS, "邻居已经报过同一件事时，问要不要一起关注"),
+                    requiredKey("offer to join", Shape.TEXTS, "邻居已经报过同一件事时，问要不要一起关注"),
                     key("note", Shape.TEXT, "要关注时记进工单的话"),
-                    needed("joined", Shape.STEPS, "关注以后做什么，做完就结束")),
+                    requiredKey("joined", Shape.STEPS, "关注以后做什么，做完就结束")),
             form(
                     words("look up", Shape.WORD, List.of("faq"), "从 faq.yaml 里找答案"),
                     key("question", Shape.SLOT, "哪个问题；不写就是居民开头说的话")),
             form(key("hand over", Shape.NOTHING, "转给工作人员")),
             form(key("hand back", Shape.NOTHING, "从工作人员回到机器人")),
             form(key("cancel", Shape.NOTHING, "结束正在登记的事")),
-            form(needed("rate", Shape.SLOT, "记下评分")),
-            form(needed("remark", Shape.SLOT, "记下评价的话")),
-            form(needed("bind home", Shape.SLOT, "记下住址")),
-            form(needed("call", Shape.TEXT, "先做另一份脚本，做完带着答案回来")),
-            form(needed("go to", Shape.TEXT, "转到另一份脚本，不回来"), key("at most", Shape.NUMBER, "会绕回来的话，最多绕几次，之后接着往下走")),
+            form(requiredKey("rate", Shape.SLOT, "记下评分")),
+            form(requiredKey("remark", Shape.SLOT, "记下评价的话")),
+            form(requiredKey("bind home", Shape.SLOT, "记下住址")),
+            form(requiredKey("call", Shape.TEXT, "先做另一份脚本，做完带着答案回来")),
+            form(requiredKey("go to", Shape.TEXT, "转到另一份脚本，不回来"), key("at most", Shape.NUMBER, "会绕回来的话，最多绕几次，之后接着往下走")),
             form(key("end", Shape.NOTHING, "到此为止")));
 
     static final List<Key> OPTION =
-            List.of(needed("label", Shape.TEXT, "居民看到的"), key("words", Shape.TEXTS, "居民可能用的别的词"));
+            List.of(requiredKey("label", Shape.TEXT, "居民看到的"), key("words", Shape.TEXTS, "居民可能用的别的词"));
 
     private Grammar() {}
 
@@ -206,7 +206,7 @@ final class Grammar {
         return new Form(keys[0].name(), Arrays.asList(keys));
     }
 
-    private static Key needed(String name, Shape shape, String means) {
+    private static Key requiredKey(String name, Shape shape, String means) {
         return new Key(name, shape, true, List.of(), means);
     }
 

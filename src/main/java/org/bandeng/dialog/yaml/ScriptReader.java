@@ -13,7 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.ValueType;
-import org.bandeng.yaml.Nearest;
+import org.bandeng.yaml.ClosestName;
 import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.YamlFile;
 import org.bandeng.yaml.YamlMap;
@@ -91,7 +91,7 @@ final class ScriptReader {
                 top.problemAt(
                         "on",
                         "there is no event \"%s\"; did you mean \"%s\"?"
-                                .formatted(event, Nearest.to(event, Grammar.EVENTS)));
+                                .formatted(event, ClosestName.to(event, Grammar.EVENTS)));
             }
         }
         return events;

@@ -22,7 +22,7 @@ import org.bandeng.dialog.ValueType;
 import org.bandeng.dialog.Variable;
 import org.bandeng.dialog.slot.ChoiceSlot;
 import org.bandeng.dialog.slot.SlotType;
-import org.bandeng.yaml.Nearest;
+import org.bandeng.yaml.ClosestName;
 import org.bandeng.yaml.YamlMap;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +48,7 @@ final class StepCompiler {
     private final Map<String, ValueType> slots = new LinkedHashMap<>();
     private final Set<String> optionalSlots = new LinkedHashSet<>();
     private final Map<String, SlotType> kinds = new LinkedHashMap<>();
-    private final Set<String> deeds = new LinkedHashSet<>();
+    private final Set<String> variableSources = new LinkedHashSet<>();
     private String placeSlot = "place";
 
     /**
@@ -84,12 +84,12 @@ final class StepCompiler {
         if (form.isEmpty()) {
             List<String> kinds = Grammar.STEPS.stream().map(Grammar.Form::name).toList();
             map.problem("there is no step \"%s\"; did you mean \"%s\"? (possible: %s)"
-                    .formatted(kind, Nearest.to(kind, kinds), String.join(", ", kinds)));
+                    .formatted(kind, ClosestName.to(kind, kinds), String.join(", ", kinds)));
             // The step was probably a question. Declare its slot to avoid follow-up errors.
             map.names().stream()
                     .findFirst()
                     .filter(name -> !map.isMap(name))
-                    .map(map::words)
+                    .map(map::textAllowingEmpty)
                     .filter(slot -> slot.matches(NAME))
                     .ifPresent(slot -> slots.putIfAbsent(slot, ValueType.TEXT));
             return;
@@ -123,15 +123,15 @@ final class StepCompiler {
             case "hand back" -> perform(map, Step.Action.HAND_BACK, "", kind);
             case "cancel" -> {
                 step(map, new Step.Cancel());
-                deeds.add("cancel");
+                variableSources.add("cancel");
             }
             case "rate" -> {
-                needsTicket(map, kind);
+                requireTicket(map, kind);
                 performWith(map, Step.Action.RATE, kind, "rating");
-                deeds.add("ticket: reopen");
+                variableSources.add("ticket: reopen");
             }
             case "remark" -> {
-                needsTicket(map, kind);
+                requireTicket(map, kind);
                 performWith(map, Step.Action.REMARK, kind, "text");
             }
             case "bind home" -> performWith(map, Step.Action.BIND_HOME, kind, "place");
@@ -153,7 +153,10 @@ final class StepCompiler {
                     key.name(),
                     "\"%s: %s\" is not possible; did you mean \"%s\"? (possible: %s)"
                             .formatted(
-                                    key.name(), word, Nearest.to(word, key.words()), String.join(", ", key.words())));
+                                    key.name(),
+                                    word,
+                                    ClosestName.to(word, key.words()),
+                                    String.join(", ", key.words())));
         }
     }
 
@@ -162,7 +165,7 @@ final class StepCompiler {
     private Question ask(YamlMap map) {
         boolean choose = map.firstKey().equals("choose") || map.has("options");
         String slot = newSlot(map, map.firstKey());
-        SlotType slotType = choose ? choice(map) : SlotTypes.of(map);
+        SlotType slotType = choose ? choice(map) : SlotTypeReader.of(map);
         if (!choose && slotType.name().equals("place")) {
             placeSlot = slot;
         }
@@ -171,7 +174,7 @@ final class StepCompiler {
         }
         Prompt text = prompt(map, "text");
         List<Template> again = map.texts("again").stream()
-                .map(each -> checked(map, "again", each))
+                .map(each -> checkedTemplate(map, "again", each))
                 .toList();
         String label = map.optionalText("label").orElse(slotType.label());
         Question question = new Question(slot, label, slotType, text, again, map.flag("optional"));
@@ -179,12 +182,12 @@ final class StepCompiler {
             optionalSlots.add(slot);
         }
         step(map, new Step.Ask(question));
-        remember(map, slot, slotType);
+        declareSlot(map, slot, slotType);
         return question;
     }
 
     /** Declares a slot. Two branches may ask for the same slot, but only with the same type. */
-    private void remember(YamlMap map, String slot, SlotType slotType) {
+    private void declareSlot(YamlMap map, String slot, SlotType slotType) {
         SlotType before = kinds.put(slot, slotType);
         if (before != null && !before.equals(slotType)) {
             map.problemAt(
@@ -226,12 +229,12 @@ final class StepCompiler {
             map.problem("\"choose\" needs \"options\", 2 to 9 of them");
         }
         ChoiceSlot kind = new ChoiceSlot(options);
-        map.map("options").ifPresent(each -> options.keySet().forEach(key -> canBeChosen(each, key, kind)));
+        map.map("options").ifPresent(each -> options.keySet().forEach(key -> checkSelectable(each, key, kind)));
         return kind;
     }
 
     /** Checks that an option's label and each of its synonyms select that option. */
-    private static void canBeChosen(YamlMap options, String key, ChoiceSlot kind) {
+    private static void checkSelectable(YamlMap options, String key, ChoiceSlot kind) {
         ChoiceSlot.Option option = Objects.requireNonNull(kind.options().get(key));
         List<String> said = new ArrayList<>(option.words());
         said.add(0, option.label());
@@ -288,7 +291,7 @@ final class StepCompiler {
                 .ifPresent(each -> map.problemAt(
                         "when",
                         "a condition must be true or false, such as lamp == \"street\"; this one is a "
-                                + word(each.type())));
+                                + typeName(each.type())));
         int branch = steps.size();
         step(map, new Step.Jump(branch + 1));
         branch(map, "then");
@@ -313,7 +316,7 @@ final class StepCompiler {
         add(maps);
     }
 
-    private static String word(ValueType valueType) {
+    private static String typeName(ValueType valueType) {
         return valueType == ValueType.TEXT ? "text" : "number";
     }
 
@@ -332,11 +335,11 @@ final class StepCompiler {
             return Optional.empty();
         }
         try {
-            Expression expression = Expressions.compile(source, slots);
+            Expression expression = ExpressionCompiler.compile(source, slots);
             expression.names().forEach(name -> checkName(map, key, name));
             checkCompared(map, key, source);
             return Optional.of(expression);
-        } catch (Expressions.MistakeException e) {
+        } catch (ExpressionCompiler.InvalidExpressionException e) {
             map.problemWithin(key, e.offset(), e.what());
             return Optional.empty();
         }
@@ -358,7 +361,7 @@ final class StepCompiler {
                                 .formatted(
                                         name,
                                         text,
-                                        Nearest.to(keyOf(name, text), possible),
+                                        ClosestName.to(keyOf(name, text), possible),
                                         String.join(", ", possible)));
             }
         }
@@ -390,7 +393,7 @@ final class StepCompiler {
         String deed = map.text("ticket");
         if (deed.equals("open")) {
             step(map, new Step.OpenTicket(dialog, title, template(map, "summary"), placeSlot, map.flag("urgent")));
-            deeds.add("ticket");
+            variableSources.add("ticket");
             return;
         }
         if (deed.equals("locate")) {
@@ -400,7 +403,7 @@ final class StepCompiler {
         if (map.has("summary")) {
             map.problemAt("summary", "only \"ticket: open\" has a \"summary\"; use \"note\"");
         }
-        String slot = map.has("number") ? known(map, "number") : "";
+        String slot = map.has("number") ? declaredSlot(map, "number") : "";
         Step.Action action =
                 switch (deed) {
                     case "urge" -> Step.Action.URGE;
@@ -410,29 +413,29 @@ final class StepCompiler {
                     default -> Step.Action.ADD_TO_TICKET;
                 };
         if (slot.isEmpty() && action != Step.Action.FIND_TICKETS) {
-            needsTicket(map, "ticket");
+            requireTicket(map, "ticket");
         }
         step(map, new Step.Perform(action, slot, noteOf(map)));
-        deeds.add("ticket");
-        deeds.add("ticket: " + deed);
+        variableSources.add("ticket");
+        variableSources.add("ticket: " + deed);
     }
 
     private void work(YamlMap map) {
         String deed = map.text("work");
-        String slot = map.has("number") ? known(map, "number") : "";
+        String slot = map.has("number") ? declaredSlot(map, "number") : "";
         if (slot.isEmpty() && !deed.equals("list")) {
-            needsTicket(map, "work");
+            requireTicket(map, "work");
         }
         if (deed.equals("hand-over") != map.has("to")) {
             map.problemAt("work", "\"to\" says who is to have it, and belongs to \"work: hand-over\"");
         }
-        if (Grammar.SAYING.contains(deed) && !map.has("note")) {
+        if (Grammar.ACTIONS_REQUIRING_NOTE.contains(deed) && !map.has("note")) {
             map.problemAt("work", "\"work: %s\" needs a \"note\": somebody else gets to read why".formatted(deed));
         }
         Template to = map.has("to") ? template(map, "to") : new Template("");
         step(map, new Step.Work(deed, slot, noteOf(map), to, days(map, deed)));
-        deeds.add("work");
-        deeds.add(deed.equals("list") ? "ticket: find" : "ticket");
+        variableSources.add("work");
+        variableSources.add(deed.equals("list") ? "ticket: find" : "ticket");
     }
 
     private String days(YamlMap map, String deed) {
@@ -442,15 +445,15 @@ final class StepCompiler {
         if (!map.has("days")) {
             return "";
         }
-        String slot = answerOf(map, "days", "number");
+        String slot = slotOfType(map, "days", "number");
         if (optionalSlots.contains(slot)) {
             map.problemAt("days", "\"%s\" is optional; how long it waits must be said".formatted(slot));
         }
         return slot;
     }
 
-    private void needsTicket(YamlMap map, String key) {
-        if (!isGiven(Variable.of("ticket.number").orElseThrow())) {
+    private void requireTicket(YamlMap map, String key) {
+        if (!isAvailable(Variable.of("ticket.number").orElseThrow())) {
             map.problemAt(
                     key,
                     "there is no ticket yet at this step; open or find one before it, or say which with \"number\"");
@@ -459,11 +462,11 @@ final class StepCompiler {
 
     /** Adds an action whose slot must have the given type. */
     private void performWith(YamlMap map, Step.Action action, String deed, String kind) {
-        perform(map, action, answerOf(map, deed, kind), deed);
+        perform(map, action, slotOfType(map, deed, kind), deed);
     }
 
-    private String answerOf(YamlMap map, String deed, String kind) {
-        String slot = known(map, deed);
+    private String slotOfType(YamlMap map, String deed, String kind) {
+        String slot = declaredSlot(map, deed);
         SlotType asked = kinds.get(slot);
         if (asked == null ? Variable.of(slot).isPresent() : !asked.name().equals(kind)) {
             map.problemAt(deed, "\"%s\" needs the answer to an \"ask\" with \"accept: %s\"".formatted(deed, kind));
@@ -479,7 +482,7 @@ final class StepCompiler {
         if (!kinds.containsKey(placeSlot)) {
             map.problem("ask for a place before \"ticket: locate\"");
         }
-        needsTicket(map, "ticket");
+        requireTicket(map, "ticket");
         perform(map, Step.Action.LOCATE_TICKET, placeSlot, "ticket");
     }
 
@@ -488,7 +491,7 @@ final class StepCompiler {
             map.problem("neighbours' tickets are found by place; ask for one before \"offer to join\"");
         }
         step(map, new Step.FindSimilar(dialog, placeSlot));
-        deeds.add("offer to join");
+        variableSources.add("offer to join");
         int none = steps.size();
         step(map, new Step.Jump(none + 1));
         Question question =
@@ -498,13 +501,18 @@ final class StepCompiler {
         int no = steps.size();
         step(map, new Step.Jump(no + 1));
         step(map, new Step.Perform(Step.Action.JOIN, "", noteOf(map)));
-        deeds.add("ticket");
+        variableSources.add("ticket");
         add(map.maps("joined"));
         step(map, new Step.End());
         try {
-            steps.set(none, new Step.Branch(Expressions.compile("similar.number != \"\"", Map.of()), steps.size()));
-            steps.set(no, new Step.Branch(Expressions.compile("joins", Map.of("joins", ValueType.FLAG)), steps.size()));
-        } catch (Expressions.MistakeException e) {
+            steps.set(
+                    none,
+                    new Step.Branch(ExpressionCompiler.compile("similar.number != \"\"", Map.of()), steps.size()));
+            steps.set(
+                    no,
+                    new Step.Branch(
+                            ExpressionCompiler.compile("joins", Map.of("joins", ValueType.FLAG)), steps.size()));
+        } catch (ExpressionCompiler.InvalidExpressionException e) {
             throw new IllegalStateException(e);
         }
     }
@@ -517,16 +525,16 @@ final class StepCompiler {
 
     private void perform(YamlMap map, Step.Action action, String slot, String deed) {
         step(map, new Step.Perform(action, slot, new Template("")));
-        deeds.add(deed);
+        variableSources.add(deed);
     }
 
     // Variables.
 
     private String slotOr(YamlMap map, String key, String otherwise) {
-        return map.has(key) ? known(map, key) : otherwise;
+        return map.has(key) ? declaredSlot(map, key) : otherwise;
     }
 
-    private String known(YamlMap map, String key) {
+    private String declaredSlot(YamlMap map, String key) {
         String slot = map.text(key);
         if (!slot.isEmpty()) {
             checkName(map, key, slot);
@@ -535,16 +543,17 @@ final class StepCompiler {
     }
 
     private Prompt prompt(YamlMap map, String key) {
-        List<Template> variants =
-                map.texts(key).stream().map(text -> checked(map, key, text)).toList();
+        List<Template> variants = map.texts(key).stream()
+                .map(text -> checkedTemplate(map, key, text))
+                .toList();
         return variants.isEmpty() ? Prompt.of("") : new Prompt(variants);
     }
 
     private Template template(YamlMap map, String key) {
-        return checked(map, key, map.text(key));
+        return checkedTemplate(map, key, map.text(key));
     }
 
-    private Template checked(YamlMap map, String key, String text) {
+    private Template checkedTemplate(YamlMap map, String key, String text) {
         Template template = new Template(text);
         template.names().forEach(name -> checkName(map, key, name));
         if (text.replaceAll("\\{[^{}\\s]+}", "").matches("(?s).*[{}｛｝].*")) {
@@ -564,8 +573,8 @@ final class StepCompiler {
             map.problemAt(
                     key,
                     "nothing before this step gives \"%s\"; did you mean \"%s\"?"
-                            .formatted(name, Nearest.to(name, names)));
-        } else if (!isGiven(given.get())) {
+                            .formatted(name, ClosestName.to(name, names)));
+        } else if (!isAvailable(given.get())) {
             map.problemAt(
                     key,
                     "\"%s\" is read before it can be known: it comes from \"%s\""
@@ -573,7 +582,7 @@ final class StepCompiler {
         }
     }
 
-    private boolean isGiven(Variable variable) {
+    private boolean isAvailable(Variable variable) {
         String from = variable.from();
         if (events == null) {
             return true;
@@ -584,7 +593,7 @@ final class StepCompiler {
                     || from.equals("on: scanned") && events.contains("subscribe");
         }
         return from.equals("always")
-                || deeds.contains(from)
+                || variableSources.contains(from)
                 || from.equals("ticket") && events.stream().anyMatch(ABOUT_A_TICKET::contains);
     }
 }

@@ -18,17 +18,17 @@ record ContactCard(
         String home,
         String room,
         boolean editable,
-        PhoneContacts.Caller suggested,
+        PhoneContacts.ContactDetails suggested,
         String owner) {
 
     private static final Pattern OWN_NAME = Pattern.compile("(?:我叫|我是|联系人[:：]?)\\s*$");
 
     /** Finds the latest name and telephone number in a resident's messages. A name counts only if the resident says that it is theirs. */
-    static PhoneContacts.Caller suggest(PhoneContacts.Caller known, List<String> messages) {
+    static PhoneContacts.ContactDetails suggest(PhoneContacts.ContactDetails known, List<String> messages) {
         String name = "";
         String phone = "";
         for (String message : messages) {
-            for (PersonalData.Found found : PersonalData.in(message)) {
+            for (PersonalData.Found found : PersonalData.find(message)) {
                 String words = message.substring(found.from(), found.to());
                 if (found.kind() == PersonalData.Kind.PHONE) {
                     phone = PhoneContacts.digits(words);
@@ -38,7 +38,7 @@ record ContactCard(
                 }
             }
         }
-        return new PhoneContacts.Caller(
+        return new PhoneContacts.ContactDetails(
                 known.name().isEmpty() ? name : "", known.phone().isEmpty() ? phone : "");
     }
 }

@@ -17,12 +17,12 @@ import org.bandeng.conversation.OpenDialogs;
 import org.bandeng.conversation.Transcript;
 import org.bandeng.inbox.AccessService;
 import org.bandeng.inbox.CannedAnswerRepository;
-import org.bandeng.inbox.Corrections;
+import org.bandeng.inbox.CorrectionOptions;
 import org.bandeng.inbox.NoteRepository;
-import org.bandeng.inbox.StaffReplies;
-import org.bandeng.media.Media;
+import org.bandeng.inbox.StaffReplyService;
+import org.bandeng.media.MediaService;
 import org.bandeng.media.MediaSource;
-import org.bandeng.notification.Attempts;
+import org.bandeng.notification.DeliveryAttemptRepository;
 import org.bandeng.notification.HomeVisitTasks;
 import org.bandeng.notification.MessageQuota;
 import org.bandeng.ticket.Ticket;
@@ -59,11 +59,11 @@ public class ConversationController {
     private final TicketRepository tickets;
     private final AccessService access;
     private final Transcript transcript;
-    private final StaffReplies replies;
+    private final StaffReplyService replies;
     private final MessageQuota messageQuota;
-    private final Attempts attempts;
-    private final Media media;
-    private final Corrections corrections;
+    private final DeliveryAttemptRepository attempts;
+    private final MediaService media;
+    private final CorrectionOptions corrections;
     private final DraftController drafts;
     private final CannedAnswerRepository answers;
     private final OpenDialogs openDialogs;
@@ -80,11 +80,11 @@ public class ConversationController {
             TicketRepository tickets,
             AccessService access,
             Transcript transcript,
-            StaffReplies replies,
+            StaffReplyService replies,
             MessageQuota messageQuota,
-            Attempts attempts,
-            Media media,
-            Corrections corrections,
+            DeliveryAttemptRepository attempts,
+            MediaService media,
+            CorrectionOptions corrections,
             DraftController drafts,
             CannedAnswerRepository answers,
             OpenDialogs openDialogs,
@@ -117,7 +117,7 @@ public class ConversationController {
     }
 
     /** The data of the reply form. {@code ticket} is the number of the ticket on whose page it was submitted. */
-    record Written(
+    record ReplyForm(
             @Nullable String text,
             @Nullable String ticket,
             @Nullable Long answer,
@@ -140,8 +140,8 @@ public class ConversationController {
                         .map(StaffMember::name));
         return Mono.zip(resident(id), access.visibilityOf(user))
                 .flatMap(both -> Mono.zip(
-                        fill(user, both.getT1(), null, model),
-                        tickets.of(both.getT1().id(), TICKETS)
+                        populateModel(user, both.getT1(), null, model),
+                        tickets.reportedBy(both.getT1().id(), TICKETS)
                                 .filter(both.getT2()::covers)
                                 .collectList()))
                 .map(both -> {
@@ -160,7 +160,7 @@ public class ConversationController {
             Model model) {
         model.addAttribute("beside", ticket);
         return resident(id)
-                .flatMap(resident -> lines(user, resident, model))
+                .flatMap(resident -> addThread(user, resident, model))
                 .thenReturn("inbox/conversation :: update");
     }
 
@@ -169,35 +169,38 @@ public class ConversationController {
      *
      * @param ticket the ticket shown beside the conversation, or null
      */
-    public Mono<Resident> fill(StaffUser user, Resident resident, @Nullable Ticket ticket, Model model) {
-        Map<String, String> facts = ticket == null ? new HashMap<>() : words.facts(ticket);
+    public Mono<Resident> populateModel(StaffUser user, Resident resident, @Nullable Ticket ticket, Model model) {
+        Map<String, String> facts = ticket == null ? new HashMap<>() : words.notificationVariables(ticket);
         facts.put("staff.name", user.displayName());
         model.addAttribute("beside", ticket == null ? "" : ticket.number().toString())
-                .addAttribute("maxLength", StaffReplies.MAX_LENGTH)
-                .addAttribute("draft", drafts.of(user.id(), resident.id()))
+                .addAttribute("maxLength", StaffReplyService.MAX_LENGTH)
+                .addAttribute("draft", drafts.find(user.id(), resident.id()))
                 .addAttribute(
                         "answers",
-                        answers.of(ticket == null ? "" : ticket.category())
+                        answers.findForCategory(ticket == null ? "" : ticket.category())
                                 .filter(answer ->
                                         ticket != null || !answer.content().matches("(?s).*\\{(?:ticket|due).*"))
                                 .map(answer -> answer.filled(facts)));
-        return notes.markRead(resident.id(), user.id()).then(lines(user, resident, model));
+        return notes.markRead(resident.id(), user.id()).then(addThread(user, resident, model));
     }
 
     /**
      * Adds the messages and notes to the model. A colleague's work notifications are shown only to users who may see all
      * tickets.
      */
-    private Mono<Resident> lines(StaffUser user, Resident resident, Model model) {
+    private Mono<Resident> addThread(StaffUser user, Resident resident, Model model) {
         model.addAttribute("resident", resident)
                 .addAttribute("times", times)
-                .addAttribute("doorstep", homeVisits.open(resident.id()))
+                .addAttribute("doorstep", homeVisits.findOpen(resident.id()))
                 .addAttribute(
-                        "reach", messageQuota.of(resident.id()).map(quota -> QuotaView.of(resident, quota, times)))
-                .addAttribute("underWay", resident.openId().isCaller() ? List.of() : openDialogs.of(resident.openId()));
+                        "reach",
+                        messageQuota.statusOf(resident.id()).map(quota -> QuotaView.of(resident, quota, times)))
+                .addAttribute(
+                        "underWay",
+                        resident.openId().isCaller() ? List.of() : openDialogs.findByResident(resident.openId()));
         return access.visibilityOf(user)
                 .flatMap(visibility -> transcript
-                        .last(resident.id(), visibility.scope().isEverywhere(), LINES)
+                        .latestMessages(resident.id(), visibility.scope().isEverywhere(), LINES)
                         .collectList()
                         .doOnNext(lines -> model.addAttribute("card", card(user, resident, lines))
                                 .addAttribute(
@@ -247,8 +250,8 @@ public class ConversationController {
     /** Lists the delivery attempts of a message. */
     @GetMapping("/inbox/residents/{id}/messages/{message}/attempts")
     Mono<String> attempts(@PathVariable long id, @PathVariable long message, Model model) {
-        return attempts.of(new ResidentId(id), message)
-                .map(attempt -> new Tried(attempt, times.show(attempt.startedAt())))
+        return attempts.findByMessage(new ResidentId(id), message)
+                .map(attempt -> new AttemptView(attempt, times.show(attempt.startedAt())))
                 .collectList()
                 .map(tried -> {
                     model.addAttribute("tried", tried);
@@ -257,11 +260,11 @@ public class ConversationController {
     }
 
     /** A delivery attempt with its formatted time. */
-    record Tried(Attempts.Attempt attempt, String time) {}
+    record AttemptView(DeliveryAttemptRepository.Attempt attempt, String time) {}
 
     @PostMapping("/inbox/residents/{id}/messages")
-    Mono<String> write(
-            @AuthenticationPrincipal StaffUser user, @PathVariable long id, @ModelAttribute Written written) {
+    Mono<String> reply(
+            @AuthenticationPrincipal StaffUser user, @PathVariable long id, @ModelAttribute ReplyForm written) {
         // Browsers send line breaks as CRLF.
         String text = written.text() == null
                 ? ""
@@ -269,17 +272,17 @@ public class ConversationController {
         FilePart chosen = written.picture();
         // A browser sends an empty part when no file was chosen.
         FilePart picture = chosen == null || chosen.filename().isEmpty() ? null : chosen;
-        boolean unfit = text.length() > StaffReplies.MAX_LENGTH || (text.isEmpty() && picture == null);
-        if (unfit || Mentions.isIn(text)) {
-            return drafts.keep(user, id, new DraftController.Typed(text))
-                    .thenReturn(back(id, written.ticket(), unfit ? "reply-length" : "mention"));
+        boolean unfit = text.length() > StaffReplyService.MAX_LENGTH || (text.isEmpty() && picture == null);
+        if (unfit || Mentions.containsMention(text)) {
+            return drafts.save(user, id, new DraftController.DraftForm(text))
+                    .thenReturn(redirectBack(id, written.ticket(), unfit ? "reply-length" : "mention"));
         }
         return resident(id)
                 .flatMap(resident -> ticketId(written.ticket(), resident).flatMap(ticket -> {
                     Long about = ticket == 0 ? null : ticket;
                     Mono<Void> words = text.isEmpty()
                             ? Mono.empty()
-                            : replies.write(
+                            : replies.sendText(
                                     resident.id(),
                                     user.id(),
                                     user.displayName(),
@@ -288,34 +291,35 @@ public class ConversationController {
                                     Boolean.TRUE.equals(written.important()));
                     return picture == null
                             ? words
-                            : show(resident, user, picture, about).then(words);
+                            : sendPicture(resident, user, picture, about).then(words);
                 }))
-                .then(written.keepDraft() != null ? Mono.empty() : drafts.drop(user.id(), new ResidentId(id)))
-                .then(written.answer() == null ? Mono.empty() : answers.used(written.answer()))
-                .thenReturn(back(id, written.ticket(), ""))
-                .onErrorReturn(Media.UnfitMediaException.class, back(id, written.ticket(), "no-picture"))
-                .onErrorReturn(DataBufferLimitException.class, back(id, written.ticket(), "no-picture"));
+                .then(written.keepDraft() != null ? Mono.empty() : drafts.delete(user.id(), new ResidentId(id)))
+                .then(written.answer() == null ? Mono.empty() : answers.recordUse(written.answer()))
+                .thenReturn(redirectBack(id, written.ticket(), ""))
+                .onErrorReturn(
+                        MediaService.UnsupportedMediaException.class, redirectBack(id, written.ticket(), "no-picture"))
+                .onErrorReturn(DataBufferLimitException.class, redirectBack(id, written.ticket(), "no-picture"));
     }
 
-    private Mono<Void> show(Resident resident, StaffUser user, FilePart picture, @Nullable Long ticket) {
+    private Mono<Void> sendPicture(Resident resident, StaffUser user, FilePart picture, @Nullable Long ticket) {
         return Uploads.read(picture, MediaSource.MAX_BYTES)
-                .flatMap(bytes -> media.keepPicture(resident.id(), bytes))
-                .flatMap(kept -> replies.show(resident.id(), user.id(), kept, ticket));
+                .flatMap(bytes -> media.storePicture(resident.id(), bytes))
+                .flatMap(kept -> replies.sendPicture(resident.id(), user.id(), kept, ticket));
     }
 
     @PostMapping("/inbox/residents/{id}/hand-back")
     Mono<String> handBack(
-            @AuthenticationPrincipal StaffUser user, @PathVariable long id, @ModelAttribute Written written) {
+            @AuthenticationPrincipal StaffUser user, @PathVariable long id, @ModelAttribute ReplyForm written) {
         return resident(id)
                 .flatMap(resident -> replies.handBack(resident.id()))
-                .thenReturn(back(id, written.ticket(), ""));
+                .thenReturn(redirectBack(id, written.ticket(), ""));
     }
 
     @PostMapping("/inbox/residents/{id}/messages/{message}/again")
-    Mono<String> again(@PathVariable long id, @PathVariable long message, @ModelAttribute Written written) {
+    Mono<String> resend(@PathVariable long id, @PathVariable long message, @ModelAttribute ReplyForm written) {
         return resident(id)
                 .flatMap(resident -> replies.sendAgain(resident, message))
-                .thenReturn(back(id, written.ticket(), ""));
+                .thenReturn(redirectBack(id, written.ticket(), ""));
     }
 
     /** Returns the ticket's id if it belongs to the resident, otherwise 0. */
@@ -334,7 +338,7 @@ public class ConversationController {
                 .switchIfEmpty(Mono.error(() -> new ResponseStatusException(HttpStatus.NOT_FOUND)));
     }
 
-    static String back(long resident, @Nullable String ticket, String problem) {
+    static String redirectBack(long resident, @Nullable String ticket, String problem) {
         String page = ticket != null && ticket.matches("[0-9]+") ? "tickets/" + ticket : "residents/" + resident;
         return "redirect:/inbox/" + page + (problem.isEmpty() ? "" : "?problem=" + problem);
     }

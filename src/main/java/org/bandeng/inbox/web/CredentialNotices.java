@@ -17,8 +17,8 @@ import reactor.core.publisher.Mono;
 @Component
 class CredentialNotices {
 
-    private static final Duration SHOWN = Duration.ofDays(3);
-    private static final int MOST = 3;
+    private static final Duration DISPLAY_PERIOD = Duration.ofDays(3);
+    private static final int MAX_NOTICES = 3;
 
     private final AuditLog audit;
     private final StaffRepository accounts;
@@ -38,17 +38,17 @@ class CredentialNotices {
      */
     record Notice(boolean factor, String at, String who) {}
 
-    Mono<Void> fill(StaffUser user, Model model) {
-        return audit.credentialChanges(user.id(), times.now().minus(SHOWN))
-                .take(MOST)
-                .concatMap(entry ->
-                        who(entry).map(who -> new Notice(entry.subject().endsWith("end"), times.show(entry.at()), who)))
+    Mono<Void> populateModel(StaffUser user, Model model) {
+        return audit.credentialChanges(user.id(), times.now().minus(DISPLAY_PERIOD))
+                .take(MAX_NOTICES)
+                .concatMap(entry -> actorName(entry)
+                        .map(who -> new Notice(entry.subject().endsWith("end"), times.show(entry.at()), who)))
                 .collectList()
                 .doOnNext(notices -> model.addAttribute("credentialNotices", notices))
                 .then();
     }
 
-    private Mono<String> who(AuditLog.Entry entry) {
+    private Mono<String> actorName(AuditLog.Entry entry) {
         return Mono.justOrEmpty(entry.staff())
                 .flatMap(accounts::find)
                 .map(StaffMember::name)

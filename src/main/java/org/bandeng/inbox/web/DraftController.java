@@ -21,7 +21,7 @@ import reactor.core.publisher.Mono;
 class DraftController {
 
     /** Exceeds the reply limit, so a text that must be shortened is not lost. */
-    private static final int LONGEST = 5_000;
+    private static final int MAX_LENGTH = 5_000;
 
     private final Sql sql;
     private final Clock clock;
@@ -32,24 +32,24 @@ class DraftController {
     }
 
     /** The content of the reply field. */
-    record Typed(@Nullable String text) {}
+    record DraftForm(@Nullable String text) {}
 
     @PostMapping("/inbox/residents/{id}/draft")
     @ResponseBody
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    Mono<Void> keep(@AuthenticationPrincipal StaffUser user, @PathVariable long id, @ModelAttribute Typed typed) {
+    Mono<Void> save(@AuthenticationPrincipal StaffUser user, @PathVariable long id, @ModelAttribute DraftForm typed) {
         String text = typed.text() == null ? "" : typed.text();
         if (text.isBlank()) {
-            return drop(user.id(), new ResidentId(id));
+            return delete(user.id(), new ResidentId(id));
         }
         return sql.execute(
                 """
                         insert into reply_draft (staff_id, resident_id, content, at) values ($1, $2, $3, $4)
-                        on conflict (staff_id, resident_id) do update set content = excluded.content, at = excluded.at""", user.id(), id, text.length() > LONGEST ? text.substring(0, LONGEST) : text, clock.instant());
+                        on conflict (staff_id, resident_id) do update set content = excluded.content, at = excluded.at""", user.id(), id, text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) : text, clock.instant());
     }
 
     /** Returns the staff member's draft for a resident, or empty if there is none. */
-    Mono<String> of(StaffId staff, ResidentId resident) {
+    Mono<String> find(StaffId staff, ResidentId resident) {
         return sql.queryFirst(
                 String.class,
                 "select content from reply_draft where staff_id = $1 and resident_id = $2",
@@ -58,7 +58,7 @@ class DraftController {
     }
 
     /** Deletes the draft. */
-    Mono<Void> drop(StaffId staff, ResidentId resident) {
+    Mono<Void> delete(StaffId staff, ResidentId resident) {
         return sql.execute("delete from reply_draft where staff_id = $1 and resident_id = $2", staff, resident);
     }
 }

@@ -19,8 +19,8 @@ import reactor.core.publisher.Mono;
 @Component
 class HotIssues {
 
-    private static final int SHOWN = 50;
-    private static final int WORDS = 60;
+    private static final int MAX_ISSUES = 50;
+    private static final int EXCERPT_LENGTH = 60;
     private static final double FULL = 100.0;
 
     private final IssueRepository issues;
@@ -40,37 +40,37 @@ class HotIssues {
      * @param words the latest report's text, with personal data masked
      * @param percent the heat score as a percentage of the highest
      */
-    record Hot(Issue issue, String title, String where, String words, String from, String to, long percent) {}
+    record IssueView(Issue issue, String title, String where, String words, String from, String to, long percent) {}
 
     /** Returns the top issues whose tickets are all visible to the user. */
-    Mono<List<Hot>> of(TicketVisibility visibility) {
-        return issues.hottest(SHOWN)
+    Mono<List<IssueView>> of(TicketVisibility visibility) {
+        return issues.hottest(MAX_ISSUES)
                 .filter(issue -> issue.tickets().stream().allMatch(visibility::covers))
                 .collectList()
-                .zipWith(places.directory(), this::hot);
+                .zipWith(places.directory(), this::toViews);
     }
 
-    private List<Hot> hot(List<Issue> found, PlaceDirectory directory) {
+    private List<IssueView> toViews(List<Issue> found, PlaceDirectory directory) {
         double hottest = found.stream().mapToDouble(Issue::heat).max().orElse(1);
         return found.stream()
-                .map(issue -> new Hot(
+                .map(issue -> new IssueView(
                         issue,
                         issue.latest().title(),
-                        where(issue, directory),
-                        words(issue.latest()),
+                        commonPlaceName(issue, directory),
+                        excerpt(issue.latest()),
                         times.show(issue.from()),
                         times.show(issue.to()),
                         Math.round(issue.heat() / hottest * FULL)))
                 .toList();
     }
 
-    private static String words(Ticket ticket) {
-        String words = PersonalData.masked(ticket.words().isEmpty() ? ticket.summary() : ticket.words());
-        return words.length() <= WORDS ? words : words.substring(0, WORDS) + "…";
+    private static String excerpt(Ticket ticket) {
+        String words = PersonalData.mask(ticket.words().isEmpty() ? ticket.summary() : ticket.words());
+        return words.length() <= EXCERPT_LENGTH ? words : words.substring(0, EXCERPT_LENGTH) + "…";
     }
 
     /** Names the smallest place that contains all reports: 3号楼 for its units 2 and 3, 幸福里 for its buildings 3 and 5. */
-    private static String where(Issue issue, PlaceDirectory directory) {
+    private static String commonPlaceName(Issue issue, PlaceDirectory directory) {
         List<Place> at = issue.tickets().stream()
                 .map(Ticket::place)
                 .filter(Objects::nonNull)

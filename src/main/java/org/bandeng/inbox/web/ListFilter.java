@@ -88,7 +88,7 @@ public record ListFilter(
                 .tag(text(tag))
                 .text(searchText())
                 .byReporter(user.isHandler())
-                .mask(user.isHandler() ? UnaryOperator.identity() : PersonalData::masked)
+                .mask(user.isHandler() ? UnaryOperator.identity() : PersonalData::mask)
                 .byDeadline(DUE.equals(order));
     }
 
@@ -133,7 +133,7 @@ public record ListFilter(
                         .collect(Collectors.toSet())
                 : outer;
         return Scope.of(directory.places().stream()
-                .filter(each -> directory.around(each).stream().anyMatch(meant::contains))
+                .filter(each -> directory.selfAndAncestors(each).stream().anyMatch(meant::contains))
                 .map(Place::id)
                 .collect(Collectors.toSet()));
     }

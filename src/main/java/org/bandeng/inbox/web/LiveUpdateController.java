@@ -37,7 +37,7 @@ class LiveUpdateController {
             @AuthenticationPrincipal StaffUser user, @RequestParam(defaultValue = "0") int age) {
         return ChangedEvents.of(live.changes()
                 .onBackpressureBuffer(1_000, BufferOverflowStrategy.DROP_OLDEST)
-                .filterWhen(changed -> access.seesResident(user, changed))
+                .filterWhen(changed -> access.canSeeResident(user, changed))
                 .map(ResidentId::value)
                 .mergeWith(Mono.just(0L).filter(anybody -> live.changedWithin(Duration.ofMillis(age)))));
     }

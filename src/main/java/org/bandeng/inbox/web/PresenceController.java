@@ -32,15 +32,15 @@ class PresenceController {
     }
 
     /** The data of a page's heartbeat. */
-    record Looking(boolean typing) {}
+    record Heartbeat(boolean typing) {}
 
     record Colleague(String name, boolean typing) {}
 
     @PostMapping("/inbox/residents/{resident}/here")
-    Mono<String> here(
+    Mono<String> heartbeat(
             @AuthenticationPrincipal StaffUser user,
             @PathVariable long resident,
-            @ModelAttribute Looking looking,
+            @ModelAttribute Heartbeat looking,
             Model model) {
         String key = "bandeng:here:" + resident;
         long now = Instant.now(clock).getEpochSecond();

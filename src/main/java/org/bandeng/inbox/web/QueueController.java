@@ -10,7 +10,7 @@ import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.inbox.AccessService;
 import org.bandeng.inbox.Alert;
-import org.bandeng.inbox.Corrections;
+import org.bandeng.inbox.CorrectionOptions;
 import org.bandeng.inbox.QueueEntry;
 import org.bandeng.inbox.QueueRepository;
 import org.bandeng.ticket.Level;
@@ -33,8 +33,8 @@ public class QueueController {
 
     public static final int ROWS = 30;
 
-    private static final int MOST_ROWS = 1_000;
-    private static final int FOUND_RESIDENTS = 10;
+    private static final int MAX_ROWS = 1_000;
+    private static final int MAX_RESIDENT_RESULTS = 10;
 
     private final QueueRepository queue;
     private final TicketQueries lists;
@@ -42,7 +42,7 @@ public class QueueController {
     private final CredentialNotices credentials;
     private final AccessService access;
     private final PlaceRepository places;
-    private final Corrections corrections;
+    private final CorrectionOptions corrections;
     private final PhoneContacts contacts;
     private final StaffRepository staff;
     private final SavedViewController views;
@@ -55,7 +55,7 @@ public class QueueController {
             CredentialNotices credentials,
             AccessService access,
             PlaceRepository places,
-            Corrections corrections,
+            CorrectionOptions corrections,
             PhoneContacts contacts,
             StaffRepository staff,
             SavedViewController views,
@@ -76,7 +76,10 @@ public class QueueController {
     @GetMapping("/inbox")
     Mono<String> page(
             @AuthenticationPrincipal StaffUser user, @ModelAttribute("filter") ListFilter filter, Model model) {
-        return credentials.fill(user, model).then(column(user, filter, model)).thenReturn("inbox/workbench");
+        return credentials
+                .populateModel(user, model)
+                .then(column(user, filter, model))
+                .thenReturn("inbox/workbench");
     }
 
     /** Renders only the column, for a page that was opened at a ticket or a conversation. */
@@ -84,7 +87,7 @@ public class QueueController {
     Mono<String> column(
             @AuthenticationPrincipal StaffUser user, @ModelAttribute("filter") ListFilter filter, Model model) {
         model.addAttribute("categories", corrections.categories())
-                .addAttribute("people", staff.present())
+                .addAttribute("people", staff.findActive())
                 .addAttribute("statuses", TicketStatus.values())
                 .addAttribute("levels", Level.values());
         return rows(user, filter, model).thenReturn("inbox/queue :: column");
@@ -125,7 +128,7 @@ public class QueueController {
         if (filter.isHot()) {
             return Mono.just(new Page(List.of(), ""));
         }
-        int size = Math.max(ROWS, Math.min(Objects.requireNonNullElse(filter.rows(), 0), MOST_ROWS));
+        int size = Math.max(ROWS, Math.min(Objects.requireNonNullElse(filter.rows(), 0), MAX_ROWS));
         return Mono.justOrEmpty(filter.queueView())
                 .flatMap(view -> queue.queue(reader, view, size + 1)
                         .collectList()
@@ -134,7 +137,7 @@ public class QueueController {
                                 : new Page(
                                         rows.subList(0, size),
                                         "?view=" + view.name().toLowerCase(Locale.ROOT)
-                                                + (size < MOST_ROWS ? "&rows=" + 2 * size : "&order=due"))))
+                                                + (size < MAX_ROWS ? "&rows=" + 2 * size : "&order=due"))))
                 .switchIfEmpty(Mono.defer(() -> search(user, reader, filter)));
     }
 
@@ -149,17 +152,17 @@ public class QueueController {
                         ROWS));
         Flux<QueueEntry> residents = text.length() < 2 || filter.isNarrowed() || filter.cursor() != null
                 ? Flux.empty()
-                : queue.search(reader, text, contacts.hash(text), FOUND_RESIDENTS);
+                : queue.search(reader, text, contacts.hash(text), MAX_RESIDENT_RESULTS);
         // 三栋二单元 finds the tickets of 3号楼2单元.
         return find.apply(text)
                 .flatMap(found -> found.tickets().isEmpty() && text.matches("\\S*(?:[楼栋幢]|单元)|\\d+-\\d")
                         ? corrections
-                                .placeSaid(text)
+                                .resolvePlace(text)
                                 .map(Place::fullName)
                                 .flatMap(find)
                                 .defaultIfEmpty(found)
                         : Mono.just(found))
-                .flatMap(found -> queue.of(reader, found.tickets())
+                .flatMap(found -> queue.entriesOf(reader, found.tickets())
                         .concatWith(residents.filter(row -> found.tickets().stream()
                                 .noneMatch(ticket -> ticket.resident().value() == row.residentId())))
                         .collectList()

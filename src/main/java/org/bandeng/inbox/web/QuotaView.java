@@ -23,7 +23,7 @@ record QuotaView(String kind, int left, String until, String untilAt) {
         if (!quotaStatus.followed()) {
             return new QuotaView("unfollowed", 0, "", "");
         }
-        if (quotaStatus.takesText()) {
+        if (quotaStatus.allowsText()) {
             return new QuotaView("open", quotaStatus.serviceLeft(), until, at);
         }
         return new QuotaView(until.isEmpty() ? "closed" : "used-up", 0, until, "");

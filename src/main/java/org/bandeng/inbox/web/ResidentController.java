@@ -35,7 +35,7 @@ import reactor.core.publisher.Mono;
 @Controller
 class ResidentController {
 
-    private static final int SHOWN = 100;
+    private static final int MAX_RESIDENTS = 100;
 
     private final QueueRepository queue;
     private final NoteRepository notes;
@@ -84,7 +84,8 @@ class ResidentController {
                     .addAttribute("text", text)
                     .addAttribute("times", times)
                     .addAttribute("directory", directory)
-                    .addAttribute("contacts", queue.contacts(reader, words, contacts.hash(words), homes, SHOWN));
+                    .addAttribute(
+                            "contacts", queue.contacts(reader, words, contacts.hash(words), homes, MAX_RESIDENTS));
             return "inbox/residents";
         });
     }
@@ -96,15 +97,15 @@ class ResidentController {
         String phone = PhoneContacts.digits(form.optional("phone", 24));
         String room = form.optional("room", 10);
         ValidationException.require(!form.has("phone") || phone.matches("[0-9]{7,15}"), "phone", "phone");
-        ValidationException.require(!Mentions.isIn(room), "invalid", "room");
+        ValidationException.require(!Mentions.containsMention(room), "invalid", "room");
         ValidationException.require(room.isEmpty() || form.has("place"), "place", "place");
         Place home = form.has("place") ? form.place("place") : null;
         return access.mayCall(form.user(), resident)
                 .filter(may -> may)
                 .switchIfEmpty(Mono.error(() -> new ResponseStatusException(HttpStatus.FORBIDDEN)))
                 .then(contacts.update(resident, name, phone))
-                .then(home == null ? Mono.empty() : residents.livesAt(resident, home.id(), room))
-                .then(back(resident, form));
+                .then(home == null ? Mono.empty() : residents.updateHome(resident, home.id(), room))
+                .then(refreshAndRedirect(resident, form));
     }
 
     @PostMapping("/inbox/residents/{id}/notes")
@@ -117,23 +118,25 @@ class ResidentController {
                         resident,
                         form.user().id(),
                         note,
-                        Mentions.called(note, all).stream().map(StaffMember::id).toList()))
-                .then(back(resident, form));
+                        Mentions.mentionedIn(note, all).stream()
+                                .map(StaffMember::id)
+                                .toList()))
+                .then(refreshAndRedirect(resident, form));
     }
 
     /** Records that staff delivered a message in person or by telephone. */
     @PostMapping("/inbox/residents/{id}/doorstep/{message}")
-    Mono<String> told(@PathVariable long id, @PathVariable long message, Form form) {
+    Mono<String> markDeliveredByStaff(@PathVariable long id, @PathVariable long message, Form form) {
         ResidentId resident = new ResidentId(id);
         return homeVisits
                 .residentOf(message)
                 .filter(resident::equals)
-                .flatMap(own -> homeVisits.told(message, form.user().id()))
-                .then(back(resident, form));
+                .flatMap(own -> homeVisits.markDelivered(message, form.user().id()))
+                .then(refreshAndRedirect(resident, form));
     }
 
-    private Mono<String> back(ResidentId resident, Form form) {
-        return live.changed(resident)
-                .thenReturn(ConversationController.back(resident.value(), form.optional("ticket", 18), ""));
+    private Mono<String> refreshAndRedirect(ResidentId resident, Form form) {
+        return live.publish(resident)
+                .thenReturn(ConversationController.redirectBack(resident.value(), form.optional("ticket", 18), ""));
     }
 }

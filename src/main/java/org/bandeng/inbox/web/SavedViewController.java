@@ -16,9 +16,9 @@ import reactor.core.publisher.Mono;
 @Controller
 class SavedViewController {
 
-    private static final int LONGEST_NAME = 20;
-    private static final int LONGEST_QUERY = 1_000;
-    private static final int MOST = 100;
+    private static final int MAX_NAME_LENGTH = 20;
+    private static final int MAX_QUERY_LENGTH = 1_000;
+    private static final int MAX_VIEWS = 100;
 
     private final Sql sql;
 
@@ -33,7 +33,7 @@ class SavedViewController {
      */
     record SavedView(long id, String name, String query) {}
 
-    record Typed(@Nullable String name, @Nullable String query) {}
+    record SavedViewForm(@Nullable String name, @Nullable String query) {}
 
     /** Returns a staff member's views in the order in which they were saved. */
     Flux<SavedView> of(StaffId staff) {
@@ -41,17 +41,17 @@ class SavedViewController {
                 SavedView.class,
                 "select id, name, query from saved_view where staff_id = $1 order by id limit $2",
                 staff,
-                MOST);
+                MAX_VIEWS);
     }
 
     /** Saves the current filter, replacing a view with the same name. */
     @PostMapping("/inbox/views")
-    Mono<String> save(@AuthenticationPrincipal StaffUser user, @ModelAttribute Typed typed) {
+    Mono<String> save(@AuthenticationPrincipal StaffUser user, @ModelAttribute SavedViewForm typed) {
         String name = typed.name() == null ? "" : typed.name().strip();
         String query = typed.query() == null ? "" : typed.query();
         boolean fits = !name.isEmpty()
-                && name.length() <= LONGEST_NAME
-                && query.length() <= LONGEST_QUERY
+                && name.length() <= MAX_NAME_LENGTH
+                && query.length() <= MAX_QUERY_LENGTH
                 && (query.isEmpty() || query.startsWith("?"));
         return fits
                 ? sql.execute("""

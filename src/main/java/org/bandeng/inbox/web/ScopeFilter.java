@@ -34,7 +34,7 @@ class ScopeFilter implements WebFilter {
 
     private static final Pattern ID = Pattern.compile("[1-9][0-9]{0,17}");
 
-    private static final Mono<Boolean> NOT_THERE = Mono.just(false);
+    private static final Mono<Boolean> DENIED = Mono.just(false);
 
     private final AccessService access;
     private final AuditLog audit;
@@ -53,30 +53,30 @@ class ScopeFilter implements WebFilter {
         // Match the decoded path, as controllers do, however it was encoded.
         PathContainer path = exchange.getRequest().getPath().pathWithinApplication();
         return StaffUser.current()
-                .flatMap(user -> sees(user, path))
+                .flatMap(user -> isAllowed(user, path))
                 .defaultIfEmpty(true)
                 .flatMap(sees -> sees
                         ? chain.filter(exchange)
-                        : audit.refused(exchange)
+                        : audit.recordAccessDenied(exchange)
                                 .then(Mono.error(() -> new ResponseStatusException(HttpStatus.NOT_FOUND))));
     }
 
-    private Mono<Boolean> sees(StaffUser user, PathContainer path) {
+    private Mono<Boolean> isAllowed(StaffUser user, PathContainer path) {
         Map<String, String> ticket = variables(TICKET, path);
         if (!ticket.isEmpty()) {
-            return access.seesTicket(user, ticket.getOrDefault("number", ""));
+            return access.canSeeTicket(user, ticket.getOrDefault("number", ""));
         }
         Map<String, String> resident = variables(RESIDENT, path);
         if (!resident.isEmpty()) {
             return id(resident)
-                    .map(id -> access.seesResident(user, new ResidentId(id)))
-                    .orElse(NOT_THERE);
+                    .map(id -> access.canSeeResident(user, new ResidentId(id)))
+                    .orElse(DENIED);
         }
 
         Map<String, String> medium = variables(MEDIUM, path);
         return medium.isEmpty()
                 ? Mono.just(true)
-                : id(medium).map(id -> access.seesMedium(user, id)).orElse(NOT_THERE);
+                : id(medium).map(id -> access.canSeeMedia(user, id)).orElse(DENIED);
     }
 
     private static Map<String, String> variables(PathPattern pattern, PathContainer path) {

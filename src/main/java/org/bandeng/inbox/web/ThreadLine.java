@@ -35,7 +35,7 @@ public record ThreadLine(Transcript.Line line, String time, boolean canResend) {
 
     /** Returns the text. Link URLs are removed from outgoing messages because they are only for the resident. */
     public String words() {
-        return line.inbound() ? line.text() : Markup.withLinksNamed(line.text());
+        return line.inbound() ? line.text() : Markup.withLinkCaptions(line.text());
     }
 
     /** Returns the map URL of a shared location, or an empty string for other messages. */

@@ -1,7 +1,7 @@
 package org.bandeng.media.web;
 
 import java.time.Duration;
-import org.bandeng.media.Media;
+import org.bandeng.media.MediaService;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.core.io.Resource;
 import org.springframework.http.CacheControl;
@@ -21,15 +21,15 @@ class MediaController {
     /** Lets a conversation reload without downloading its pictures again. */
     private static final Duration CACHED = Duration.ofMinutes(10);
 
-    private final Media media;
+    private final MediaService media;
 
-    MediaController(Media media) {
+    MediaController(MediaService media) {
         this.media = media;
     }
 
     @GetMapping("/inbox/media/{id}")
     Mono<ResponseEntity<Resource>> download(@PathVariable long id) {
-        return media.bytes(id)
+        return media.load(id)
                 .map(kept -> ResponseEntity.ok()
                         .contentType(MediaType.parseMediaType(kept.contentType()))
                         .cacheControl(CacheControl.maxAge(CACHED).cachePrivate())

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.bandeng.chinese.Sounds;
+import org.bandeng.chinese.FuzzyPinyin;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.nlu.ChineseNumbers;
@@ -47,20 +47,20 @@ final class PlaceNames {
                     .ifPresent(parent -> inside.computeIfAbsent(parent, key -> new ArrayList<>())
                             .add(place));
             switch (place.kind()) {
-                case COMPOUND, SPOT -> name(place);
+                case COMPOUND, SPOT -> indexNames(place);
                 case BUILDING -> {
                     numbers(place).forEach(number -> buildings
                             .computeIfAbsent(number, key -> new ArrayList<>())
                             .add(place));
-                    nickname(place);
+                    indexAliases(place);
                 }
-                case UNIT -> nickname(place);
+                case UNIT -> indexAliases(place);
             }
         }
     }
 
-    private void name(Place place) {
-        spoken(place).distinct().forEach(name -> names.computeIfAbsent(name, key -> new ArrayList<>())
+    private void indexNames(Place place) {
+        allNames(place).distinct().forEach(name -> names.computeIfAbsent(name, key -> new ArrayList<>())
                 .add(place));
         String base = PHASE.matcher(ChineseNumbers.toDigits(place.name())).replaceAll("");
         boolean phased = place.kind() == Place.Kind.COMPOUND && !base.equals(ChineseNumbers.toDigits(place.name()));
@@ -70,23 +70,23 @@ final class PlaceNames {
     }
 
     /** Indexes the aliases of a numbered place, such as 老锅炉房 for 5号楼. */
-    private void nickname(Place place) {
+    private void indexAliases(Place place) {
         place.aliases().stream()
                 .map(ChineseNumbers::toDigits)
                 .filter(name -> !LEADING_NUMBER.matcher(name).matches())
-                .flatMap(PlaceNames::andThere)
+                .flatMap(PlaceNames::withSuffixVariants)
                 .distinct()
                 .forEach(name ->
                         names.computeIfAbsent(name, key -> new ArrayList<>()).add(place));
     }
 
-    private static Stream<String> spoken(Place place) {
+    private static Stream<String> allNames(Place place) {
         return Stream.concat(Stream.of(place.name()), place.aliases().stream())
                 .map(ChineseNumbers::toDigits)
-                .flatMap(PlaceNames::andThere);
+                .flatMap(PlaceNames::withSuffixVariants);
     }
 
-    private static Stream<String> andThere(String name) {
+    private static Stream<String> withSuffixVariants(String name) {
         Matcher there = THERE.matcher(name);
         return there.find()
                 ? Stream.concat(Stream.of(name), BESIDE.stream().map(each -> name.substring(0, there.start()) + each))
@@ -94,7 +94,7 @@ final class PlaceNames {
     }
 
     private static Stream<String> numbers(Place place) {
-        return spoken(place)
+        return allNames(place)
                 .map(LEADING_NUMBER::matcher)
                 .filter(Matcher::matches)
                 .map(leading -> number(leading.group(1)))
@@ -134,36 +134,36 @@ final class PlaceNames {
      * @param from the start index
      * @param base whether only the name without the phase matched: 幸福里 for 幸福里一期 and 幸福里二期
      */
-    record Named(List<Place> places, int from, int to, boolean base) {
+    record NameMatch(List<Place> places, int from, int to, boolean base) {
         int length() {
             return to - from;
         }
     }
 
     /** Finds all place names, in text order. Of overlapping names, the longest wins. */
-    List<Named> in(String text) {
-        List<Named> found = new ArrayList<>();
+    List<NameMatch> findAll(String text) {
+        List<NameMatch> found = new ArrayList<>();
         names.forEach((name, places) -> find(text, name, places, false, found));
         bases.forEach((name, places) -> find(text, name, places, true, found));
-        found.sort(Comparator.comparingInt(Named::length).reversed().thenComparing(Named::base));
-        List<Named> apart = new ArrayList<>();
-        for (Named each : found) {
+        found.sort(Comparator.comparingInt(NameMatch::length).reversed().thenComparing(NameMatch::base));
+        List<NameMatch> apart = new ArrayList<>();
+        for (NameMatch each : found) {
             if (apart.stream().noneMatch(other -> each.from() < other.to() && other.from() < each.to())) {
                 apart.add(each);
             }
         }
-        apart.sort(Comparator.comparingInt(Named::from));
+        apart.sort(Comparator.comparingInt(NameMatch::from));
         return apart;
     }
 
-    private static void find(String text, String name, Collection<Place> places, boolean base, List<Named> found) {
+    private static void find(String text, String name, Collection<Place> places, boolean base, List<NameMatch> found) {
         for (int at = 0; at + name.length() <= text.length(); at++) {
             int to = at + name.length();
-            if (isSaid(text, at, name)
+            if (matchesAt(text, at, name)
                     && !text.startsWith("舞", to)
                     && !text.startsWith("间", to)
                     && !isOtherPhase(text, at, name)) {
-                found.add(new Named(List.copyOf(places), at, to, base));
+                found.add(new NameMatch(List.copyOf(places), at, to, base));
             }
         }
     }
@@ -176,14 +176,17 @@ final class PlaceNames {
      * Whether the name occurs at the index, allowing homophones from speech or typing: 东们口, 阳关花园. At least one character must
      * match exactly.
      */
-    private static boolean isSaid(String text, int at, String name) {
+    private static boolean matchesAt(String text, int at, String name) {
         boolean one = false;
         for (int i = 0; i < name.length(); i++) {
             char said = text.charAt(at + i);
             char meant = name.charAt(i);
             if (said == meant) {
                 one = true;
-            } else if (NUMBERING.indexOf(said) >= 0 || !isHan(said) || !isHan(meant) || !Sounds.areAlike(said, meant)) {
+            } else if (NUMBERING.indexOf(said) >= 0
+                    || !isHan(said)
+                    || !isHan(meant)
+                    || !FuzzyPinyin.areAlike(said, meant)) {
                 return false;
             }
         }

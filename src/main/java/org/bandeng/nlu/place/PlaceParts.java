@@ -51,7 +51,7 @@ record PlaceParts(String building, String unit, String floor, String room, Strin
             .map(Pattern::compile)
             .toList();
 
-    static PlaceParts in(String text) {
+    static PlaceParts parse(String text) {
         Matcher three = THREE.matcher(text);
         if (three.find()) {
             return new PlaceParts(three.group(1), three.group(2), floor(text), upper(three.group(3)), bay(text));
@@ -100,7 +100,7 @@ record PlaceParts(String building, String unit, String floor, String room, Strin
         return number.toUpperCase(Locale.ROOT);
     }
 
-    boolean hasNothing() {
+    boolean lacksBuildingAndUnit() {
         return building.isEmpty() && unit.isEmpty();
     }
 }

@@ -37,7 +37,7 @@ public final class PlaceReader {
     private static final double HERE_METRES = 60;
 
     private static final double NEAR_METRES = 250;
-    private static final int MOST_NEAR = 4;
+    private static final int MAX_NEARBY = 4;
 
     /** Caches one index per version of the directory. */
     private static final LoadingCache<PlaceDirectory, PlaceNames> NAMES =
@@ -59,27 +59,27 @@ public final class PlaceReader {
             return meant;
         }
         // The correction may not concern the place, so try the whole text: 健身园那个 不对 是扭腰的圆盘.
-        String all = PlaceText.withTakenBack(words);
+        String all = PlaceText.withRetracted(words);
         return all.equals(text) ? meant : readText(all, within);
     }
 
     private PlaceReading readText(String text, @Nullable Place within) {
-        List<PlaceNames.Named> named = names.in(text);
+        List<PlaceNames.NameMatch> named = names.findAll(text);
         List<Place> compounds = named(named, true);
-        String rest = without(named, text);
-        PlaceParts parts = PlaceParts.in(rest);
+        String rest = blankOut(named, text);
+        PlaceParts parts = PlaceParts.parse(rest);
         boolean unknown = UNKNOWN_PHASE.matcher(rest).find() && names.hasPhases();
         List<Place> spots = named(named, false);
-        boolean foreign = UnknownPlaces.in(
-                without(named.stream().filter(PlaceReader::isTelling).toList(), text));
+        boolean foreign = UnknownPlaces.isMentionedIn(
+                blankOut(named.stream().filter(PlaceReader::isDistinctive).toList(), text));
         if (!spots.isEmpty() && !unknown && !foreign) {
             return reading(spots(spots, compounds, parts, within), parts, true);
         }
         if (unknown || foreign) {
             return reading(List.of(), parts, true);
         }
-        if (!parts.hasNothing()) {
-            return numbered(rest, parts, compounds, within);
+        if (!parts.lacksBuildingAndUnit()) {
+            return resolveNumbered(rest, parts, compounds, within);
         }
         Matcher bare = BARE.matcher(text);
         if (within != null && within.kind() == Place.Kind.BUILDING && bare.matches()) {
@@ -89,23 +89,23 @@ public final class PlaceReader {
     }
 
     /** Whether the name is distinctive. A two-character name such as 广场 also ends many other names. */
-    private static boolean isTelling(PlaceNames.Named named) {
+    private static boolean isDistinctive(PlaceNames.NameMatch named) {
         return named.length() > 2 || named.places().get(0).kind() == Place.Kind.COMPOUND;
     }
 
-    private static String without(List<PlaceNames.Named> named, String text) {
+    private static String blankOut(List<PlaceNames.NameMatch> named, String text) {
         StringBuilder rest = new StringBuilder(text);
         named.forEach(each -> rest.replace(each.from(), each.to(), "\u0000".repeat(each.length())));
         return rest.toString();
     }
 
     /** Returns either the compounds or the other named places in the text. A full name takes precedence over partial names. */
-    private static List<Place> named(List<PlaceNames.Named> named, boolean compounds) {
-        List<PlaceNames.Named> ofKind = named.stream()
+    private static List<Place> named(List<PlaceNames.NameMatch> named, boolean compounds) {
+        List<PlaceNames.NameMatch> ofKind = named.stream()
                 .filter(each -> (each.places().get(0).kind() == Place.Kind.COMPOUND) == compounds)
                 .toList();
         boolean full = ofKind.stream().anyMatch(each -> !each.base());
-        Stream<PlaceNames.Named> kept = ofKind.stream().filter(each -> !full || !each.base());
+        Stream<PlaceNames.NameMatch> kept = ofKind.stream().filter(each -> !full || !each.base());
         return compounds
                 ? kept.flatMap(each -> each.places().stream()).distinct().toList()
                 // The first spot is the location; later ones are only seen from there.
@@ -114,7 +114,7 @@ public final class PlaceReader {
 
     private List<Place> spots(List<Place> spots, List<Place> compounds, PlaceParts parts, @Nullable Place within) {
         if (!compounds.isEmpty()) {
-            List<Place> there = in(spots, compounds);
+            List<Place> there = inCompounds(spots, compounds);
             // A spot in another compound may be far from the home address in the message: 我家在阳光花园3栋，和平路上….
             return there.isEmpty() && spots.size() == 1 && !parts.building().isEmpty() ? spots : there;
         }
@@ -123,11 +123,11 @@ public final class PlaceReader {
                 : names.buildings(parts.building()).stream()
                         .map(directory::compoundOf)
                         .collect(Collectors.toSet());
-        List<Place> near = in(spots, List.copyOf(beside));
+        List<Place> near = inCompounds(spots, List.copyOf(beside));
         return preferring(near.isEmpty() ? spots : near, within);
     }
 
-    private List<Place> in(List<Place> places, List<Place> compounds) {
+    private List<Place> inCompounds(List<Place> places, List<Place> compounds) {
         return places.stream()
                 .filter(place -> compounds.stream().anyMatch(compound -> directory.isWithin(place, compound)))
                 .toList();
@@ -138,11 +138,11 @@ public final class PlaceReader {
         if (within == null) {
             return places;
         }
-        List<Place> near = in(places, List.of(directory.compoundOf(within)));
+        List<Place> near = inCompounds(places, List.of(directory.compoundOf(within)));
         return near.isEmpty() ? places : near;
     }
 
-    private PlaceReading numbered(String text, PlaceParts parts, List<Place> compounds, @Nullable Place within) {
+    private PlaceReading resolveNumbered(String text, PlaceParts parts, List<Place> compounds, @Nullable Place within) {
         if (parts.building().isEmpty()) {
             List<Place> building = building(within);
             return reading(unitsOf(building, parts.unit()), parts, true);
@@ -155,7 +155,7 @@ public final class PlaceReader {
             return reading(streets, parts, true);
         }
         List<Place> all = names.buildings(parts.building());
-        List<Place> buildings = compounds.isEmpty() ? all : in(all, compounds);
+        List<Place> buildings = compounds.isEmpty() ? all : inCompounds(all, compounds);
         if (!parts.unit().isEmpty()) {
             buildings = buildings.stream()
                     .filter(each -> !names.units(each, parts.unit()).isEmpty())
@@ -205,7 +205,7 @@ public final class PlaceReader {
         List<Place> near = directory.nearest(position).stream()
                 .filter(place -> place.kind() != Place.Kind.COMPOUND)
                 .filter(place -> metres(place, position) <= NEAR_METRES)
-                .limit(MOST_NEAR)
+                .limit(MAX_NEARBY)
                 .toList();
         if (near.isEmpty()) {
             return PlaceReading.NOWHERE;

@@ -3,7 +3,7 @@ package org.bandeng.nlu.place;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bandeng.chinese.Sounds;
+import org.bandeng.chinese.FuzzyPinyin;
 import org.bandeng.nlu.ChineseNumbers;
 import org.bandeng.nlu.PersonalData;
 import org.bandeng.nlu.PlainText;
@@ -66,22 +66,22 @@ final class PlaceText {
 
     /** Normalizes the text to the directory's spelling and removes retracted and negated parts. */
     static String of(String words) {
-        return meant(asSaid(words));
+        return withoutRetracted(normalize(words));
     }
 
     /** Normalizes the text and removes negated parts, but keeps retracted ones. */
-    static String withTakenBack(String words) {
-        return withoutDenied(asSaid(words));
+    static String withRetracted(String words) {
+        return withoutDenied(normalize(words));
     }
 
     private static String withoutDenied(String text) {
         return DENIED.matcher(text).replaceAll("");
     }
 
-    private static String asSaid(String words) {
-        String text = PlainText.narrow(words).toLowerCase(Locale.ROOT);
+    private static String normalize(String words) {
+        String text = PlainText.toHalfWidth(words).toLowerCase(Locale.ROOT);
         text = PersonalData.PLATE.matcher(text).replaceAll(" ");
-        text = SPACES.matcher(simple(text)).replaceAll("");
+        text = SPACES.matcher(simplify(text)).replaceAll("");
         text = QUANTITY.matcher(DATE.matcher(text).replaceAll("")).replaceAll("");
         text = DASHES.matcher(text).replaceAll("-");
         text = SEPARATED.matcher(text).replaceAll("$1-$3-$4");
@@ -89,7 +89,7 @@ final class PlaceText {
         text = MISHEARD_BLOCK.matcher(text).replaceAll("栋");
         text = MISHEARD_TOWER.matcher(text).replaceAll("座");
         text = MISHEARD_PHASE.matcher(text).replaceAll("$1期");
-        text = DOOR.matcher(units(text)).replaceAll("$1单元");
+        text = DOOR.matcher(correctUnitHomophones(text)).replaceAll("$1单元");
         text = MISHEARD_UNIT
                 .matcher(text)
                 .replaceAll(each -> "幺".equals(each.group()) ? "一" : "伞散".contains(each.group()) ? "三" : "二");
@@ -101,7 +101,7 @@ final class PlaceText {
     }
 
     /** Simplifies formal numerals (叁号楼) and traditional characters (三號樓). */
-    private static String simple(String text) {
+    private static String simplify(String text) {
         StringBuilder plain = new StringBuilder();
         for (char each : text.toCharArray()) {
             int at = FORMAL.indexOf(each);
@@ -111,14 +111,14 @@ final class PlaceText {
     }
 
     /** Corrects homophones of 单元 after a number: 二但元, 二丹园. */
-    private static String units(String text) {
+    private static String correctUnitHomophones(String text) {
         StringBuilder mended = new StringBuilder(text);
         for (int i = 1; i + 1 < mended.length(); i++) {
             boolean numbered = DIGIT.matcher(mended).region(i - 1, i).matches();
             boolean misheard = "而儿耳伞散".indexOf(mended.charAt(i - 1)) >= 0;
             if ((numbered || misheard)
-                    && Sounds.areAlike(mended.charAt(i), '单')
-                    && Sounds.areAlike(mended.charAt(i + 1), '元')) {
+                    && FuzzyPinyin.areAlike(mended.charAt(i), '单')
+                    && FuzzyPinyin.areAlike(mended.charAt(i + 1), '元')) {
                 mended.replace(i, i + 2, "单元");
             }
         }
@@ -126,7 +126,7 @@ final class PlaceText {
     }
 
     /** Removes retracted and negated parts, and addresses to ignore. */
-    private static String meant(String text) {
+    private static String withoutRetracted(String text) {
         Matcher back = TAKEN_BACK.matcher(text);
         String after = text;
         if (back.lookingAt()) {

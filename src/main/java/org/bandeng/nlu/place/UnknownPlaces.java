@@ -25,7 +25,7 @@ final class UnknownPlaces {
     private UnknownPlaces() {}
 
     /** Whether the text names an unknown place. The caller must blank out known names first. */
-    static boolean in(String text) {
+    static boolean isMentionedIn(String text) {
         return List.of(COMPOUND, STREET, SQUARE).stream().anyMatch(pattern -> names(pattern.matcher(text)));
     }
 

@@ -39,12 +39,12 @@ enum DayPart {
     }
 
     /** Returns the usual Chinese name. */
-    String called() {
+    String displayName() {
         return names.get(0);
     }
 
     /** Finds the part of the day that covers exactly this period. */
-    static Optional<DayPart> lasting(LocalDateTime from, LocalDateTime to) {
+    static Optional<DayPart> covering(LocalDateTime from, LocalDateTime to) {
         LocalDateTime day = from.toLocalDate().atStartOfDay();
         return Arrays.stream(values())
                 .filter(part -> day.plusHours(part.from).equals(from)

@@ -28,7 +28,7 @@ public final class TimeReader {
 
     /** A day, a part of the day and a clock time, in this order. Each is optional. */
     private static final Pattern EXPRESSION =
-            Pattern.compile("(?<day>" + TimeWords.DAYS + ")?(?:那天)?的?全?天?的?(?<part>" + PARTS
+            Pattern.compile("(?<day>" + DayResolver.DAYS + ")?(?:那天)?的?全?天?的?(?<part>" + PARTS
                     + "|(?<=[今明昨前每])[早晚夜])?的?(?<about>大概|大约|差不多|约)?(?:(?<part2>" + PARTS
                     + ")的?)?(?:" + CLOCK + ")?(?<vague>多|过(?!来|去|年)|左右|前后|以后|之后|往后|以前|之前)?");
 
@@ -53,7 +53,7 @@ public final class TimeReader {
 
     private final LocalDateTime now;
     private final String text;
-    private final TimeWords words;
+    private final DayResolver words;
 
     public TimeReader(LocalDateTime now, String message) {
         this.now = now.withSecond(0).withNano(0);
@@ -62,13 +62,13 @@ public final class TimeReader {
                 .replaceAll("些");
         this.text =
                 ChineseNumbers.timesInDigits(plain).replaceAll("[一1]刻", "1刻").replace("三刻", "3刻");
-        this.words = new TimeWords(now, text);
+        this.words = new DayResolver(now, text);
     }
 
     private record Span(LocalDateTime from, LocalDateTime to) {}
 
     /** One time expression in the text. */
-    private record Said(
+    private record TimeExpression(
             @Nullable String day, @Nullable DayPart part, int hour, int minute, boolean of24, String vague, int end) {
         boolean hasClock() {
             return hour >= 0;
@@ -102,11 +102,11 @@ public final class TimeReader {
             minutes = Long.parseLong(ago.group(1)) * (hours ? 60 : 1);
         }
         LocalDateTime at = ago.group(6) != null ? now.minusMinutes(minutes) : now.plusMinutes(minutes);
-        return new Span(at, lasts(text.substring(ago.end()), at) ? now : at);
+        return new Span(at, lastsUntilNow(text.substring(ago.end()), at) ? now : at);
     }
 
     /** Whether the rest of the text says that the period lasts until now. */
-    private boolean lasts(String rest, LocalDateTime from) {
+    private boolean lastsUntilNow(String rest, LocalDateTime from) {
         return from.isBefore(now)
                 && (UNTIL_NOW.matcher(rest).lookingAt() || BEGINS.matcher(rest).lookingAt());
     }
@@ -115,11 +115,11 @@ public final class TimeReader {
         return NOW.matcher(text).find() ? Optional.of(reading(new Span(now, now), Set.of())) : Optional.empty();
     }
 
-    private Optional<Said> first(int from, String within) {
+    private Optional<TimeExpression> first(int from, String within) {
         Matcher expression = EXPRESSION.matcher(within);
         int at = from;
         while (at < within.length() && expression.find(at)) {
-            Optional<Said> said = said(expression);
+            Optional<TimeExpression> said = parseExpression(expression);
             if (said.isPresent()) {
                 return said;
             }
@@ -129,7 +129,7 @@ public final class TimeReader {
     }
 
     /** Parses a match. Returns empty if it contains no time or an invalid one. */
-    private static Optional<Said> said(Matcher expression) {
+    private static Optional<TimeExpression> parseExpression(Matcher expression) {
         String day = expression.group("day");
         String named = expression.group("part") != null ? expression.group("part") : expression.group("part2");
         DayPart part = named == null ? null : DayPart.named(named).orElse(null);
@@ -145,7 +145,8 @@ public final class TimeReader {
         }
         String vague = expression.group("about") != null ? "左右" : expression.group("vague");
         boolean of24 = colon && hour.startsWith("0");
-        return Optional.of(new Said(day, part, hours, minutes, of24, vague == null ? "" : vague, expression.end()));
+        return Optional.of(
+                new TimeExpression(day, part, hours, minutes, of24, vague == null ? "" : vague, expression.end()));
     }
 
     private static int minutes(@Nullable String said) {
@@ -161,36 +162,36 @@ public final class TimeReader {
     }
 
     /** Resolves an expression and any end time that follows it. Returns empty if the day does not exist. */
-    private Optional<Span> span(Said said) {
+    private Optional<Span> span(TimeExpression said) {
         String rest = text.substring(said.end());
-        return alone(said, null).map(first -> {
+        return resolve(said, null).map(first -> {
             boolean lastNight =
                     UNTIL_NOW.matcher(rest).lookingAt() && first.from().isAfter(now) && said.day() == null;
             LocalDateTime from = lastNight ? first.from().minusDays(1) : first.from();
-            if (lasts(rest, from)) {
+            if (lastsUntilNow(rest, from)) {
                 return new Span(from, now);
             }
             Matcher to = TO.matcher(rest);
             Matcher next = EXPRESSION.matcher(rest).useTransparentBounds(true);
             if (to.lookingAt() && next.region(to.end(), rest.length()).lookingAt()) {
-                return said(next).flatMap(end -> upTo(first, end)).orElse(first);
+                return parseExpression(next).flatMap(end -> upTo(first, end)).orElse(first);
             }
             return first;
         });
     }
 
-    private Optional<Span> upTo(Span first, Said end) {
+    private Optional<Span> upTo(Span first, TimeExpression end) {
         LocalDate day = first.from().toLocalDate();
         if (end.day() == null && end.part() == null) {
             // Use the first such hour after the start: 上午九点到五点, 晚上十点到六点.
             return IntStream.of(0, 12, 24)
-                    .mapToObj(later -> vague(end, at(day, end.hour() + later, end.minute()))
+                    .mapToObj(later -> widen(end, at(day, end.hour() + later, end.minute()))
                             .to())
                     .filter(to -> to.isAfter(first.from()))
                     .findFirst()
                     .map(to -> new Span(first.from(), to));
         }
-        return alone(end, day)
+        return resolve(end, day)
                 .map(last -> last.to().isAfter(first.from()) || end.day() != null
                         ? last.to()
                         : last.to().plusDays(1))
@@ -203,14 +204,14 @@ public final class TimeReader {
      *
      * @param before the day mentioned before, which completes a missing or partial date; may be null
      */
-    private Optional<Span> alone(Said said, @Nullable LocalDate before) {
-        Optional<TimeWords.Days> meant = said.day() == null
-                ? Optional.of(TimeWords.Days.of(before == null ? dayOf(said) : before))
+    private Optional<Span> resolve(TimeExpression said, @Nullable LocalDate before) {
+        Optional<DayResolver.Days> meant = said.day() == null
+                ? Optional.of(DayResolver.Days.of(before == null ? dayOf(said) : before))
                 : words.days(said.day(), before);
         return meant.map(days -> within(days, said));
     }
 
-    private Span within(TimeWords.Days days, Said said) {
+    private Span within(DayResolver.Days days, TimeExpression said) {
         boolean oneDay = days.to().equals(days.from().plusDays(1));
         DayPart part = said.part();
         if (!oneDay || (!said.hasClock() && part == null)) {
@@ -223,10 +224,10 @@ public final class TimeReader {
         boolean thisMorning =
                 said.day() != null && said.day().startsWith("今") && part == DayPart.NIGHT && said.hour() < 6;
         int hour = part == null ? plainHour(said) : thisMorning ? said.hour() : part.hour(said.hour());
-        return vague(said, at(days.from(), hour, said.minute()));
+        return widen(said, at(days.from(), hour, said.minute()));
     }
 
-    private static Span vague(Said said, LocalDateTime at) {
+    private static Span widen(TimeExpression said, LocalDateTime at) {
         return switch (said.vague()) {
             case "多", "过" -> new Span(at, at.plusHours(1));
             case "左右", "前后" -> new Span(at.minusMinutes(30), at.plusMinutes(30));
@@ -240,13 +241,13 @@ public final class TimeReader {
      * Returns the day for an expression without one. 半夜 means last night if the message is sent before noon or describes the
      * past.
      */
-    private LocalDate dayOf(Said said) {
+    private LocalDate dayOf(TimeExpression said) {
         boolean lastNight = said.part() == DayPart.NIGHT && (now.getHour() < 12 || words.isPast());
         return lastNight ? words.today().minusDays(1) : words.today();
     }
 
     /** Reads hours 1 to 6 without a part of the day as afternoon, unless they are written like 03:00. */
-    private static int plainHour(Said said) {
+    private static int plainHour(TimeExpression said) {
         return said.hour() >= 1 && said.hour() <= 6 && !said.of24() ? said.hour() + 12 : said.hour();
     }
 
@@ -258,7 +259,7 @@ public final class TimeReader {
         Set<DayOfWeek> days = days(every);
         // The part of the day may follow directly, as in 每晚.
         Matcher expression = EXPRESSION.matcher(text).useTransparentBounds(true).region(every.end(), text.length());
-        Optional<Said> time = expression.lookingAt() ? said(expression) : Optional.empty();
+        Optional<TimeExpression> time = expression.lookingAt() ? parseExpression(expression) : Optional.empty();
         LocalDate today = words.today();
         long ahead = IntStream.range(0, 7)
                 .filter(day -> days.contains(today.plusDays(day).getDayOfWeek()))
@@ -267,21 +268,21 @@ public final class TimeReader {
         LocalDate first = today.plusDays(ahead);
         return time.or(() -> first(every.end(), text))
                 .filter(said -> said.day() == null)
-                .flatMap(said -> again(said, first))
+                .flatMap(said -> firstOccurrence(said, first))
                 .map(span -> reading(span, days))
                 .orElseGet(() ->
                         reading(new Span(first.atStartOfDay(), first.plusDays(1).atStartOfDay()), days));
     }
 
     /** Resolves the first occurrence of a recurring time. 开始 and 到现在 do not extend it to the present. */
-    private Optional<Span> again(Said said, LocalDate first) {
+    private Optional<Span> firstOccurrence(TimeExpression said, LocalDate first) {
         String rest = text.substring(said.end());
-        return alone(said, first).map(span -> {
+        return resolve(said, first).map(span -> {
             Matcher to = TO.matcher(rest);
             Matcher next = EXPRESSION.matcher(rest).useTransparentBounds(true);
             boolean range =
                     to.lookingAt() && next.region(to.end(), rest.length()).lookingAt();
-            return range ? said(next).flatMap(end -> upTo(span, end)).orElse(span) : span;
+            return range ? parseExpression(next).flatMap(end -> upTo(span, end)).orElse(span) : span;
         });
     }
 
@@ -299,7 +300,7 @@ public final class TimeReader {
         Pattern.compile("[1-6日天]")
                 .matcher(every.group("days"))
                 .results()
-                .forEach(day -> days.add(TimeWords.dayOfWeek(day.group())));
+                .forEach(day -> days.add(DayResolver.dayOfWeek(day.group())));
         return days;
     }
 
@@ -308,6 +309,6 @@ public final class TimeReader {
                 || span.from().isBefore(now)
                 || NOW.matcher(text).find() && span.from().equals(now);
         return new TimeReading(
-                span.from(), span.to(), every, new TimeInWords(now).of(span.from(), span.to(), every), past);
+                span.from(), span.to(), every, new TimeSpanFormatter(now).format(span.from(), span.to(), every), past);
     }
 }

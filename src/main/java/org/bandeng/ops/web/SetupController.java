@@ -2,7 +2,7 @@ package org.bandeng.ops.web;
 
 import java.util.List;
 import java.util.Set;
-import org.bandeng.community.AreaRoles;
+import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.community.CommunityProperties;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
@@ -38,11 +38,11 @@ class SetupController {
 
     private final AccountMenu menu;
     private final MessageTemplates templates;
-    private final ApiCircuitBreaker gate;
+    private final ApiCircuitBreaker circuitBreaker;
     private final WeChatProperties account;
     private final PublicAddress address;
     private final PlaceRepository places;
-    private final AreaRoles areaRoles;
+    private final AreaRoleRepository areaRoles;
     private final StaffRepository staff;
     private final FirstAccount firstAccount;
     private final PublishedDialogs dialogs;
@@ -57,7 +57,7 @@ class SetupController {
             WeChatProperties account,
             PublicAddress address,
             PlaceRepository places,
-            AreaRoles areaRoles,
+            AreaRoleRepository areaRoles,
             StaffRepository staff,
             FirstAccount firstAccount,
             PublishedDialogs dialogs,
@@ -66,7 +66,7 @@ class SetupController {
             Times times) {
         this.menu = menu;
         this.templates = templates;
-        this.gate = gate;
+        this.circuitBreaker = gate;
         this.account = account;
         this.address = address;
         this.places = places;
@@ -145,11 +145,11 @@ class SetupController {
                                 new Check("account", !account.appId().isBlank(), account.appId(), ""),
                                 address()),
                         published.zipWith(
-                                gate.problems(),
+                                circuitBreaker.problems(),
                                 (state, problems) -> new Check(
                                         "api", !state.equals("unknown") && problems.isEmpty(), "", "/inbox/wechat")),
                         transcript
-                                .lastHeard()
+                                .lastInboundAt()
                                 .map(times::show)
                                 .defaultIfEmpty("")
                                 .map(heard -> new Check("callback", !heard.isEmpty(), heard, "")),
@@ -158,8 +158,10 @@ class SetupController {
                                 .map(count ->
                                         new Check("templates", count > 0, String.valueOf(count), "/inbox/wechat")),
                         places.directory().map(SetupController::directory),
-                        places.directory().zipWith(areaRoles.crew(), this::stewards),
-                        areaRoles.crew().zipWith(staff.present().collectList(), SetupController::bound),
+                        places.directory().zipWith(areaRoles.assignments(), this::stewards),
+                        areaRoles
+                                .assignments()
+                                .zipWith(staff.findActive().collectList(), SetupController::checkWeChatLinks),
                         staff.withAccounts()
                                 .count()
                                 .map(count -> new Check("staff", count > 1, String.valueOf(count), "/inbox/staff")),
@@ -180,7 +182,7 @@ class SetupController {
     }
 
     /** Counts role holders who have not linked their WeChat. They cannot be offered tickets there. */
-    private static Check bound(RoleAssignments roleAssignments, List<StaffMember> present) {
+    private static Check checkWeChatLinks(RoleAssignments roleAssignments, List<StaffMember> present) {
         long without = present.stream()
                 .filter(member -> member.weChat() == null
                         && !roleAssignments.of(member.id()).isEmpty())
@@ -189,11 +191,14 @@ class SetupController {
     }
 
     private Check stewards(PlaceDirectory directory, RoleAssignments roleAssignments) {
-        Routing.Rung rung = dialogs.release().config(Routing.class).rungs().get(Level.BUILDING);
+        Routing.LevelSettings rung =
+                dialogs.release().config(Routing.class).rungs().get(Level.BUILDING);
         String role = rung == null ? "" : rung.role();
         int without = role.isEmpty()
                 ? 0
-                : roleAssignments.without(role, Place.Kind.UNIT, directory).size();
+                : roleAssignments
+                        .uncoveredPlaces(role, Place.Kind.UNIT, directory)
+                        .size();
         return new Check("stewards", without == 0, String.valueOf(without), "/inbox/staff");
     }
 }

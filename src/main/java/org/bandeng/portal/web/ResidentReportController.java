@@ -3,8 +3,8 @@ package org.bandeng.portal.web;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentRepository;
-import org.bandeng.portal.Links;
-import org.bandeng.portal.Pictures;
+import org.bandeng.portal.PictureUploadService;
+import org.bandeng.portal.TicketLinkService;
 import org.bandeng.portal.WeChatLoginController;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.chat.WebComments;
@@ -25,19 +25,19 @@ import reactor.core.publisher.Mono;
 class ResidentReportController {
 
     private final WeChatLoginController login;
-    private final Links links;
+    private final TicketLinkService links;
     private final ResidentRepository residents;
     private final PlaceRepository places;
     private final WebReports reports;
-    private final Pictures pictures;
+    private final PictureUploadService pictures;
 
     ResidentReportController(
             WeChatLoginController login,
-            Links links,
+            TicketLinkService links,
             ResidentRepository residents,
             PlaceRepository places,
             WebReports reports,
-            Pictures pictures) {
+            PictureUploadService pictures) {
         this.login = login;
         this.links = links;
         this.residents = residents;
@@ -48,7 +48,7 @@ class ResidentReportController {
 
     @GetMapping("/r/report")
     Mono<String> page(ServerWebExchange exchange, @RequestParam(defaultValue = "") String said, Model model) {
-        return whose(exchange)
+        return currentResident(exchange)
                 .flatMap(resident -> places.directory().map(directory -> {
                     String home = resident.home() == null
                             ? ""
@@ -61,7 +61,7 @@ class ResidentReportController {
                     model.addAttribute("token", login.formToken(exchange));
                     return "portal/report";
                 }))
-                .switchIfEmpty(Mono.fromSupplier(() -> nobody(exchange, model)));
+                .switchIfEmpty(Mono.fromSupplier(() -> loginOrErrorPage(exchange, model)));
     }
 
     @PostMapping("/r/report")
@@ -72,31 +72,31 @@ class ResidentReportController {
             @RequestPart(name = "place", required = false) @Nullable String place,
             @RequestPart(name = "picture", required = false) @Nullable FilePart picture,
             Model model) {
-        String words = WebComments.typed(text);
+        String words = WebComments.normalize(text);
         if (words.isEmpty()) {
             return Mono.just("redirect:/r/report?said=nothing");
         }
-        String where = WebComments.typed(place);
-        if (!login.isOwnForm(exchange, token == null ? "" : token)) {
-            return Mono.just(again("old", words, where, exchange, model));
+        String where = WebComments.normalize(place);
+        if (!login.matchesFormToken(exchange, token == null ? "" : token)) {
+            return Mono.just(redisplayForm("old", words, where, exchange, model));
         }
-        return whose(exchange)
-                .flatMap(resident -> reports.isSomewhere(resident, words, where)
+        return currentResident(exchange)
+                .flatMap(resident -> reports.hasLocation(resident, words, where)
                         .flatMap(somewhere -> somewhere
-                                ? pictures.keep(resident.id(), picture)
+                                ? pictures.store(resident.id(), picture)
                                         .flatMap(kept -> reports.open(resident, words, where, kept.id())
-                                                .map(ticket -> opened(ticket, kept.unfit())))
-                                : Mono.just(again("nowhere", words, "", exchange, model))))
-                .switchIfEmpty(Mono.fromSupplier(() -> nobody(exchange, model)));
+                                                .map(ticket -> redirectToTicket(ticket, kept.unfit())))
+                                : Mono.just(redisplayForm("nowhere", words, "", exchange, model))))
+                .switchIfEmpty(Mono.fromSupplier(() -> loginOrErrorPage(exchange, model)));
     }
 
-    private String opened(Ticket ticket, boolean withoutPicture) {
+    private String redirectToTicket(Ticket ticket, boolean withoutPicture) {
         String calm = withoutPicture ? "registered-no-picture" : "registered";
         return "redirect:/r/t/" + links.token(ticket) + "?said=" + (ticket.urgent() ? "danger" : calm);
     }
 
     /** Shows the form again with the entered text. */
-    private String again(String said, String words, String where, ServerWebExchange exchange, Model model) {
+    private String redisplayForm(String said, String words, String where, ServerWebExchange exchange, Model model) {
         model.addAttribute("home", where);
         model.addAttribute("words", words);
         model.addAttribute("said", said);
@@ -105,17 +105,17 @@ class ResidentReportController {
     }
 
     /** Starts the login. A logged-in user who is not a known resident gets an error page instead, which avoids a redirect loop. */
-    private String nobody(ServerWebExchange exchange, Model model) {
-        if (login.whose(exchange).isEmpty()) {
-            return login.ask(exchange, 1);
+    private String loginOrErrorPage(ServerWebExchange exchange, Model model) {
+        if (login.currentOpenId(exchange).isEmpty()) {
+            return login.redirectToLogin(exchange, 1);
         }
         model.addAttribute("stranger", true);
         return "portal/sorry";
     }
 
-    private Mono<Resident> whose(ServerWebExchange exchange) {
-        return Mono.justOrEmpty(login.whose(exchange))
-                .flatMap(residents::named)
+    private Mono<Resident> currentResident(ServerWebExchange exchange) {
+        return Mono.justOrEmpty(login.currentOpenId(exchange))
+                .flatMap(residents::findByOpenId)
                 .filter(resident -> !resident.isErased());
     }
 }

@@ -2,10 +2,10 @@ package org.bandeng.portal.web;
 
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.live.ChangeFeed;
-import org.bandeng.media.Media;
-import org.bandeng.portal.Links;
+import org.bandeng.media.MediaService;
 import org.bandeng.portal.ParticipationService;
-import org.bandeng.portal.Pictures;
+import org.bandeng.portal.PictureUploadService;
+import org.bandeng.portal.TicketLinkService;
 import org.bandeng.portal.WeChatLoginController;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.IllegalTicketActionException;
@@ -41,9 +41,9 @@ import reactor.core.publisher.Mono;
 @Controller
 class ResidentTicketController {
 
-    private static final int LISTED = 30;
+    private static final int MAX_TICKETS = 30;
 
-    private final Links links;
+    private final TicketLinkService links;
     private final WeChatLoginController login;
     private final TicketViews sheets;
     private final TicketRepository tickets;
@@ -51,14 +51,14 @@ class ResidentTicketController {
     private final SurveyService surveys;
     private final ResidentRepository residents;
     private final WebComments webComments;
-    private final Media media;
-    private final Pictures pictures;
+    private final MediaService media;
+    private final PictureUploadService pictures;
     private final ChangeFeed live;
     private final TransactionalOperator transaction;
     private final ParticipationService participation;
 
     ResidentTicketController(
-            Links links,
+            TicketLinkService links,
             WeChatLoginController login,
             TicketViews sheets,
             TicketRepository tickets,
@@ -66,8 +66,8 @@ class ResidentTicketController {
             SurveyService surveys,
             ResidentRepository residents,
             WebComments webComments,
-            Media media,
-            Pictures pictures,
+            MediaService media,
+            PictureUploadService pictures,
             ChangeFeed live,
             TransactionalOperator transaction,
             ParticipationService participation) {
@@ -88,19 +88,19 @@ class ResidentTicketController {
 
     /** Lists the logged-in resident's tickets and participation. */
     @GetMapping("/r/me")
-    Mono<String> mine(ServerWebExchange exchange, Model model) {
-        return Mono.justOrEmpty(login.whose(exchange))
+    Mono<String> list(ServerWebExchange exchange, Model model) {
+        return Mono.justOrEmpty(login.currentOpenId(exchange))
                 .flatMap(openId -> residents
-                        .named(openId)
+                        .findByOpenId(openId)
                         .doOnNext(resident -> model.addAttribute("participation", participation.of(resident.id())))
-                        .flatMapMany(resident -> tickets.of(resident.id(), LISTED))
+                        .flatMapMany(resident -> tickets.reportedBy(resident.id(), MAX_TICKETS))
                         .map(ticket -> sheets.line(ticket, links.token(ticket)))
                         .collectList())
                 .map(lines -> {
                     model.addAttribute("lines", lines);
                     return "portal/list";
                 })
-                .switchIfEmpty(Mono.fromSupplier(() -> login.ask(exchange, 1)));
+                .switchIfEmpty(Mono.fromSupplier(() -> login.redirectToLogin(exchange, 1)));
     }
 
     @GetMapping("/r/t/{token}")
@@ -109,7 +109,7 @@ class ResidentTicketController {
             @RequestParam(defaultValue = "") String said,
             ServerHttpResponse response,
             Model model) {
-        return linked(token)
+        return findLinkedTicket(token)
                 .flatMap(sheets::of)
                 .map(sheet -> {
                     model.addAttribute("sheet", sheet);
@@ -127,10 +127,10 @@ class ResidentTicketController {
     /** Serves a picture, voice message or video, but only if it belongs to the linked ticket. */
     @GetMapping("/r/t/{token}/media/{id}")
     Mono<ResponseEntity<Resource>> medium(@PathVariable String token, @PathVariable long id) {
-        return linked(token)
+        return findLinkedTicket(token)
                 .flatMap(sheets::of)
                 .filter(sheet -> sheet.media().stream().anyMatch(each -> each.id() == id))
-                .flatMap(sheet -> media.bytes(id))
+                .flatMap(sheet -> media.load(id))
                 .map(kept -> ResponseEntity.ok()
                         .contentType(MediaType.parseMediaType(kept.contentType()))
                         .header("Content-Security-Policy", "default-src 'none'; sandbox")
@@ -139,23 +139,23 @@ class ResidentTicketController {
     }
 
     /** The data of the rating form. */
-    record Mark(@Nullable Integer score, @Nullable String words) {}
+    record RatingForm(@Nullable Integer score, @Nullable String words) {}
 
     @PostMapping("/r/t/{token}/rating")
-    Mono<String> rate(@PathVariable String token, @ModelAttribute Mark mark) {
+    Mono<String> rate(@PathVariable String token, @ModelAttribute RatingForm mark) {
         Integer score = mark.score();
         if (score == null || score < 1 || score > 5) {
-            return Mono.just(back(token, "no-mark"));
+            return Mono.just(redirectToTicket(token, "no-mark"));
         }
-        return changed(token, ticket -> surveys.rate(ticket.resident(), ticket.number(), score)
+        return changeTicket(token, ticket -> surveys.rate(ticket.resident(), ticket.number(), score)
                         .flatMap(rated -> remark(ticket, mark.words())
                                 .then(rated.low() ? residents.handOver(ticket.resident()) : Mono.empty())
                                 .thenReturn(thanks(rated)))
                         .defaultIfEmpty("changed"))
-                .map(said -> back(token, said));
+                .map(said -> redirectToTicket(token, said));
     }
 
-    private static String thanks(SurveyService.Rated rated) {
+    private static String thanks(SurveyService.RatingResult rated) {
         if (rated.reopened()) {
             return "low";
         }
@@ -165,7 +165,7 @@ class ResidentTicketController {
     private Mono<Void> remark(Ticket ticket, @Nullable String words) {
         return words == null || words.isBlank()
                 ? Mono.empty()
-                : surveys.remark(ticket.resident(), ticket.number(), WebComments.typed(words));
+                : surveys.addComment(ticket.resident(), ticket.number(), WebComments.normalize(words));
     }
 
     @PostMapping("/r/t/{token}/words")
@@ -173,15 +173,15 @@ class ResidentTicketController {
             @PathVariable String token,
             @RequestPart(name = "text", required = false) @Nullable String text,
             @RequestPart(name = "picture", required = false) @Nullable FilePart picture) {
-        String words = WebComments.typed(text);
-        return linked(token)
-                .flatMap(ticket -> pictures.keep(ticket.resident(), picture).flatMap(kept -> add(ticket, words, kept)))
-                .map(said -> back(token, said))
-                .switchIfEmpty(Mono.fromSupplier(() -> back(token, "")));
+        String words = WebComments.normalize(text);
+        return findLinkedTicket(token)
+                .flatMap(ticket -> pictures.store(ticket.resident(), picture).flatMap(kept -> add(ticket, words, kept)))
+                .map(said -> redirectToTicket(token, said))
+                .switchIfEmpty(Mono.fromSupplier(() -> redirectToTicket(token, "")));
     }
 
     /** Adds a comment. The text is stored even if the picture was rejected. */
-    private Mono<String> add(Ticket ticket, String words, Pictures.Kept picture) {
+    private Mono<String> add(Ticket ticket, String words, PictureUploadService.UploadResult picture) {
         if (words.isBlank() && picture.id() == null) {
             return Mono.just(picture.unfit() ? "no-picture" : "nothing");
         }
@@ -195,19 +195,19 @@ class ResidentTicketController {
 
     @PostMapping("/r/t/{token}/withdraw")
     Mono<String> withdraw(@PathVariable String token, @ModelAttribute Withdrawal form) {
-        String why = WebComments.typed(form.words());
-        return changed(token, ticket -> ticketService
+        String why = WebComments.normalize(form.words());
+        return changeTicket(token, ticket -> ticketService
                         .change(ticket.number(), TicketCommand.of(TicketAction.WITHDRAW, Actor.RESIDENT, why))
                         .thenReturn("withdrawn")
                         .onErrorReturn(IllegalTicketActionException.class, "changed"))
-                .map(said -> back(token, said));
+                .map(said -> redirectToTicket(token, said));
     }
 
-    private Mono<String> changed(String token, java.util.function.Function<Ticket, Mono<String>> change) {
-        return linked(token)
+    private Mono<String> changeTicket(String token, java.util.function.Function<Ticket, Mono<String>> change) {
+        return findLinkedTicket(token)
                 .flatMap(ticket -> transaction
                         .transactional(residents.lock(ticket.resident()).then(Mono.defer(() -> change.apply(ticket))))
-                        .flatMap(said -> live.changed(ticket.resident()).thenReturn(said)))
+                        .flatMap(said -> live.publish(ticket.resident()).thenReturn(said)))
                 .defaultIfEmpty("");
     }
 
@@ -215,13 +215,13 @@ class ResidentTicketController {
      * Returns the linked ticket. Returns empty if the link is invalid, the ticket now belongs to another resident, or the
      * resident was erased.
      */
-    private Mono<Ticket> linked(String token) {
-        return Mono.justOrEmpty(links.open(token)).flatMap(linked -> tickets.byNumber(linked.ticket())
+    private Mono<Ticket> findLinkedTicket(String token) {
+        return Mono.justOrEmpty(links.verify(token)).flatMap(linked -> tickets.byNumber(linked.ticket())
                 .filter(ticket -> ticket.resident().equals(linked.resident()))
                 .filterWhen(ticket -> residents.find(ticket.resident()).map(resident -> !resident.isErased())));
     }
 
-    private static String back(String token, String said) {
+    private static String redirectToTicket(String token, String said) {
         return "redirect:/r/t/" + token + (said.isEmpty() ? "" : "?said=" + said);
     }
 }

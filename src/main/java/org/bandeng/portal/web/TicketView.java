@@ -1,7 +1,7 @@
 package org.bandeng.portal.web;
 
 import java.util.List;
-import org.bandeng.conversation.Transcript.Medium;
+import org.bandeng.conversation.Transcript.Attachment;
 import org.bandeng.ticket.Ticket;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +20,7 @@ record TicketView(
         String who,
         String opened,
         List<Step> steps,
-        List<Medium> media,
+        List<Attachment> media,
         boolean rating,
         @Nullable Integer mark,
         boolean withdrawable) {

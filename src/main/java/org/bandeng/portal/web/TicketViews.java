@@ -67,13 +67,13 @@ class TicketViews {
                         .collectList()
                         .zipWith(
                                 surveys.ofTicket(ticket.id()).collectList(),
-                                (media, asked) -> sheet(ticket, history, media, asked, names))));
+                                (media, asked) -> toView(ticket, history, media, asked, names))));
     }
 
-    private TicketView sheet(
+    private TicketView toView(
             Ticket ticket,
             List<TicketEvent> history,
-            List<Transcript.Medium> media,
+            List<Transcript.Attachment> media,
             List<Survey> asked,
             Map<StaffId, String> names) {
         List<TicketView.Step> steps = new ArrayList<>(history.stream()
@@ -109,7 +109,7 @@ class TicketViews {
     }
 
     private String status(Ticket ticket) {
-        return ticketFormatter.standing(ticket, dialogs.notices());
+        return ticketFormatter.statusWithDeadline(ticket, dialogs.notices());
     }
 
     private TicketView.Step step(TicketEvent event, Map<StaffId, String> names) {

@@ -15,12 +15,12 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.bandeng.community.StaffId;
 import org.bandeng.conversation.release.DialogPublisher;
-import org.bandeng.conversation.release.DialogVersions;
+import org.bandeng.conversation.release.DialogVersionRepository;
 import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.inbox.CannedAnswerRepository;
-import org.bandeng.inbox.StaffReplies;
-import org.bandeng.yaml.Nearest;
+import org.bandeng.inbox.StaffReplyService;
+import org.bandeng.yaml.ClosestName;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
@@ -31,18 +31,18 @@ import reactor.core.publisher.Mono;
 @Component
 class CannedAnswersForm extends SettingsForm {
 
-    private static final Pattern BLANK = Pattern.compile("[{｛][^{}｛｝]*[}｝]");
-    private static final List<String> BLANKS =
+    private static final Pattern PLACEHOLDER_PATTERN = Pattern.compile("[{｛][^{}｛｝]*[}｝]");
+    private static final List<String> PLACEHOLDERS =
             List.of("{ticket.number}", "{ticket.title}", "{ticket.place}", "{ticket.office}", "{due}", "{staff.name}");
 
     private final CannedAnswerRepository answers;
-    private final DialogVersions versions;
+    private final DialogVersionRepository versions;
 
     CannedAnswersForm(
             PublishedDialogs dialogs,
             DialogPublisher publisher,
             CannedAnswerRepository answers,
-            DialogVersions versions) {
+            DialogVersionRepository versions) {
         super("answers", "canned-answers", dialogs, publisher);
         this.answers = answers;
         this.versions = versions;
@@ -84,7 +84,7 @@ class CannedAnswersForm extends SettingsForm {
         return text().doOnNext(present -> DialogPublisher.requireUnchanged(file, base, present))
                 .then(Mono.defer(() -> answers.replace(answers(text))))
                 .then(text())
-                .flatMap(saved -> versions.keep(file, DialogFiles.revision(saved), saved, staff, ""))
+                .flatMap(saved -> versions.storeIfChanged(file, DialogFiles.revision(saved), saved, staff, ""))
                 .then();
     }
 
@@ -100,18 +100,19 @@ class CannedAnswersForm extends SettingsForm {
                     if (title.length() > 20) {
                         throw problem("a name of at most %d characters fits where it is shown".formatted(20));
                     }
-                    if (content.length() > StaffReplies.MAX_LENGTH) {
+                    if (content.length() > StaffReplyService.MAX_LENGTH) {
                         throw problem("an answer has at most %d characters; this one has %d"
-                                .formatted(StaffReplies.MAX_LENGTH, content.length()));
+                                .formatted(StaffReplyService.MAX_LENGTH, content.length()));
                     }
-                    BLANK.matcher(content)
+                    PLACEHOLDER_PATTERN
+                            .matcher(content)
                             .results()
                             .map(MatchResult::group)
-                            .filter(blank -> !BLANKS.contains(blank))
+                            .filter(blank -> !PLACEHOLDERS.contains(blank))
                             .findFirst()
                             .ifPresent(blank -> {
                                 throw problem("an answer cannot speak of \"%s\"; did you mean \"%s\"?"
-                                        .formatted(blank, Nearest.to(blank, BLANKS)));
+                                        .formatted(blank, ClosestName.to(blank, PLACEHOLDERS)));
                             });
                     return new CannedAnswerRepository.CannedAnswer(0, title, row.getOrDefault("category", ""), content);
                 })

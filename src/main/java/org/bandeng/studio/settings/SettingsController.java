@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
 import org.bandeng.conversation.release.DialogPublisher;
-import org.bandeng.conversation.release.DialogVersions;
+import org.bandeng.conversation.release.DialogVersionRepository;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.ui.Form;
 import org.bandeng.ui.Times;
@@ -34,11 +34,12 @@ class SettingsController {
     private static final int VERSIONS = 20;
 
     private final List<SettingsForm> forms;
-    private final DialogVersions versions;
+    private final DialogVersionRepository versions;
     private final MessageSource messages;
     private final Times times;
 
-    SettingsController(List<SettingsForm> forms, DialogVersions versions, MessageSource messages, Times times) {
+    SettingsController(
+            List<SettingsForm> forms, DialogVersionRepository versions, MessageSource messages, Times times) {
         this.forms = forms;
         this.versions = versions;
         this.messages = messages;
@@ -49,7 +50,7 @@ class SettingsController {
     record Change(String table, String row, boolean added) {}
 
     /** A version, and what it changed. */
-    record Saved(DialogVersions.Version version, List<Change> changes) {}
+    record HistoryEntry(DialogVersionRepository.Version version, List<Change> changes) {}
 
     @GetMapping
     Mono<String> page(
@@ -61,10 +62,10 @@ class SettingsController {
             Model model) {
         SettingsForm settings = named(name);
         model.addAttribute("user", user).addAttribute("said", said);
-        return settings.text().flatMap(present -> versions.of(settings.file, VERSIONS)
+        return settings.text().flatMap(present -> versions.findByFile(settings.file, VERSIONS)
                 .filter(each -> each.id() == version)
                 .next()
-                .map(DialogVersions.Version::content)
+                .map(DialogVersionRepository.Version::content)
                 .doOnNext(earlier -> model.addAttribute("changes", changes(settings, present, earlier, language)))
                 .defaultIfEmpty(present)
                 .map(text -> show(settings, settings.read(text), DialogFiles.revision(present), language, model)));
@@ -76,7 +77,7 @@ class SettingsController {
         SettingsForm settings = named(name);
         String base = form.text("base", 40);
         List<Table> tables = settings.read("").stream()
-                .map(table -> table.sent(form.fields()))
+                .map(table -> table.withSubmittedRows(form.fields()))
                 .toList();
         model.addAttribute("user", form.user());
         return settings.text()
@@ -86,7 +87,7 @@ class SettingsController {
                     String text = SettingsForm.dump(settings.write(tables));
                     // Store the current text as a version, so that even the first change can be undone.
                     return form.has("save")
-                            ? versions.keep(settings.file, base, present, null, "")
+                            ? versions.storeIfChanged(settings.file, base, present, null, "")
                                     .then(settings.save(base, text, form.user().id()))
                                     .thenReturn("redirect:/inbox/" + name + "?said=saved")
                             : settings.check(text)
@@ -131,9 +132,9 @@ class SettingsController {
                                 .toList())
                 .addAttribute(
                         "history",
-                        versions.of(settings.file, VERSIONS)
+                        versions.findByFile(settings.file, VERSIONS)
                                 .buffer(2, 1)
-                                .map(pair -> new Saved(
+                                .map(pair -> new HistoryEntry(
                                         pair.get(0),
                                         changes(
                                                 settings,

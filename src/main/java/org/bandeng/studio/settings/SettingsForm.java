@@ -44,7 +44,7 @@ abstract class SettingsForm {
     }
 
     Mono<Void> check(String text) {
-        return publisher.draft(file, text).then();
+        return publisher.parseDraft(file, text).then();
     }
 
     /** Saves the text. Fails if the current revision is no longer {@code base}. */

@@ -56,15 +56,14 @@ record Table(String name, List<Column> columns, List<Map<String, String>> rows, 
     }
 
     /** Returns a copy with the submitted rows, without empty and deleted ones. */
-    Table sent(MultiValueMap<String, String> fields) {
+    Table withSubmittedRows(MultiValueMap<String, String> fields) {
         List<Map<String, String>> sent = new ArrayList<>();
         for (int i = 0; fields.containsKey(name + "." + i); i++) {
             String row = name + "." + i + ".";
-            Map<String, String> cells = columns.stream()
-                    .collect(Collectors.toMap(Column::name, column -> Markup.removed(
-                                    String.join("\n", fields.getOrDefault(row + column.name, List.of())))
-                            .replaceAll("[\\p{Cntrl}&&[^\\n]]", "")
-                            .strip()));
+            Map<String, String> cells = columns.stream().collect(Collectors.toMap(Column::name, column -> Markup.strip(
+                            String.join("\n", fields.getOrDefault(row + column.name, List.of())))
+                    .replaceAll("[\\p{Cntrl}&&[^\\n]]", "")
+                    .strip()));
             if (blankRows == 0
                     || !fields.containsKey(row + "delete")
                             && !String.join("", cells.values()).isEmpty()) {

@@ -14,11 +14,11 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bandeng.chinese.Sounds;
+import org.bandeng.chinese.FuzzyPinyin;
 import org.bandeng.conversation.history.DialogHistory;
 import org.bandeng.conversation.release.DialogPublisher;
 import org.bandeng.conversation.release.DialogRelease;
-import org.bandeng.conversation.release.DialogVersions;
+import org.bandeng.conversation.release.DialogVersionRepository;
 import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.conversation.release.ShippedDialogs;
 import org.bandeng.data.ValidationException;
@@ -57,16 +57,16 @@ import reactor.core.scheduler.Schedulers;
 @Controller
 class DialogController {
 
-    static final Duration LOOKED_BACK = Duration.ofDays(30);
+    static final Duration HISTORY_PERIOD = Duration.ofDays(30);
 
     private static final int VERSIONS = 20;
 
     /** Files that configure the WeChat account. They are read at start-up and cannot be edited here. */
-    private static final Set<String> OF_THE_ACCOUNT = Set.of("menu.yaml", "templates.yaml");
+    private static final Set<String> ACCOUNT_FILES = Set.of("menu.yaml", "templates.yaml");
 
     private final PublishedDialogs dialogs;
     private final DialogPublisher publisher;
-    private final DialogVersions versions;
+    private final DialogVersionRepository versions;
     private final DialogHistory history;
     private final DraftService drafts;
     private final Times times;
@@ -74,7 +74,7 @@ class DialogController {
     DialogController(
             PublishedDialogs dialogs,
             DialogPublisher publisher,
-            DialogVersions versions,
+            DialogVersionRepository versions,
             DialogHistory history,
             DraftService drafts,
             Times times) {
@@ -87,8 +87,8 @@ class DialogController {
     }
 
     /** Returns the file name if it is an editable published file or a valid name for a new script. Fails with 404 otherwise. */
-    static String editable(String file, DialogRelease release) {
-        if (OF_THE_ACCOUNT.contains(file)
+    static String requireEditable(String file, DialogRelease release) {
+        if (ACCOUNT_FILES.contains(file)
                 || !release.texts().containsKey(file)
                         && !(file.matches("[a-z][a-z0-9-]{0,40}\\.yaml") && DialogFiles.isScript(file))) {
             throw new ResponseStatusException(HttpStatus.NOT_FOUND);
@@ -97,7 +97,7 @@ class DialogController {
     }
 
     /** The event counts of a script or of one of its questions. */
-    record Figures(String name, String title, String description, Map<String, Long> counts) {
+    record Statistics(String name, String title, String description, Map<String, Long> counts) {
         public int of(String what) {
             return Math.toIntExact(counts.getOrDefault(what, 0L));
         }
@@ -127,7 +127,7 @@ class DialogController {
                         .sorted(Comparator.comparing(
                                         (Script script) -> ShippedDialogs.contains(script.name() + ".yaml"))
                                 .thenComparing(script -> !script.isMatter()))
-                        .map(script -> new Figures(
+                        .map(script -> new Statistics(
                                 script.name(),
                                 script.title(),
                                 script.head().purpose(),
@@ -138,7 +138,7 @@ class DialogController {
                         files.stream()
                                 .filter(file -> !DialogFiles.isScript(file)
                                         && !file.endsWith(DialogFiles.EXAMPLES)
-                                        && !OF_THE_ACCOUNT.contains(file))
+                                        && !ACCOUNT_FILES.contains(file))
                                 .sorted()
                                 .toList())
                 .addAttribute(
@@ -161,7 +161,7 @@ class DialogController {
     @PostMapping("/inbox/dialogs")
     String create(Form form) {
         String subject = form.text("subject", 12);
-        String pinyin = Sounds.spell(subject).toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
+        String pinyin = FuzzyPinyin.spell(subject).toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
         String name = pinyin.isEmpty() ? "script" : pinyin.substring(0, Math.min(pinyin.length(), 30));
         String file = Stream.iterate(1, i -> i + 1)
                 .map(i -> name + (i == 1 ? "" : "-" + i) + ".yaml")
@@ -182,12 +182,13 @@ class DialogController {
             @RequestParam(defaultValue = "") String subject,
             Model model) {
         DialogRelease release = dialogs.release();
-        String name = DraftService.nameOf(editable(file, release));
+        String name = DraftService.nameOf(requireEditable(file, release));
         String present = release.texts().getOrDefault(file, "");
         String start = present.isEmpty() && ScriptEdits.TEMPLATES.contains(template)
                 ? ScriptEdits.fromTemplate(template, name, subject)
                 : present;
-        Flux<DialogVersions.Version> earlier = versions.of(file, VERSIONS).cache();
+        Flux<DialogVersionRepository.Version> earlier =
+                versions.findByFile(file, VERSIONS).cache();
         model.addAttribute("file", file)
                 .addAttribute("title", subject.isEmpty() ? file : subject)
                 .addAttribute("base", DialogFiles.revision(present))
@@ -204,7 +205,7 @@ class DialogController {
                 .named(name)
                 .filter(script -> DialogFiles.isScript(file))
                 .ifPresent(script -> {
-                    Mono<Map<Integer, Figures>> questions = history.counts(since())
+                    Mono<Map<Integer, Statistics>> questions = history.counts(since())
                             .filter(count -> count.dialog().equals(name))
                             .collectList()
                             .map(counts -> questions(script, counts))
@@ -224,7 +225,7 @@ class DialogController {
                                                             each.getValue().of("asked") > 0)
                                                     .collect(Collectors.toMap(
                                                             Map.Entry::getKey,
-                                                            each -> new Svg.Figures(
+                                                            each -> new Svg.QuestionStatistics(
                                                                     each.getValue()
                                                                             .of("waiting"),
                                                                     each.getValue()
@@ -236,7 +237,7 @@ class DialogController {
                 });
         return earlier.filter(each -> each.id() == version || version == 0 && start.isEmpty())
                 .next()
-                .map(DialogVersions.Version::content)
+                .map(DialogVersionRepository.Version::content)
                 .defaultIfEmpty(start)
                 .filter(text -> !text.isEmpty() || release.texts().containsKey(file))
                 .switchIfEmpty(Mono.error(() -> new ResponseStatusException(HttpStatus.NOT_FOUND)))
@@ -245,12 +246,12 @@ class DialogController {
     }
 
     /** Returns the statistics of the steps that wait for an answer, by step index. */
-    private static Map<Integer, Figures> questions(Script script, List<DialogHistory.Count> counts) {
+    private static Map<Integer, Statistics> questions(Script script, List<DialogHistory.Count> counts) {
         Map<String, Map<String, Long>> bySlot = counts.stream()
                 .collect(Collectors.groupingBy(
                         DialogHistory.Count::step,
                         Collectors.toMap(DialogHistory.Count::what, DialogHistory.Count::times, Long::sum)));
-        Map<Integer, Figures> figures = new TreeMap<>();
+        Map<Integer, Statistics> figures = new TreeMap<>();
         Set<String> seen = new HashSet<>();
         for (int i = 0; i < script.steps().size(); i++) {
             String slot = script.nameOf(i);
@@ -258,7 +259,7 @@ class DialogController {
             if ((question.isPresent() || bySlot.containsKey(slot)) && seen.add(slot)) {
                 figures.put(
                         i,
-                        new Figures(
+                        new Statistics(
                                 slot,
                                 question.map(Question::label).orElse(""),
                                 "",
@@ -273,9 +274,9 @@ class DialogController {
      *
      * @param options the options of the question that it answered; empty if there are none
      */
-    record Unknown(String words, String step, long times, Map<String, ChoiceSlot.Option> options) {}
+    record UnrecognizedMessage(String words, String step, long times, Map<String, ChoiceSlot.Option> options) {}
 
-    private Flux<Unknown> misses(Predicate<DialogHistory.Miss> wanted) {
+    private Flux<UnrecognizedMessage> misses(Predicate<DialogHistory.Miss> wanted) {
         Scripts scripts = dialogs.scripts();
         List<String> catchAll = scripts.all().stream()
                 .filter(script -> script.isFallback() || script.name().equals("other"))
@@ -283,8 +284,8 @@ class DialogController {
                 .toList();
         return history.misses(since(), catchAll)
                 .filter(wanted)
-                .map(miss -> new Unknown(
-                        PersonalData.without(miss.words()).strip(),
+                .map(miss -> new UnrecognizedMessage(
+                        PersonalData.remove(miss.words()).strip(),
                         miss.step(),
                         miss.times(),
                         scripts.named(miss.dialog())
@@ -326,6 +327,6 @@ class DialogController {
     }
 
     private Instant since() {
-        return times.now().minus(LOOKED_BACK);
+        return times.now().minus(HISTORY_PERIOD);
     }
 }

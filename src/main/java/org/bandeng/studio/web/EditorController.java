@@ -38,7 +38,7 @@ class EditorController {
     private static final Logger LOG = LoggerFactory.getLogger(EditorController.class);
     private static final String REPORT = "studio/parts :: report";
     private static final int REPLAYED_RESIDENTS = 500;
-    private static final int MOST_MESSAGES = 50;
+    private static final int MAX_MESSAGES = 50;
 
     private final DraftService drafts;
     private final DialogPublisher publisher;
@@ -82,14 +82,14 @@ class EditorController {
             return Objects.requireNonNullElse(said, "")
                     .lines()
                     .filter(line -> !line.isBlank() && line.length() <= 300)
-                    .limit(MOST_MESSAGES)
+                    .limit(MAX_MESSAGES)
                     .toList();
         }
     }
 
     @ModelAttribute("file")
     String file(@PathVariable String file) {
-        return DialogController.editable(file, dialogs.release());
+        return DialogController.requireEditable(file, dialogs.release());
     }
 
     @PostMapping("/check")
@@ -120,10 +120,10 @@ class EditorController {
 
     @PostMapping("/replay")
     Mono<String> replay(@PathVariable String file, @ModelAttribute Draft draft, Model model) {
-        return history.since(clock.instant().minus(DialogController.LOOKED_BACK), REPLAYED_RESIDENTS)
+        return history.turnsSince(clock.instant().minus(DialogController.HISTORY_PERIOD), REPLAYED_RESIDENTS)
                 .collectList()
                 .flatMap(turns -> places.directory().flatMap(directory -> publisher
-                        .tried(file, draft.text)
+                        .checkDraft(file, draft.text)
                         .map(release -> new Replay(dialogs.release(), release, directory).run(turns))))
                 .doOnNext(outcome -> model.addAttribute("replayed", outcome))
                 .then(drafts.brokenStories(file, draft.text))
@@ -164,13 +164,13 @@ class EditorController {
     }
 
     @ExceptionHandler
-    String refused(ProblemsException broken, Model model) {
+    String handleProblems(ProblemsException broken, Model model) {
         model.addAttribute("problems", broken.problems());
         return REPORT;
     }
 
     @ExceptionHandler
-    String locked(UncheckedIOException locked, Model model) {
+    String handleWriteFailure(UncheckedIOException locked, Model model) {
         LOG.warn("A dialog could not be saved", locked);
         model.addAttribute("said", "locked");
         return REPORT;

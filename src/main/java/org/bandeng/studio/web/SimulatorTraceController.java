@@ -13,9 +13,9 @@ import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.dialog.Answer;
 import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.DialogFrame;
+import org.bandeng.dialog.EngineResult;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Question;
-import org.bandeng.dialog.Result;
 import org.bandeng.dialog.Script;
 import org.bandeng.nlu.Analysis;
 import org.bandeng.nlu.Intent;
@@ -42,7 +42,7 @@ import tools.jackson.databind.json.JsonMapper;
 class SimulatorTraceController {
 
     private static final String COOKIE = "bandeng-phone";
-    private static final int SHOWN = 3;
+    private static final int MAX_CATEGORIES = 3;
 
     private final DialogHistory dialogHistory;
     private final PublishedDialogs dialogs;
@@ -67,20 +67,20 @@ class SimulatorTraceController {
     record Slot(String name, String label, String value, String text) {}
 
     /** A script on the dialog stack. */
-    record Under(String title, String name, String step, String file, int line, List<Slot> slots) {}
+    record FrameView(String title, String name, String step, String file, int line, List<Slot> slots) {}
 
     /** A possible interpretation of the last message. */
     record Meaning(String kind, String meaning, long percent) {}
 
     @GetMapping("/simulator/mind")
-    Mono<String> mind(@CookieValue(name = COOKIE, defaultValue = "") String openId, Model model) {
-        return Mono.zip(dialogHistory.lastOf(openId).collectList(), places.directory())
+    Mono<String> trace(@CookieValue(name = COOKIE, defaultValue = "") String openId, Model model) {
+        return Mono.zip(dialogHistory.lastConversationOf(openId).collectList(), places.directory())
                 .map(both -> {
                     List<DialogHistory.Turn> turns = both.getT1();
                     DialogHistory.Turn last = turns.isEmpty() ? null : turns.get(turns.size() - 1);
                     ConversationState state = last == null ? ConversationState.EMPTY : last.state();
-                    List<Under> stack = new ArrayList<>();
-                    state.stack().forEach(each -> stack.add(0, under(each)));
+                    List<FrameView> stack = new ArrayList<>();
+                    state.stack().forEach(each -> stack.add(0, frameView(each)));
                     model.addAttribute("stack", stack);
                     model.addAttribute(
                             "asides",
@@ -92,7 +92,9 @@ class SimulatorTraceController {
                                     .toList());
                     model.addAttribute(
                             "notes",
-                            last == null ? List.of() : List.of(json.readValue(last.trace(), Result.Note[].class)));
+                            last == null
+                                    ? List.of()
+                                    : List.of(json.readValue(last.trace(), EngineResult.Note[].class)));
                     model.addAttribute("meanings", last == null ? List.of() : meanings(last, both.getT2()));
                     model.addAttribute("turns", turns.size());
                     return "studio/mind";
@@ -113,7 +115,7 @@ class SimulatorTraceController {
         List<Meaning> meanings = new ArrayList<>();
         meanings.add(meaning("想做什么", intent.kind().title(), intent.probability()));
         analysis.guesses().stream()
-                .limit(SHOWN)
+                .limit(MAX_CATEGORIES)
                 .map(guess -> meaning("说的是", titleOf(guess.category()), guess.probability()))
                 .forEach(meanings::add);
         meanings.add(meaning("危险", analysis.alarm(), analysis.alarmProbability()));
@@ -124,10 +126,10 @@ class SimulatorTraceController {
         return new Meaning(kind, meaning, Math.round(probability * 100));
     }
 
-    private Under under(DialogFrame state) {
+    private FrameView frameView(DialogFrame state) {
         Script script = dialogs.scripts().named(state.dialog()).orElse(null);
         if (script == null) {
-            return new Under(state.dialog(), state.dialog(), "", "", 0, List.of());
+            return new FrameView(state.dialog(), state.dialog(), "", "", 0, List.of());
         }
         List<Slot> slots = state.answers().entrySet().stream()
                 .filter(each -> !each.getKey().startsWith("#"))
@@ -136,7 +138,7 @@ class SimulatorTraceController {
         int line = state.at() < script.lines().size()
                 ? script.lines().get(state.at()).line()
                 : 0;
-        return new Under(
+        return new FrameView(
                 script.title(),
                 script.name(),
                 script.nameOf(state.at()),
@@ -157,7 +159,7 @@ class SimulatorTraceController {
     /** Downloads the simulated phone's conversation as a story, to be saved beside its script. */
     @GetMapping("/simulator/story")
     Mono<ResponseEntity<byte[]>> story(@CookieValue(name = COOKIE, defaultValue = "") String openId) {
-        return Mono.zip(dialogHistory.lastOf(openId).collectList(), places.directory())
+        return Mono.zip(dialogHistory.lastConversationOf(openId).collectList(), places.directory())
                 .filter(both -> !both.getT1().isEmpty())
                 .map(both -> StoryRecorder.record(both.getT1(), dialogs.release(), both.getT2()))
                 .map(recorded -> ResponseEntity.ok()

@@ -38,23 +38,23 @@ class AssigneeCommandParser {
     private static final Map<String, String> WORDS = new LinkedHashMap<>();
 
     /** Command words that residents do not use with another meaning. */
-    private static final Set<String> CERTAIN =
+    private static final Set<String> UNAMBIGUOUS_WORDS =
             Set.of("我的任务", "待办", "我的单", "接单", "退回", "退单", "转派", "转单", "写进展", "等居民", "等配件", "等别的单位", "办结");
 
-    private static final Pattern INVITED = Pattern.compile("(?:绑定|邀请码)[:：\\s]*([A-Za-z2-9]{4}[-— ]?[A-Za-z2-9]{4})");
+    private static final Pattern LINK_CODE = Pattern.compile("(?:绑定|邀请码)[:：\\s]*([A-Za-z2-9]{4}[-— ]?[A-Za-z2-9]{4})");
 
     static {
-        of("list", "我的任务", "任务", "待办", "我的单");
-        of("accept", "接单", "我接", "我来");
-        of("decline", "退回", "退单");
-        of("hand-over", "转派", "转给别人", "转单");
-        of("start", "开始", "出发", "开始办", "接着办");
-        of("note", "进展", "写进展");
-        of("wait-resident", "等居民");
-        of("wait-parts", "等配件");
-        of("wait-office", "等别的单位", "等单位");
-        of("resolve", "办结", "办好了", "完成", "修好了");
-        of("explain", "办不了", "不能办");
+        register("list", "我的任务", "任务", "待办", "我的单");
+        register("accept", "接单", "我接", "我来");
+        register("decline", "退回", "退单");
+        register("hand-over", "转派", "转给别人", "转单");
+        register("start", "开始", "出发", "开始办", "接着办");
+        register("note", "进展", "写进展");
+        register("wait-resident", "等居民");
+        register("wait-parts", "等配件");
+        register("wait-office", "等别的单位", "等单位");
+        register("resolve", "办结", "办好了", "完成", "修好了");
+        register("explain", "办不了", "不能办");
     }
 
     /** Matches 办结; 办结 1013 换了灯泡; 办结，换了灯泡. A number followed by a unit such as 楼 or 天 is not a ticket number. */
@@ -81,7 +81,7 @@ class AssigneeCommandParser {
     private static final Set<String> TAPPABLE = Set.of("accept", "decline", "start", "resolve", "explain", "hand-over");
 
     /** A picture sent within this time after acting on a ticket belongs to that ticket. */
-    private static final Duration AT_WORK = Duration.ofHours(1);
+    private static final Duration PHOTO_WINDOW = Duration.ofHours(1);
 
     private final StaffRepository staff;
     private final LinkCodes linkCodes;
@@ -98,7 +98,7 @@ class AssigneeCommandParser {
         this.clock = clock;
     }
 
-    private static void of(String deed, String... words) {
+    private static void register(String deed, String... words) {
         for (String word : words) {
             WORDS.put(word, deed);
         }
@@ -106,21 +106,21 @@ class AssigneeCommandParser {
 
     /** Converts text or a tapped choice to a dialog event. Returns empty if it is not a staff command. */
     Mono<Input.Event> parse(MessageContext context, String said, String choice) {
-        Matcher invited = INVITED.matcher(said.strip());
+        Matcher invited = LINK_CODE.matcher(said.strip());
         if (invited.matches()) {
-            return context.change(() -> linkCodes.accept(
+            return context.requireTransaction(() -> linkCodes.redeem(
                             context.resident().id(), invited.group(1).replaceAll("[— ]", "-")))
                     .map(StaffMember::name)
                     .map(name -> Input.Event.of("invited", Map.of("staff.name", name, "bound", "false")))
-                    .switchIfEmpty(Mono.defer(() -> notInvited(context)));
+                    .switchIfEmpty(Mono.defer(() -> linkFailed(context)));
         }
         if (Set.of("绑定", "邀请码").contains(said.strip())) {
-            return notInvited(context);
+            return linkFailed(context);
         }
         Matcher tapped = TAPPED.matcher(choice);
         if (tapped.matches() && TAPPABLE.contains(tapped.group(1))) {
-            return staff.inWeChat(context.resident().id())
-                    .flatMap(member -> about(context, member, tapped.group(1), tapped.group(2), ""));
+            return staff.findByResident(context.resident().id())
+                    .flatMap(member -> forTicketNumber(context, member, tapped.group(1), tapped.group(2), ""));
         }
         Matcher command = COMMAND.matcher(said.strip());
         if (!command.matches()) {
@@ -134,23 +134,24 @@ class AssigneeCommandParser {
         String deed = String.valueOf(WORDS.get(word));
         String number = command.group("number");
         if (number != null) {
-            String told = told(deed, command.group("told").strip(), context);
-            return staff.inWeChat(context.resident().id())
-                    .flatMap(member -> about(context, member, deed, number, told));
+            String told = meaningfulNote(deed, command.group("told").strip(), context);
+            return staff.findByResident(context.resident().id())
+                    .flatMap(member -> forTicketNumber(context, member, deed, number, told));
         }
-        boolean certain = CERTAIN.contains(word);
+        boolean certain = UNAMBIGUOUS_WORDS.contains(word);
         String words =
                 command.group("words") == null ? "" : command.group("words").strip();
         // 修好了 may also answer the question about the result, and residents say 修好了，谢谢.
-        if (words.isEmpty() ? context.isAtWork() : !certain) {
+        if (words.isEmpty() ? context.isInAssigneeDialog() : !certain) {
             return Mono.empty();
         }
-        return staff.inWeChat(context.resident().id())
-                .flatMap(member -> fitting(context, member, deed, certain, told(deed, words, context)));
+        return staff.findByResident(context.resident().id())
+                .flatMap(member ->
+                        forAssignedTickets(context, member, deed, certain, meaningfulNote(deed, words, context)));
     }
 
-    private Mono<Input.Event> notInvited(MessageContext context) {
-        return staff.inWeChat(context.resident().id())
+    private Mono<Input.Event> linkFailed(MessageContext context) {
+        return staff.findByResident(context.resident().id())
                 .hasElement()
                 .map(bound -> Input.Event.of("invited", Map.of("staff.name", "", "bound", String.valueOf(bound))));
     }
@@ -162,43 +163,44 @@ class AssigneeCommandParser {
     }
 
     /** Returns the text after the command, or an empty string if it is uninformative, so that the dialog asks for a note. */
-    private static String told(String deed, String said, MessageContext context) {
+    private static String meaningfulNote(String deed, String said, MessageContext context) {
         String told = deed.equals("explain")
-                ? Reasons.said(said, context.release().config(Routing.class).reasons())
+                ? StandardReasons.expand(
+                        said, context.release().config(Routing.class).reasons())
                 : said;
         return AnswerPatterns.isSentence(told) ? said : "";
     }
 
     /** Drops the previous command's open question, because a new command replaces it. */
-    MessageContext withoutWork(MessageContext context) {
-        return context.isAtWork() ? context.with(context.before().withoutTop()) : context;
+    MessageContext withoutPendingCommand(MessageContext context) {
+        return context.isInAssigneeDialog() ? context.with(context.before().withoutTop()) : context;
     }
 
     /** Builds the event for a command with a ticket number. Stewards can access only tickets that are or were assigned to them. */
-    private Mono<Input.Event> about(
+    private Mono<Input.Event> forTicketNumber(
             MessageContext context, StaffMember member, String deed, String number, String said) {
-        Map<String, String> known = known(context, deed, said);
+        Map<String, String> known = variables(context, deed, said);
         boolean all = member.role() != StaffMember.Role.STEWARD;
         return Mono.justOrEmpty(TicketNumber.parse(number))
                 .flatMap(tickets::byNumber)
-                .filterWhen(ticket -> all ? Mono.just(true) : tickets.wasGivenTo(ticket, member.id()))
+                .filterWhen(ticket -> all ? Mono.just(true) : tickets.wasAssignedTo(ticket, member.id()))
                 .map(ticket -> {
-                    known.putAll(words.known(ticket, context.release().notices()));
+                    known.putAll(words.scriptVariables(ticket, context.release().notices()));
                     if (mustBeAcceptedFirst(ticket, deed)) {
                         known.put("deed", "accept-first");
                     }
                     return event(known, List.of());
                 })
-                .switchIfEmpty(Mono.fromSupplier(() -> event(known(context, "list", number), List.of())));
+                .switchIfEmpty(Mono.fromSupplier(() -> event(variables(context, "list", number), List.of())));
     }
 
     /**
      * Builds the event for a command without a number, from the sender's tickets that allow it. If several do, the sender
      * chooses.
      */
-    private Mono<Input.Event> fitting(
+    private Mono<Input.Event> forAssignedTickets(
             MessageContext context, StaffMember member, String deed, boolean certain, String said) {
-        return tickets.heldBy(member.id())
+        return tickets.assignedTo(member.id())
                 .filter(ticket ->
                         !ACTIONS.containsKey(deed) || ACTIONS.get(deed).stream().anyMatch(ticket::allows))
                 .collectList()
@@ -206,17 +208,17 @@ class AssigneeCommandParser {
                 .filter(fit -> certain || !fit.isEmpty())
                 .map(fit -> {
                     if (fit.isEmpty() || deed.equals("list")) {
-                        return event(known(context, "list", ""), List.of());
+                        return event(variables(context, "list", ""), List.of());
                     }
                     return oneOf(fit, deed, said, context);
                 });
     }
 
     /** Treats a picture without text as a photo of the sender's recent work. Returns empty if there is no such ticket. */
-    Mono<Input.Event> see(MessageContext context) {
-        return staff.inWeChat(context.resident().id())
+    Mono<Input.Event> parsePicture(MessageContext context) {
+        return staff.findByResident(context.resident().id())
                 .flatMapMany(
-                        member -> tickets.workedOn(member.id(), clock.instant().minus(AT_WORK)))
+                        member -> tickets.workedOn(member.id(), clock.instant().minus(PHOTO_WINDOW)))
                 .collectList()
                 .filter(fit -> !fit.isEmpty())
                 .map(fit -> oneOf(fit, "photo", "", context));
@@ -225,22 +227,22 @@ class AssigneeCommandParser {
     /** Builds the event for a single ticket, or offers a choice between several. */
     private Input.Event oneOf(List<Ticket> fit, String deed, String said, MessageContext context) {
         NotificationTexts texts = context.release().notices();
-        Map<String, String> known = known(context, deed, said);
+        Map<String, String> known = variables(context, deed, said);
         if (fit.size() > 1) {
-            return event(known, words.listed(fit, texts));
+            return event(known, words.candidates(fit, texts));
         }
-        known.putAll(words.known(fit.get(0), texts));
+        known.putAll(words.scriptVariables(fit.get(0), texts));
         return event(known, List.of());
     }
 
-    private static Map<String, String> known(MessageContext context, String deed, String said) {
+    private static Map<String, String> variables(MessageContext context, String deed, String said) {
         Map<String, String> known = new HashMap<>();
         known.put("deed", deed);
         known.put("said", said);
         known.put("picture", context.media() == null ? "" : String.valueOf(context.media()));
         known.put(
                 "reasons",
-                Reasons.numbered(context.release().config(Routing.class).reasons()));
+                StandardReasons.numbered(context.release().config(Routing.class).reasons()));
         return known;
     }
 

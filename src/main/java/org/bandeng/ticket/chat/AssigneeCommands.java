@@ -63,16 +63,17 @@ class AssigneeCommands {
     }
 
     /** Executes a command. The outcome reports success or failure and the ticket's state. */
-    Mono<Input.Outcome> carryOut(DialogAction.Work work, MessageContext context) {
-        return staff.inWeChat(context.resident().id())
-                .flatMap(member -> work.deed().equals("list") ? list(member, context) : one(work, member, context))
+    Mono<Input.Outcome> execute(DialogAction.Work work, MessageContext context) {
+        return staff.findByResident(context.resident().id())
+                .flatMap(member ->
+                        work.deed().equals("list") ? list(member, context) : executeOnTicket(work, member, context))
                 .defaultIfEmpty(
                         Input.Outcome.of(Map.of("done", "false", "lacks", "", "tickets.count", "0", "tickets", "")));
     }
 
     private Mono<Input.Outcome> list(StaffMember member, MessageContext context) {
-        return tickets.heldBy(member.id()).collectList().map(held -> {
-            List<Candidate> lines = words.listed(held, context.release().notices());
+        return tickets.assignedTo(member.id()).collectList().map(held -> {
+            List<Candidate> lines = words.candidates(held, context.release().notices());
             Map<String, String> values = Map.of(
                     "tickets.count", String.valueOf(held.size()),
                     "tickets.open", String.valueOf(held.size()),
@@ -81,7 +82,7 @@ class AssigneeCommands {
         });
     }
 
-    private Mono<Input.Outcome> one(DialogAction.Work work, StaffMember member, MessageContext context) {
+    private Mono<Input.Outcome> executeOnTicket(DialogAction.Work work, StaffMember member, MessageContext context) {
         return Mono.justOrEmpty(TicketNumber.parse(work.ticket()))
                 .flatMap(tickets::byNumber)
                 .flatMap(ticket -> saysTooLittle(work, context)
@@ -94,8 +95,8 @@ class AssigneeCommands {
         // Attach the photos first, so that they count for the resolution.
         return Mono.just(ticket)
                 .filter(each -> each.allows(TicketAction.NOTE, Actor.of(member)))
-                .flatMap(each -> shown(work, each, context))
-                .then(Mono.defer(() -> done(work, ticket, member, context)))
+                .flatMap(each -> attachPhotos(work, each, context))
+                .then(Mono.defer(() -> apply(work, ticket, member, context)))
                 .map(changed -> outcome(changed, true, "", context))
                 .onErrorResume(IllegalTicketActionException.class, no -> Mono.just(outcome(ticket, false, "", context)))
                 .onErrorResume(PhotoMissingException.class, no -> Mono.just(outcome(ticket, false, "photo", context)))
@@ -106,22 +107,22 @@ class AssigneeCommands {
 
     /** Returns whether a note that others will read is uninformative, such as a bare number or symbol. */
     private static boolean saysTooLittle(DialogAction.Work work, MessageContext context) {
-        return READ_BY_OTHERS.contains(work.deed()) && !AnswerPatterns.isSentence(told(work, context));
+        return READ_BY_OTHERS.contains(work.deed()) && !AnswerPatterns.isSentence(noteText(work, context));
     }
 
-    private static String told(DialogAction.Work work, MessageContext context) {
+    private static String noteText(DialogAction.Work work, MessageContext context) {
         return work.deed().equals("explain")
-                ? Reasons.said(
+                ? StandardReasons.expand(
                         work.note(), context.release().config(Routing.class).reasons())
                 : work.note();
     }
 
     /** Returns the updated ticket. Returns empty if the target colleague is unknown or the sender may not add a photo. */
-    private Mono<Ticket> done(DialogAction.Work work, Ticket ticket, StaffMember member, MessageContext context) {
+    private Mono<Ticket> apply(DialogAction.Work work, Ticket ticket, StaffMember member, MessageContext context) {
         Actor who = Actor.of(member);
         return switch (work.deed()) {
             case "accept" ->
-                change(ticket, TicketCommand.of(TicketAction.ACCEPT, who, "").to(member.id()));
+                change(ticket, TicketCommand.of(TicketAction.ACCEPT, who, "").withAssignee(member.id()));
             case "decline" -> change(ticket, TicketCommand.of(TicketAction.DECLINE, who, work.note()));
             case "start" ->
                 change(
@@ -130,15 +131,15 @@ class AssigneeCommands {
                                 ticket.allows(TicketAction.RESUME) ? TicketAction.RESUME : TicketAction.START,
                                 who,
                                 ""));
-            case "wait-resident" -> change(ticket, waits(work, who, OnHold.For.RESIDENT, context));
-            case "wait-parts" -> change(ticket, waits(work, who, OnHold.For.PARTS, context));
-            case "wait-office" -> change(ticket, waits(work, who, OnHold.For.OFFICE, context));
+            case "wait-resident" -> change(ticket, holdCommand(work, who, OnHold.Reason.RESIDENT, context));
+            case "wait-parts" -> change(ticket, holdCommand(work, who, OnHold.Reason.PARTS, context));
+            case "wait-office" -> change(ticket, holdCommand(work, who, OnHold.Reason.OFFICE, context));
             case "note" -> change(ticket, TicketCommand.of(TicketAction.NOTE, who, work.note()));
             case "resolve" -> change(ticket, TicketCommand.fixed(who, work.note()));
-            case "explain" -> change(ticket, TicketCommand.explained(who, told(work, context)));
+            case "explain" -> change(ticket, TicketCommand.explained(who, noteText(work, context)));
             case "photo" ->
                 ticket.allows(TicketAction.NOTE, who)
-                        ? shown(work, ticket, context)
+                        ? attachPhotos(work, ticket, context)
                                 .filter(pictures -> pictures > 0)
                                 .thenReturn(ticket)
                         : Mono.empty();
@@ -147,20 +148,21 @@ class AssigneeCommands {
                         .flatMap(to -> change(
                                 ticket,
                                 TicketCommand.of(TicketAction.DISPATCH, who, work.note())
-                                        .to(to)));
+                                        .withAssignee(to)));
             default -> Mono.just(ticket);
         };
     }
 
-    private Mono<Long> shown(DialogAction.Work work, Ticket ticket, MessageContext context) {
-        List<Long> media = Transcript.media(work.pictures());
-        return transcript.show(context.resident().id(), media, ticket.id().value());
+    private Mono<Long> attachPhotos(DialogAction.Work work, Ticket ticket, MessageContext context) {
+        List<Long> media = Transcript.parseMediaIds(work.pictures());
+        return transcript.attachMedia(
+                context.resident().id(), media, ticket.id().value());
     }
 
     /** Builds a hold that ends in the evening of the chosen day, as in the inbox. The routing rules limit its length. */
-    private TicketCommand waits(DialogAction.Work work, Actor who, OnHold.For what, MessageContext context) {
+    private TicketCommand holdCommand(DialogAction.Work work, Actor who, OnHold.Reason what, MessageContext context) {
         Duration longest = context.release().config(Routing.class).longestWait();
-        return TicketCommand.waits(who, what, OnHold.untilEvening(work.days(), longest, clock), work.note());
+        return TicketCommand.hold(who, what, OnHold.untilEvening(work.days(), longest, clock), work.note());
     }
 
     private Mono<Ticket> change(Ticket ticket, TicketCommand command) {
@@ -169,7 +171,7 @@ class AssigneeCommands {
 
     /** Finds a colleague by name. Returns empty unless exactly one matches. */
     private Mono<StaffId> colleague(String name) {
-        return staff.named(name.strip(), 2)
+        return staff.findByName(name.strip(), 2)
                 .collectList()
                 .filter(all -> all.size() == 1)
                 .map(all -> all.get(0).id());
@@ -178,7 +180,7 @@ class AssigneeCommands {
     /** @param lacks the unmet precondition: a photo, a finished subtask, a meaningful note, or a note without a mention */
     private Input.Outcome outcome(Ticket ticket, boolean done, String lacks, MessageContext context) {
         Map<String, String> values =
-                new HashMap<>(words.known(ticket, context.release().notices()));
+                new HashMap<>(words.scriptVariables(ticket, context.release().notices()));
         values.put("done", String.valueOf(done));
         values.put("lacks", lacks);
         return Input.Outcome.of(values);

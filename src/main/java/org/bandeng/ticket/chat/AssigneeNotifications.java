@@ -51,16 +51,17 @@ class AssigneeNotifications implements TicketListener {
     @Override
     public Mono<Void> onEvent(Ticket ticket, TicketEvent event) {
         Mono<Void> holder = event.action() == TicketAction.ACCEPT
-                ? shows(ticket.assignee(), ticket, event)
-                : tell(ticket.assignee(), toHolder(ticket, event), ticket, event);
+                ? sendLatestPhoto(ticket.assignee(), ticket, event)
+                : notifyStaff(ticket.assignee(), assigneeNotificationKey(ticket, event), ticket, event);
         return holder.then(tickets.assigneeBefore(ticket)
                         .filter(before -> !before.equals(ticket.assignee()))
-                        .flatMap(before -> tell(before, "work-taken", ticket, event)))
-                .then(Mono.defer(() -> isLeftToTheDesk(ticket, event) ? tellTheDesk(ticket, event) : Mono.empty()));
+                        .flatMap(before -> notifyStaff(before, "work-taken", ticket, event)))
+                .then(Mono.defer(
+                        () -> needsDispatcher(ticket, event) ? notifyDispatchers(ticket, event) : Mono.empty()));
     }
 
     /** Returns whether the ticket is unassigned and cannot wait until somebody checks the inbox. */
-    private static boolean isLeftToTheDesk(Ticket ticket, TicketEvent event) {
+    private static boolean needsDispatcher(Ticket ticket, TicketEvent event) {
         if (ticket.assignee() != null) {
             return false;
         }
@@ -73,13 +74,13 @@ class AssigneeNotifications implements TicketListener {
         };
     }
 
-    private Mono<Void> tellTheDesk(Ticket ticket, TicketEvent event) {
-        return staff.atDeskAndInWeChat()
-                .concatMap(member -> tell(member.id(), "work-unassigned", ticket, event))
+    private Mono<Void> notifyDispatchers(Ticket ticket, TicketEvent event) {
+        return staff.findOfficeStaffWithWeChat()
+                .concatMap(member -> notifyStaff(member.id(), "work-unassigned", ticket, event))
                 .then();
     }
 
-    private static String toHolder(Ticket ticket, TicketEvent event) {
+    private static String assigneeNotificationKey(Ticket ticket, TicketEvent event) {
         boolean closed = ticket.status() == TicketStatus.RESOLVED || ticket.status() == TicketStatus.CLOSED;
         return switch (event.action()) {
             case DISPATCH, DECLINE, ESCALATE, REOPEN, RELOCATE, RECATEGORIZE ->
@@ -94,7 +95,7 @@ class AssigneeNotifications implements TicketListener {
         };
     }
 
-    private Mono<Void> tell(@Nullable StaffId who, String notice, Ticket ticket, TicketEvent event) {
+    private Mono<Void> notifyStaff(@Nullable StaffId who, String notice, Ticket ticket, TicketEvent event) {
         boolean own = who == null
                 || notice.isEmpty()
                 || Objects.equals(who, event.actor().staff());
@@ -104,16 +105,16 @@ class AssigneeNotifications implements TicketListener {
                         .flatMap(staff::find)
                         .flatMap(member -> Mono.justOrEmpty(member.weChat()))
                         .flatMap(resident -> outbox.put(message(resident, notice, ticket, event)))
-                        .then(Mono.defer(
-                                () -> notice.equals("work-offered") ? shows(who, ticket, event) : Mono.empty()));
+                        .then(Mono.defer(() ->
+                                notice.equals("work-offered") ? sendLatestPhoto(who, ticket, event) : Mono.empty()));
     }
 
     /** Sends the latest resident photo that the assignee has not seen. Sends only one, because WeChat's message quota is small. */
-    private Mono<Void> shows(@Nullable StaffId who, Ticket ticket, TicketEvent event) {
+    private Mono<Void> sendLatestPhoto(@Nullable StaffId who, Ticket ticket, TicketEvent event) {
         return Mono.justOrEmpty(who)
                 .flatMap(staff::find)
                 .flatMap(member -> Mono.justOrEmpty(member.weChat()))
-                .flatMap(resident -> pictures.newFor(resident, ticket.id(), 1)
+                .flatMap(resident -> pictures.unseenBy(resident, ticket.id(), 1)
                         .next()
                         .flatMap(picture -> outbox.put(OutgoingMessage.pictureOfEvent(
                                         resident,
@@ -126,16 +127,16 @@ class AssigneeNotifications implements TicketListener {
     }
 
     private OutgoingMessage message(ResidentId resident, String notice, Ticket ticket, TicketEvent event) {
-        Map<String, String> facts = words.facts(ticket);
+        Map<String, String> facts = words.notificationVariables(ticket);
         facts.put("ticket.status", TicketFormatter.status(ticket, dialogs.notices()));
         facts.put("summary", ticket.summary());
-        facts.put("time", words.stamp(event.at()));
+        facts.put("time", words.timestamp(event.at()));
         facts.put("note", event.action() == TicketAction.OPEN ? "" : event.note());
         OutgoingMessage message = OutgoingMessage.ofEvent(
                 resident,
                 notice,
                 facts,
-                dialogs.notices().say(notice, facts),
+                dialogs.notices().render(notice, facts),
                 choices(notice, ticket),
                 ticket.id().value(),
                 event.id(),

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.StoredConversation;
 import org.bandeng.conversation.release.DialogRelease;
-import org.bandeng.dialog.Engine;
+import org.bandeng.dialog.DialogEngine;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Script;
 import org.bandeng.nlu.EmergencyReply;
@@ -40,16 +40,16 @@ class EmergencyFollowUp {
     private static final Pattern TRAPPED = Pattern.compile("(?<!没人|没有人)被困|困在|[出下]不[来去]");
 
     /** The alarm type of an unspecific call for help. */
-    private static final String ANY = "help";
+    private static final String GENERIC_ALARM = "help";
 
     /** Later messages no longer count as follow-ups. */
-    private static final Duration LASTS = Duration.ofHours(3);
+    private static final Duration FOLLOW_UP_WINDOW = Duration.ofHours(3);
 
     /** The minimum probability for deciding that the emergency is over or a message is unrelated. */
-    private static final double SURE = 0.75;
+    private static final double MIN_PROBABILITY = 0.75;
 
     /** The minimum probability for a second emergency that needs different advice. 他手还在抖 is not one. */
-    private static final double PLAIN = 0.95;
+    private static final double NEW_ALARM_PROBABILITY = 0.95;
 
     private final TicketActionExecutor actions;
     private final Clock clock;
@@ -67,9 +67,9 @@ class EmergencyFollowUp {
         StoredConversation.Emergency emergency = context.before().emergency();
         Optional<Script> command = context.release().scripts().startedBy(words.text());
         if (emergency == null
-                || emergency.since().plus(LASTS).isBefore(Instant.now(clock))
-                || command.filter(EmergencyFollowUp::answersByItself).isPresent()
-                || corrects(context, words)
+                || emergency.since().plus(FOLLOW_UP_WINDOW).isBefore(Instant.now(clock))
+                || command.filter(EmergencyFollowUp::runsDuringEmergency).isPresent()
+                || correctsPlace(context, words)
                 || context.isInDialog() && words.reading().place().named()) {
             return Mono.empty();
         }
@@ -78,7 +78,7 @@ class EmergencyFollowUp {
         Prediction<EmergencyReply> reply = command.isPresent()
                 ? new Prediction<>(EmergencyReply.HURRY, 1)
                 : context.release().understanding().emergencyReply(words.text());
-        boolean sure = reply.probability() >= SURE;
+        boolean sure = reply.probability() >= MIN_PROBABILITY;
         Prediction<Intent> intent = context.interpreter().intent(words.text(), false);
         boolean relapse = emergency.calledOffAt() != null;
         if (relapse
@@ -91,28 +91,29 @@ class EmergencyFollowUp {
         boolean answers = !over
                 && context.isInDialog()
                 && wants(reply.kind()).equals(MORE)
-                && Engine.answers(context.release().scripts(), context.talk(), words);
+                && DialogEngine.answersPendingQuestion(context.release().scripts(), context.talk(), words);
         if (answers || sure && reply.kind() == EmergencyReply.OTHER && alarm.isEmpty()) {
             return Mono.empty();
         }
         // 里面老人喘不上气 needs different advice than a stuck lift.
         DialogRelease release = context.release();
-        String plain = release.advisedFor(release.understanding().alarm(words.text(), PLAIN));
+        String plain =
+                release.supportedAlarm(release.understanding().detectEmergency(words.text(), NEW_ALARM_PROBABILITY));
         // 被困 suggests a stuck lift. In a fire, the lift advice to stay inside could kill.
         boolean trapped = TRAPPED.matcher(words.text()).find();
         boolean another = !plain.isEmpty()
                 && (!plain.equals(LIFT)
                         || words.text().contains("电梯") && !emergency.alarm().equals("fire"))
-                && !plain.equals(ANY)
+                && !plain.equals(GENERIC_ALARM)
                 && !plain.equals(emergency.alarm());
         // 南门的杆子快抬起来让消防车进 names another place but is part of the rescue.
         boolean reports = alarm.isEmpty()
                 && !RESCUERS.matcher(words.text()).find()
-                && new FollowingWords(release, words, intent, null, Set.of()).areNew();
-        return actions.own(emergency.ticket(), context)
+                && new FollowUpClassifier(release, words, intent, null, Set.of()).isNewReport();
+        return actions.findReportedOrFollowed(emergency.ticket(), context)
                 .filter(ticket -> ticket.status().isOpen() && !(reports && isElsewhere(words, ticket)))
                 .map(ticket -> {
-                    Map<String, String> known = new HashMap<>(actions.facts(ticket, context));
+                    Map<String, String> known = new HashMap<>(actions.scriptVariables(ticket, context));
                     if (over) {
                         known.put("asking", String.valueOf(context.isInDialog()));
                     } else {
@@ -135,7 +136,7 @@ class EmergencyFollowUp {
      * Returns whether the script runs normally during an emergency, like 停水, 人工, 查进度 and 谢谢. Another 救命 must not open a second
      * ticket.
      */
-    private static boolean answersByItself(Script script) {
+    private static boolean runsDuringEmergency(Script script) {
         var events = script.head().events();
         return !events.contains("emergency")
                 && (script.isMatter() || script.head().interrupts() || events.contains("thanks"));
@@ -150,7 +151,7 @@ class EmergencyFollowUp {
     }
 
     /** Returns whether the message corrects the place. The ticket must then be updated at once. */
-    private static boolean corrects(MessageContext context, Input.Words words) {
+    private static boolean correctsPlace(MessageContext context, Input.Words words) {
         return words.reading().place().named()
                 && context.interpreter().intent(words.text(), false).kind() == Intent.CORRECT;
     }

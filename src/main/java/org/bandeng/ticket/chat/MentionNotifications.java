@@ -54,38 +54,39 @@ class MentionNotifications implements TicketListener {
 
     @Override
     public Mono<Void> onEvent(Ticket ticket, TicketEvent event) {
-        boolean calls = event.action() == TicketAction.NOTE && event.isPrivate() && Mentions.isIn(event.note());
+        boolean calls =
+                event.action() == TicketAction.NOTE && event.isPrivate() && Mentions.containsMention(event.note());
         return calls
                 ? Mono.zip(
-                                ticketViewers.whoMayKnow(ticket).collectList(),
+                                ticketViewers.viewersOf(ticket).collectList(),
                                 Mono.justOrEmpty(event.actor().staff())
                                         .flatMap(staff::find)
                                         .map(StaffMember::name)
                                         .defaultIfEmpty(""))
-                        .flatMap(both -> call(both.getT1(), both.getT2(), ticket, event))
+                        .flatMap(both -> notifyMentioned(both.getT1(), both.getT2(), ticket, event))
                 : Mono.empty();
     }
 
-    private Mono<Void> call(List<StaffMember> colleagues, String caller, Ticket ticket, TicketEvent event) {
-        return Flux.fromIterable(Mentions.called(event.note(), colleagues))
+    private Mono<Void> notifyMentioned(List<StaffMember> colleagues, String caller, Ticket ticket, TicketEvent event) {
+        return Flux.fromIterable(Mentions.mentionedIn(event.note(), colleagues))
                 .filter(called -> !called.id().equals(event.actor().staff()))
-                .concatMap(called -> mentions.note(ticket.id(), called.id(), Instant.now(clock))
+                .concatMap(called -> mentions.save(ticket.id(), called.id(), Instant.now(clock))
                         .then(Mono.justOrEmpty(called.weChat())
                                 .flatMap(resident -> outbox.put(message(resident, caller, ticket, event)))))
                 .then();
     }
 
     private OutgoingMessage message(ResidentId resident, String caller, Ticket ticket, TicketEvent event) {
-        Map<String, String> facts = new HashMap<>(words.facts(ticket));
+        Map<String, String> facts = new HashMap<>(words.notificationVariables(ticket));
         facts.put("staff.name", caller);
         facts.put("ticket.status", TicketFormatter.status(ticket, dialogs.notices()));
         facts.put("note", event.note());
-        facts.put("time", words.stamp(event.at()));
+        facts.put("time", words.timestamp(event.at()));
         return OutgoingMessage.ofEvent(
                 resident,
                 "work-mentioned",
                 facts,
-                dialogs.notices().say("work-mentioned", facts),
+                dialogs.notices().render("work-mentioned", facts),
                 Map.of(),
                 ticket.id().value(),
                 event.id(),

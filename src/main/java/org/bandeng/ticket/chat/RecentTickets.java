@@ -16,7 +16,7 @@ import reactor.core.publisher.Mono;
 @Repository
 class RecentTickets {
 
-    private static final int LATEST = 12;
+    private static final int MAX_TICKETS = 12;
 
     private final Sql sql;
 
@@ -36,7 +36,7 @@ class RecentTickets {
                         from ticket t
                         where t.resident_id = $1
                           or t.id in (select f.ticket_id from ticket_follower f where f.resident_id = $1)
-                        order by t.id desc limit $2""", resident, LATEST)
+                        order by t.id desc limit $2""", resident, MAX_TICKETS)
                 .map(row -> row.toTicket(scripts))
                 .collectList();
     }

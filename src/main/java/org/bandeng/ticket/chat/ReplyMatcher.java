@@ -23,19 +23,19 @@ import org.jspecify.annotations.Nullable;
 public final class ReplyMatcher {
 
     /** How long a resident's message is assumed to reply to the last notification. */
-    private static final Duration FRESH = Duration.ofHours(48);
+    private static final Duration REPLY_WINDOW = Duration.ofHours(48);
 
     /** A bare number does not answer a survey older than this. */
     private static final Duration SURVEY_LIFE = Duration.ofDays(14);
 
     /** How long replies may still refer to an ended ticket. */
-    private static final Duration REMEMBERED = Duration.ofDays(30);
+    private static final Duration ENDED_TICKET_WINDOW = Duration.ofDays(30);
 
     /** A ticket wins if its last message is this much newer than that of every other ticket. */
     private static final Duration CLEARLY_LATER = Duration.ofHours(12);
 
     /** The maximum length in characters of a short reply such as 又不亮了. New reports are longer. */
-    private static final int SHORT = 7;
+    private static final int SHORT_REPLY_LENGTH = 7;
 
     private static final Duration A_MOMENT = Duration.ofMinutes(15);
 
@@ -43,7 +43,7 @@ public final class ReplyMatcher {
     private static final Duration ONE_TURN = Duration.ofSeconds(5);
 
     /** The maximum number of choices that fit in one message. */
-    private static final int MOST = 6;
+    private static final int MAX_CHOICES = 6;
 
     private static final Pattern NUMBER = Pattern.compile("(?<![0-9])([0-9]{4,9})(?![0-9])");
     private static final Pattern ORDINAL = Pattern.compile("第?([一二三四五六七八九1-9])(?:个|项|条|件|单).*");
@@ -77,7 +77,7 @@ public final class ReplyMatcher {
         }
 
         /** Returns a copy restricted to the given tickets. */
-        Situation about(List<RecentTicket> some) {
+        Situation withTickets(List<RecentTicket> some) {
             return new Situation(some, asked, answersDialog, shown, newMatter, now);
         }
     }
@@ -86,10 +86,10 @@ public final class ReplyMatcher {
     public sealed interface Decision {
 
         /** The reply refers to this ticket. */
-        record To(ReplyIntent kind, RecentTicket matter) implements Decision {}
+        record Matched(ReplyIntent kind, RecentTicket matter) implements Decision {}
 
         /** The reply refers to one of these tickets. The resident is asked which. */
-        record Which(ReplyIntent kind, List<RecentTicket> matters) implements Decision {}
+        record Ambiguous(ReplyIntent kind, List<RecentTicket> matters) implements Decision {}
 
         /** The reply matches no ticket. It goes to the open dialog or is handled as a new message. */
         record Pass() implements Decision {}
@@ -99,41 +99,45 @@ public final class ReplyMatcher {
 
     /** Matches a text reply with the given intent. */
     public static Decision decide(String words, ReplyIntent kind, Situation situation) {
-        Optional<RecentTicket> numbered = numbered(words, situation);
+        Optional<RecentTicket> numbered = byNumber(words, situation);
         if (numbered.isPresent() && !isJustNumber(words)) {
-            return new Decision.To(kind, numbered.get());
+            return new Decision.Matched(kind, numbered.get());
         }
         if (numbered.isPresent() && !situation.answersDialog()) {
-            return new Decision.To(ReplyIntent.CHOICE, numbered.get());
+            return new Decision.Matched(ReplyIntent.CHOICE, numbered.get());
         }
         if (situation.answersDialog()) {
             return answeredInDialog(kind, situation);
         }
         if (situation.asked() != null && !isAboutTicket(kind)) {
             List<RecentTicket> since = surveyedSince(kind, situation);
-            return since.isEmpty() ? PASS : clearly(kind, since, ticket -> Objects.requireNonNull(ticket.surveyAt()));
+            return since.isEmpty()
+                    ? PASS
+                    : latestOrAsk(kind, since, ticket -> Objects.requireNonNull(ticket.surveyAt()));
         }
         return switch (kind) {
             case MARK ->
                 surveyed(situation).isEmpty() && ReplyIntent.isUndone(words)
-                        ? reported(ReplyIntent.UNDONE, words, situation)
-                        : mark(words, situation);
+                        ? matchOpenOrRecent(ReplyIntent.UNDONE, words, situation)
+                        : matchRating(words, situation);
             case CHOICE -> choice(words, situation);
-            case DONE -> among(kind, words, situation, ticket -> ticket.isOpen() || ticket.surveyAt() != null);
+            case DONE -> matchAmong(kind, words, situation, ticket -> ticket.isOpen() || ticket.surveyAt() != null);
             case UNDONE ->
-                situation.newMatter() && words.length() > SHORT
-                        ? pastMatter(kind, words, situation)
-                        : reported(kind, words, situation);
+                situation.newMatter() && words.length() > SHORT_REPLY_LENGTH
+                        ? matchBySubject(kind, words, situation)
+                        : matchOpenOrRecent(kind, words, situation);
             case URGE -> urge(words, situation);
-            case CANCEL, CORRECT -> takenBack(kind, words, situation);
+            case CANCEL, CORRECT -> matchCancelOrCorrection(kind, words, situation);
             case THANKS -> PASS;
-            default -> situation.newMatter() ? PASS : said(situation);
+            default -> situation.newMatter() ? PASS : matchComment(situation);
         };
     }
 
     /** Matches a picture sent without text. */
     public static Decision decidePicture(Situation situation) {
-        return situation.asked() == null ? fresh(ReplyIntent.PICTURE, situation, FRESH, RecentTicket::isOpen) : PASS;
+        return situation.asked() == null
+                ? matchWithin(ReplyIntent.PICTURE, situation, REPLY_WINDOW, RecentTicket::isOpen)
+                : PASS;
     }
 
     private static boolean isAboutTicket(ReplyIntent kind) {
@@ -143,7 +147,7 @@ public final class ReplyMatcher {
     /** A number may answer the dialog's question or a survey that came after it. */
     private static Decision answeredInDialog(ReplyIntent kind, Situation situation) {
         List<RecentTicket> since = surveyedSince(kind, situation);
-        return since.isEmpty() ? PASS : new Decision.Which(ReplyIntent.MARK, since);
+        return since.isEmpty() ? PASS : new Decision.Ambiguous(ReplyIntent.MARK, since);
     }
 
     /** Returns the tickets whose survey was sent after the dialog's question. Returns none unless the reply is a rating. */
@@ -155,17 +159,17 @@ public final class ReplyMatcher {
                 .toList();
     }
 
-    private static Decision mark(String words, Situation situation) {
+    private static Decision matchRating(String words, Situation situation) {
         List<RecentTicket> surveyed = surveyed(situation);
         boolean digit = words.strip().matches("[1-9１-９]");
         if (digit && !situation.shown().isEmpty()) {
             Optional<RecentTicket> shown = shown(words, situation);
             boolean both = surveyed.stream().anyMatch(ticket -> ticket.surveyAt() != null);
             if (shown.isPresent()) {
-                return both ? which(ReplyIntent.MARK, surveyed) : new Decision.To(ReplyIntent.CHOICE, shown.get());
+                return both ? which(ReplyIntent.MARK, surveyed) : new Decision.Matched(ReplyIntent.CHOICE, shown.get());
             }
         }
-        return clearly(ReplyIntent.MARK, surveyed, ticket -> Objects.requireNonNull(ticket.surveyAt()));
+        return latestOrAsk(ReplyIntent.MARK, surveyed, ticket -> Objects.requireNonNull(ticket.surveyAt()));
     }
 
     private static List<RecentTicket> surveyed(Situation situation) {
@@ -177,7 +181,7 @@ public final class ReplyMatcher {
 
     private static Decision choice(String words, Situation situation) {
         return shown(words, situation)
-                .<Decision>map(ticket -> new Decision.To(ReplyIntent.CHOICE, ticket))
+                .<Decision>map(ticket -> new Decision.Matched(ReplyIntent.CHOICE, ticket))
                 .orElse(PASS);
     }
 
@@ -198,13 +202,13 @@ public final class ReplyMatcher {
 
     /** Matches a progress inquiry against the open tickets. If it is ambiguous, a list is better than a guess. */
     private static Decision urge(String words, Situation situation) {
-        return among(ReplyIntent.URGE, words, situation, RecentTicket::isOpen);
+        return matchAmong(ReplyIntent.URGE, words, situation, RecentTicket::isOpen);
     }
 
     /** Matches a "not fixed" reply against open and recently ended tickets. */
-    private static Decision reported(ReplyIntent kind, String words, Situation situation) {
-        Instant since = situation.now().minus(REMEMBERED);
-        return among(
+    private static Decision matchOpenOrRecent(ReplyIntent kind, String words, Situation situation) {
+        Instant since = situation.now().minus(ENDED_TICKET_WINDOW);
+        return matchAmong(
                 kind,
                 words,
                 situation,
@@ -212,20 +216,22 @@ public final class ReplyMatcher {
     }
 
     /** Matches a reply that names its subject, such as 灯又不亮了. Without an earlier ticket on that subject, it is a new report. */
-    private static Decision pastMatter(ReplyIntent kind, String words, Situation situation) {
-        Instant since = situation.now().minus(REMEMBERED);
+    private static Decision matchBySubject(ReplyIntent kind, String words, Situation situation) {
+        Instant since = situation.now().minus(ENDED_TICKET_WINDOW);
         List<RecentTicket> same = situation.matters().stream()
                 .filter(ticket -> ticket.isOpen() || ticket.toldAt().isAfter(since))
-                .filter(ticket -> speaksOf(words, ticket))
+                .filter(ticket -> mentions(words, ticket))
                 .toList();
-        return same.isEmpty() ? PASS : clearly(kind, same, RecentTicket::toldAt);
+        return same.isEmpty() ? PASS : latestOrAsk(kind, same, RecentTicket::toldAt);
     }
 
-    private static Decision said(Situation situation) {
-        return fresh(ReplyIntent.WORDS, situation, FRESH, ticket -> ticket.isOpen() || ticket.surveyAt() != null);
+    private static Decision matchComment(Situation situation) {
+        return matchWithin(
+                ReplyIntent.WORDS, situation, REPLY_WINDOW, ticket -> ticket.isOpen() || ticket.surveyAt() != null);
     }
 
-    private static Decision fresh(ReplyIntent kind, Situation situation, Duration age, Predicate<RecentTicket> fits) {
+    private static Decision matchWithin(
+            ReplyIntent kind, Situation situation, Duration age, Predicate<RecentTicket> fits) {
         Instant since = situation.now().minus(age);
         return latest(
                 kind,
@@ -247,20 +253,21 @@ public final class ReplyMatcher {
                 || latest.size() > 1 && kind == ReplyIntent.WORDS && isOneTurn(latest)
                 || latest.size() > 1
                         && latest.get(0).toldAt().isAfter(latest.get(1).toldAt().plus(ONE_TURN));
-        return clear ? new Decision.To(kind, latest.get(0)) : clearly(kind, candidates, RecentTicket::toldAt);
+        return clear ? new Decision.Matched(kind, latest.get(0)) : latestOrAsk(kind, candidates, RecentTicket::toldAt);
     }
 
     /** Picks the ticket that the text mentions, else the one last notified about. Asks if that is ambiguous. */
-    private static Decision among(ReplyIntent kind, String words, Situation situation, Predicate<RecentTicket> fits) {
+    private static Decision matchAmong(
+            ReplyIntent kind, String words, Situation situation, Predicate<RecentTicket> fits) {
         List<RecentTicket> candidates =
                 situation.matters().stream().filter(fits).toList();
-        return latest(kind, named(words, candidates), situation);
+        return latest(kind, mentionedOrAll(words, candidates), situation);
     }
 
     /** Returns the candidates that the text mentions, or all if it mentions none. */
-    private static List<RecentTicket> named(String words, List<RecentTicket> candidates) {
+    private static List<RecentTicket> mentionedOrAll(String words, List<RecentTicket> candidates) {
         List<RecentTicket> named =
-                candidates.stream().filter(ticket -> speaksOf(words, ticket)).toList();
+                candidates.stream().filter(ticket -> mentions(words, ticket)).toList();
         return named.isEmpty() ? candidates : named;
     }
 
@@ -268,8 +275,8 @@ public final class ReplyMatcher {
      * Matches a withdrawal or correction. To avoid changing the wrong ticket, asks if the text suggests one other than the
      * latest.
      */
-    private static Decision takenBack(ReplyIntent kind, String words, Situation situation) {
-        List<RecentTicket> own = named(
+    private static Decision matchCancelOrCorrection(ReplyIntent kind, String words, Situation situation) {
+        List<RecentTicket> own = mentionedOrAll(
                 words,
                 situation.matters().stream()
                         .filter(ticket -> ticket.isOpen() && ticket.own())
@@ -277,10 +284,10 @@ public final class ReplyMatcher {
         if (own.size() > 1 && SEVERAL.matcher(words).find()) {
             return which(kind, own);
         }
-        Decision decision = fresh(kind, situation.about(own), FRESH, ticket -> true);
-        OptionalInt pointed = SharedCharacters.only(
+        Decision decision = matchWithin(kind, situation.withTickets(own), REPLY_WINDOW, ticket -> true);
+        OptionalInt pointed = SharedCharacters.uniqueMatch(
                 words, own.stream().map(RecentTicket::words).toList());
-        return decision instanceof Decision.To to
+        return decision instanceof Decision.Matched to
                         && pointed.isPresent()
                         && !own.get(pointed.getAsInt()).equals(to.matter())
                 ? which(kind, List.of(to.matter(), own.get(pointed.getAsInt())))
@@ -293,7 +300,7 @@ public final class ReplyMatcher {
                 .isBefore(latest.get(latest.size() - 1).toldAt().plus(ONE_TURN));
     }
 
-    private static Decision clearly(
+    private static Decision latestOrAsk(
             ReplyIntent kind, List<RecentTicket> candidates, java.util.function.Function<RecentTicket, Instant> when) {
         if (candidates.isEmpty()) {
             return PASS;
@@ -303,14 +310,14 @@ public final class ReplyMatcher {
                 .toList();
         boolean clear = latest.size() == 1
                 || when.apply(latest.get(0)).isAfter(when.apply(latest.get(1)).plus(CLEARLY_LATER));
-        return clear ? new Decision.To(kind, latest.get(0)) : which(kind, latest);
+        return clear ? new Decision.Matched(kind, latest.get(0)) : which(kind, latest);
     }
 
     private static Decision which(ReplyIntent kind, List<RecentTicket> matters) {
-        return new Decision.Which(kind, matters.stream().limit(MOST).toList());
+        return new Decision.Ambiguous(kind, matters.stream().limit(MAX_CHOICES).toList());
     }
 
-    private static Optional<RecentTicket> numbered(String words, Situation situation) {
+    private static Optional<RecentTicket> byNumber(String words, Situation situation) {
         Matcher number = NUMBER.matcher(words);
         while (number.find()) {
             String digits = number.group(1);
@@ -329,13 +336,13 @@ public final class ReplyMatcher {
     }
 
     /** Returns whether the text mentions the ticket's category or building. */
-    private static boolean speaksOf(String words, RecentTicket ticket) {
+    private static boolean mentions(String words, RecentTicket ticket) {
         return ticket.about().stream().anyMatch(words::contains)
-                || placesIn(ticket.place()).stream().anyMatch(placesIn(words)::contains);
+                || buildingsIn(ticket.place()).stream().anyMatch(buildingsIn(words)::contains);
     }
 
     /** Returns the building numbers in the text. */
-    private static Set<String> placesIn(String words) {
+    private static Set<String> buildingsIn(String words) {
         Set<String> places = new HashSet<>();
         Matcher place = PLACE.matcher(words);
         while (place.find()) {

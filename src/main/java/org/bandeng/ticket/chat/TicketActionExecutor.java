@@ -77,17 +77,17 @@ class TicketActionExecutor implements DialogActionExecutor {
     }
 
     @Override
-    public Mono<Input.Outcome> carryOut(DialogAction dialogAction, MessageContext context) {
-        return changesNothing(dialogAction)
+    public Mono<Input.Outcome> execute(DialogAction dialogAction, MessageContext context) {
+        return isReadOnly(dialogAction)
                 ? outcome(dialogAction, context)
-                : context.change(() -> outcome(dialogAction, context));
+                : context.requireTransaction(() -> outcome(dialogAction, context));
     }
 
     /**
      * Returns whether the action needs no transaction. The search for similar tickets is left out, because a write nearly
      * always follows it.
      */
-    private static boolean changesNothing(DialogAction dialogAction) {
+    private static boolean isReadOnly(DialogAction dialogAction) {
         return dialogAction instanceof DialogAction.FindTickets
                 || dialogAction instanceof DialogAction.FindTicket
                 || dialogAction instanceof DialogAction.FindAnswer;
@@ -98,7 +98,7 @@ class TicketActionExecutor implements DialogActionExecutor {
             return find(context);
         }
         if (dialogAction instanceof DialogAction.Work work) {
-            return assigneeCommands.carryOut(work, context);
+            return assigneeCommands.execute(work, context);
         }
 
         return values(dialogAction, context).map(Input.Outcome::of);
@@ -109,8 +109,8 @@ class TicketActionExecutor implements DialogActionExecutor {
             return open(open, context);
         }
         if (dialogAction instanceof DialogAction.FindTicket one) {
-            return own(one.ticket(), context)
-                    .map(ticket -> facts(ticket, context))
+            return findReportedOrFollowed(one.ticket(), context)
+                    .map(ticket -> scriptVariables(ticket, context))
                     .defaultIfEmpty(Map.of());
         }
         if (dialogAction instanceof DialogAction.FindSimilar similar) {
@@ -120,19 +120,19 @@ class TicketActionExecutor implements DialogActionExecutor {
             return join(join, context);
         }
         if (dialogAction instanceof DialogAction.AddToTicket add) {
-            return noted(add.ticket(), TicketAction.ADD, add.note(), context);
+            return applyWithNote(add.ticket(), TicketAction.ADD, add.note(), context);
         }
         if (dialogAction instanceof DialogAction.LocateTicket locate) {
             return locate(locate, context).thenReturn(Map.of());
         }
         if (dialogAction instanceof DialogAction.Urge urge) {
-            return noted(urge.ticket(), TicketAction.URGE, urge.note(), context);
+            return applyWithNote(urge.ticket(), TicketAction.URGE, urge.note(), context);
         }
         if (dialogAction instanceof DialogAction.Withdraw withdraw) {
             return withdraw(withdraw, context);
         }
         if (dialogAction instanceof DialogAction.Reopen reopen) {
-            return noted(reopen.ticket(), TicketAction.REOPEN, reopen.note(), context);
+            return applyWithNote(reopen.ticket(), TicketAction.REOPEN, reopen.note(), context);
         }
         if (dialogAction instanceof DialogAction.Rate rate) {
             return rate(rate, context);
@@ -174,7 +174,7 @@ class TicketActionExecutor implements DialogActionExecutor {
                 .flatMap(actor -> ticketService.open(ticket, actor))
                 .flatMap(opened -> attach(opened, context)
                         .then(Mono.defer(() -> open.urgent() ? reachesStaff(opened) : Mono.just(false)))
-                        .map(told -> with(facts(opened, context), "ticket.told", String.valueOf(told))));
+                        .map(told -> with(scriptVariables(opened, context), "ticket.told", String.valueOf(told))));
     }
 
     /** Returns whether a staff notification can be delivered now. One that waits for the steward's next message does not count. */
@@ -187,7 +187,7 @@ class TicketActionExecutor implements DialogActionExecutor {
 
     /** Returns the reporting actor. Stewards on patrol use the same dialogs as residents. */
     private Mono<Actor> reporter(MessageContext context) {
-        return staff.inWeChat(context.resident().id())
+        return staff.findByResident(context.resident().id())
                 .map(member -> Actor.steward(member.id()))
                 .defaultIfEmpty(Actor.RESIDENT);
     }
@@ -202,8 +202,9 @@ class TicketActionExecutor implements DialogActionExecutor {
     }
 
     /** Returns the ticket's script variables. */
-    Map<String, String> facts(Ticket ticket, MessageContext context) {
-        return words.known(seen(ticket, context), context.release().notices());
+    Map<String, String> scriptVariables(Ticket ticket, MessageContext context) {
+        return words.scriptVariables(
+                redactPlace(ticket, context), context.release().notices());
     }
 
     private Mono<Map<String, String>> similar(DialogAction.FindSimilar similar, MessageContext context) {
@@ -225,56 +226,57 @@ class TicketActionExecutor implements DialogActionExecutor {
     private Mono<Map<String, String>> join(DialogAction.Join join, MessageContext context) {
         return Mono.justOrEmpty(TicketNumber.parse(join.ticket()))
                 .flatMap(number -> ticketService.join(number, context.resident().id(), join.note()))
-                .flatMap(ticket -> attach(ticket, context).thenReturn(facts(ticket, context)))
+                .flatMap(ticket -> attach(ticket, context).thenReturn(scriptVariables(ticket, context)))
                 .defaultIfEmpty(Map.of());
     }
 
     /** Finds a ticket that the resident reported or follows. */
-    Mono<Ticket> own(String number, MessageContext context) {
+    Mono<Ticket> findReportedOrFollowed(String number, MessageContext context) {
         return Mono.justOrEmpty(TicketNumber.parse(number))
                 .flatMap(tickets::byNumber)
-                .flatMap(this::goingOn)
-                .filterWhen(
-                        ticket -> tickets.concerns(ticket, context.resident().id()));
+                .flatMap(this::followMerges)
+                .filterWhen(ticket ->
+                        tickets.isReporterOrFollower(ticket, context.resident().id()));
     }
 
     /** Follows merges to the surviving ticket. */
-    private Mono<Ticket> goingOn(Ticket ticket) {
+    private Mono<Ticket> followMerges(Ticket ticket) {
         TicketId into = ticket.mergedInto();
-        return into == null ? Mono.just(ticket) : tickets.find(into).flatMap(this::goingOn);
+        return into == null ? Mono.just(ticket) : tickets.find(into).flatMap(this::followMerges);
     }
 
     /** Applies an action with a note. If the ticket no longer allows it, the message still stays in the transcript. */
-    private Mono<Map<String, String>> noted(String number, TicketAction action, String note, MessageContext context) {
-        return own(number, context)
+    private Mono<Map<String, String>> applyWithNote(
+            String number, TicketAction action, String note, MessageContext context) {
+        return findReportedOrFollowed(number, context)
                 .flatMap(ticket -> attach(ticket, context)
                         .then(Mono.defer(
                                 () -> ticketService.change(ticket.number(), command(ticket, action, note, context))))
-                        .map(changed -> with(facts(changed, context), "reopened", "true"))
+                        .map(changed -> with(scriptVariables(changed, context), "reopened", "true"))
                         .onErrorResume(
                                 IllegalTicketActionException.class,
-                                moved -> Mono.just(with(facts(ticket, context), "reopened", "false"))))
+                                moved -> Mono.just(with(scriptVariables(ticket, context), "reopened", "false"))))
                 .defaultIfEmpty(Map.of("reopened", "false"));
     }
 
     /** Withdraws a ticket. Only its reporter may do so, not a follower. */
     private Mono<Map<String, String>> withdraw(DialogAction.Withdraw withdraw, MessageContext context) {
-        return own(withdraw.ticket(), context)
+        return findReportedOrFollowed(withdraw.ticket(), context)
                 .filter(ticket -> ticket.resident().equals(context.resident().id()))
                 .flatMap(ticket -> attach(ticket, context)
                         .then(ticketService.change(
                                 ticket.number(),
                                 TicketCommand.of(TicketAction.WITHDRAW, Actor.RESIDENT, withdraw.note())))
-                        .map(changed -> with(facts(changed, context), "withdrawn", "true"))
+                        .map(changed -> with(scriptVariables(changed, context), "withdrawn", "true"))
                         .onErrorResume(
                                 IllegalTicketActionException.class,
-                                over -> Mono.just(with(facts(ticket, context), "withdrawn", "false"))))
+                                over -> Mono.just(with(scriptVariables(ticket, context), "withdrawn", "false"))))
                 .defaultIfEmpty(Map.of("withdrawn", "false"));
     }
 
     private Mono<Ticket> locate(DialogAction.LocateTicket locate, MessageContext context) {
         Optional<Place> place = place(locate.place(), context);
-        return own(locate.ticket(), context)
+        return findReportedOrFollowed(locate.ticket(), context)
                 .flatMap(ticket -> ticketService.locate(
                         ticket.number(), place.map(Place::id).orElse(null), locate.placeText()));
     }
@@ -294,7 +296,7 @@ class TicketActionExecutor implements DialogActionExecutor {
     /** Stores the home address if the place is in the directory. */
     private Mono<Void> bindHome(DialogAction.BindHome bind, MessageContext context) {
         return Mono.justOrEmpty(place(bind.place(), context))
-                .flatMap(place -> residents.livesAt(
+                .flatMap(place -> residents.updateHome(
                         context.resident().id(), place.id(), roomIn(bind.placeText(), place.fullName())));
     }
 
@@ -305,14 +307,14 @@ class TicketActionExecutor implements DialogActionExecutor {
     }
 
     private Mono<Input.Outcome> find(MessageContext context) {
-        return tickets.concerning(context.resident().id(), TICKETS_SHOWN)
-                .map(ticket -> seen(ticket, context))
+        return tickets.reportedOrFollowedBy(context.resident().id(), TICKETS_SHOWN)
+                .map(ticket -> redactPlace(ticket, context))
                 .collectList()
                 .map(found -> outcome(found, context.release().notices()));
     }
 
     private Input.Outcome outcome(List<Ticket> found, NotificationTexts texts) {
-        List<Candidate> offered = words.listed(found, texts);
+        List<Candidate> offered = words.candidates(found, texts);
         long open = found.stream().filter(ticket -> ticket.status().isOpen()).count();
         Map<String, String> values = Map.of(
                 "tickets.count", String.valueOf(found.size()),
@@ -323,7 +325,7 @@ class TicketActionExecutor implements DialogActionExecutor {
     }
 
     /** Hides the room number if the ticket is a neighbour's. */
-    private static Ticket seen(Ticket ticket, MessageContext context) {
+    private static Ticket redactPlace(Ticket ticket, MessageContext context) {
         return ticket.resident().equals(context.resident().id())
                 ? ticket
                 : ticket.withPlaceText(
@@ -337,7 +339,7 @@ class TicketActionExecutor implements DialogActionExecutor {
     private Mono<Map<String, String>> rate(DialogAction.Rate rate, MessageContext context) {
         return Mono.justOrEmpty(TicketNumber.parse(rate.ticket()))
                 .flatMap(number -> surveys.rate(context.resident().id(), number, rate.score()))
-                .defaultIfEmpty(new SurveyService.Rated(false, false))
+                .defaultIfEmpty(new SurveyService.RatingResult(false, false))
                 .flatMap(rated -> {
                     Map<String, String> known =
                             Map.of("low", String.valueOf(rated.low()), "reopened", String.valueOf(rated.reopened()));
@@ -351,12 +353,12 @@ class TicketActionExecutor implements DialogActionExecutor {
         return remark.words().isEmpty()
                 ? Mono.empty()
                 : Mono.justOrEmpty(TicketNumber.parse(remark.ticket()))
-                        .flatMap(number -> surveys.remark(context.resident().id(), number, remark.words()));
+                        .flatMap(number -> surveys.addComment(context.resident().id(), number, remark.words()));
     }
 
     private Map<String, String> answer(DialogAction.FindAnswer find, MessageContext context) {
         return context.release()
-                .answer(find.question(), context.facts(community.name()))
+                .answer(find.question(), context.variables(community.name()))
                 .map(entry -> Map.of("answer", entry.answer(), "answer.source", entry.source()))
                 .orElse(Map.of("answer", "", "answer.source", ""));
     }

@@ -39,7 +39,7 @@ public class TicketFormatter {
 
     /** Returns the status text, such as 已派单, or the resolution of a closed ticket. */
     public static String status(Ticket ticket, NotificationTexts texts) {
-        return texts.say("status-" + statusCode(ticket), Map.of());
+        return texts.render("status-" + statusCode(ticket), Map.of());
     }
 
     private static String statusCode(Ticket ticket) {
@@ -50,7 +50,7 @@ public class TicketFormatter {
     }
 
     /** Returns the status with office and deadline: 已派单，等待接单（幸福里物业服务中心，最晚今天17:30）. */
-    public String standing(Ticket ticket, NotificationTexts texts) {
+    public String statusWithDeadline(Ticket ticket, NotificationTexts texts) {
         String until =
                 switch (ticket.status()) {
                     case OPENED, DISPATCHED -> "until-accepted";
@@ -60,7 +60,8 @@ public class TicketFormatter {
                 };
         return until.isEmpty()
                 ? status(ticket, texts)
-                : status(ticket, texts) + texts.say(until, with(facts(ticket), "next", next(ticket, texts)));
+                : status(ticket, texts)
+                        + texts.render(until, with(notificationVariables(ticket), "next", next(ticket, texts)));
     }
 
     /** Returns the text that names the next escalation level, or an empty string at the highest level. */
@@ -68,7 +69,8 @@ public class TicketFormatter {
         return dialogs.release()
                 .config(Routing.class)
                 .above(ticket.level())
-                .map(level -> texts.say("until-next", Map.of("next", texts.say("level-" + level.code(), Map.of()))))
+                .map(level ->
+                        texts.render("until-next", Map.of("next", texts.render("level-" + level.code(), Map.of()))))
                 .orElse("");
     }
 
@@ -86,7 +88,8 @@ public class TicketFormatter {
     String line(Ticket ticket, String place, NotificationTexts texts) {
         String when = day(ticket.openedAt());
         return "%s（%s）：%s"
-                .formatted(ticket.title(), place.isEmpty() ? when : place + "，" + when, standing(ticket, texts));
+                .formatted(
+                        ticket.title(), place.isEmpty() ? when : place + "，" + when, statusWithDeadline(ticket, texts));
     }
 
     private String day(Instant instant) {
@@ -96,13 +99,13 @@ public class TicketFormatter {
     }
 
     /** Formats as many tickets as fit in one WeChat message, keeping their order. */
-    List<Candidate> listed(List<Ticket> tickets, NotificationTexts texts) {
+    List<Candidate> candidates(List<Ticket> tickets, NotificationTexts texts) {
         List<Candidate> listed = new ArrayList<>();
         int length = 0;
         for (Ticket ticket : tickets) {
             Candidate candidate = new Candidate(ticket.number().toString(), line(ticket, texts));
             length += candidate.name().length() + 1;
-            if (length > Variable.LONGEST_LIST) {
+            if (length > Variable.MAX_LIST_LENGTH) {
                 break;
             }
             listed.add(candidate);
@@ -111,7 +114,7 @@ public class TicketFormatter {
     }
 
     /** Returns the ticket's script variables. */
-    public Map<String, String> known(Ticket ticket, NotificationTexts texts) {
+    public Map<String, String> scriptVariables(Ticket ticket, NotificationTexts texts) {
         return Map.of(
                 "ticket.number", ticket.number().toString(),
                 "ticket.office", ticket.office(),
@@ -122,7 +125,7 @@ public class TicketFormatter {
     }
 
     /** Returns the notification variables that do not depend on an event. */
-    public Map<String, String> facts(Ticket ticket) {
+    public Map<String, String> notificationVariables(Ticket ticket) {
         Map<String, String> facts = new HashMap<>();
         facts.put("ticket.number", ticket.number().toString());
         facts.put("ticket.title", ticket.title());
@@ -134,16 +137,16 @@ public class TicketFormatter {
 
     /** Formats the next deadline: 今天17:30, 明天9:00, 11月30日12:00. Returns an empty string if the ticket is not open. */
     public String due(Ticket ticket) {
-        return ticket.status().isOpen() ? moment(ticket.dueAt()) : "";
+        return ticket.status().isOpen() ? relativeTime(ticket.dueAt()) : "";
     }
 
     /** Formats a time for template messages: 2019年10月1日 15:01. */
-    public String stamp(Instant instant) {
+    public String timestamp(Instant instant) {
         return instant.atZone(clock.getZone()).format(STAMP);
     }
 
     /** Formats a time relative to today, such as 明天9:00. Returns an empty string for null. */
-    public String moment(@Nullable Instant instant) {
+    public String relativeTime(@Nullable Instant instant) {
         if (instant == null) {
             return "";
         }

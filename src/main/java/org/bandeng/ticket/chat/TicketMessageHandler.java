@@ -22,12 +22,12 @@ import org.bandeng.conversation.RequestHandler;
 import org.bandeng.conversation.StaffHandover;
 import org.bandeng.conversation.TurnResult;
 import org.bandeng.dialog.Candidate;
-import org.bandeng.dialog.Engine;
+import org.bandeng.dialog.DialogEngine;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.MessageAnalysis;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.PlaceMatch;
-import org.bandeng.dialog.Rating;
+import org.bandeng.dialog.RatingParser;
 import org.bandeng.dialog.Script;
 import org.bandeng.nlu.Intent;
 import org.bandeng.nlu.Prediction;
@@ -49,7 +49,7 @@ class TicketMessageHandler implements RequestHandler {
     private static final Pattern TAPPED_RATING = Pattern.compile("rate:([0-9]{2,15}):([1-5])");
 
     /** Within this time, a message of the same category continues the latest report: 二楼的也不亮. */
-    private static final Duration STILL_TELLING = Duration.ofMinutes(10);
+    private static final Duration CONTINUATION_WINDOW = Duration.ofMinutes(10);
 
     /** Matches 不等了 还是让机器人来吧, but not 别让机器人回我. */
     private static final Pattern BACK_TO_BOT = Pattern.compile(
@@ -89,18 +89,18 @@ class TicketMessageHandler implements RequestHandler {
     }
 
     @Override
-    public Mono<TurnResult> command(MessageContext context, String words, String choice) {
+    public Mono<TurnResult> handleCommand(MessageContext context, String words, String choice) {
         Matcher tapped = TAPPED_RATING.matcher(choice);
         if (!tapped.matches()) {
             return assigneeCommandParser
                     .parse(context, words, choice)
-                    .flatMap(event -> dialogs.take(assigneeCommandParser.withoutWork(context), event));
+                    .flatMap(event -> dialogs.runTurn(assigneeCommandParser.withoutPendingCommand(context), event));
         }
         return Mono.justOrEmpty(TicketNumber.parse(tapped.group(1)))
-                .flatMap(ticket -> surveys.open(context.sender(), ticket))
+                .flatMap(ticket -> surveys.findUnanswered(context.sender(), ticket))
                 .flatMap(survey -> startSurvey(context, survey.ticket().toString(), tapped.group(2)))
                 .switchIfEmpty(tickets(context)
-                        .flatMap(all -> answered(
+                        .flatMap(all -> handleText(
                                 context, context.interpreter().interpret(words, "", context.talk()), "", all)));
     }
 
@@ -123,27 +123,27 @@ class TicketMessageHandler implements RequestHandler {
         }
 
         @Override
-        public Instant lastQuestion() {
+        public Instant lastSurveyAt() {
             return latest(all.stream().map(RecentTicket::surveyAt));
         }
 
         @Override
-        public Instant lastNews() {
+        public Instant lastMentionedAt() {
             return latest(all.stream().filter(RecentTicket::isOpen).map(RecentTicket::toldAt));
         }
 
         @Override
-        public Mono<TurnResult> emergency(MessageContext context, Input.Words input) {
+        public Mono<TurnResult> handleEmergency(MessageContext context, Input.Words input) {
             return emergencyFollowUp.reply(context, input).flatMap(event -> inEmergency(context, event));
         }
 
         @Override
-        public Mono<TurnResult> words(MessageContext context, Input.Words input) {
-            return answered(context, input, input.tapped(), all);
+        public Mono<TurnResult> handleText(MessageContext context, Input.Words input) {
+            return TicketMessageHandler.this.handleText(context, input, input.tapped(), all);
         }
 
         @Override
-        public Mono<TurnResult> picture(MessageContext context) {
+        public Mono<TurnResult> handlePicture(MessageContext context) {
             return ticketPicture(context);
         }
     }
@@ -162,13 +162,15 @@ class TicketMessageHandler implements RequestHandler {
 
     private Mono<TurnResult> inEmergency(MessageContext messageContext, Input.Event event) {
         return event.name().equals(EmergencyFollowUp.OVER)
-                ? dialogs.take(messageContext, event)
-                        .map(turnResult -> turnResult.with(turnResult.after().calledOff(Instant.now(clock))))
-                : handover.unlessTakenOver(messageContext, () -> dialogs.take(messageContext, event))
-                        .map(turnResult -> turnResult.with(turnResult.after().calledOff(null)));
+                ? dialogs.runTurn(messageContext, event)
+                        .map(turnResult ->
+                                turnResult.withState(turnResult.after().withCalledOffAt(Instant.now(clock))))
+                : handover.unlessTakenOver(messageContext, () -> dialogs.runTurn(messageContext, event))
+                        .map(turnResult ->
+                                turnResult.withState(turnResult.after().withCalledOffAt(null)));
     }
 
-    private Mono<TurnResult> answered(
+    private Mono<TurnResult> handleText(
             MessageContext messageContext, Input.Words input, String choice, List<RecentTicket> all) {
         String words = input.text();
         if (messageContext.resident().withStaffSince() != null
@@ -176,7 +178,7 @@ class TicketMessageHandler implements RequestHandler {
                 && BACK_TO_BOT.matcher(words).find()) {
             Optional<Script> bot = messageContext.release().scripts().startedBy("机器人");
             if (bot.isPresent()) {
-                return dialogs.on("#" + bot.get().name(), messageContext);
+                return dialogs.runEvent("#" + bot.get().name(), messageContext);
             }
         }
         Optional<Script> command = messageContext.release().scripts().startedBy(words);
@@ -184,7 +186,7 @@ class TicketMessageHandler implements RequestHandler {
                 && kind(
                                 input,
                                 command,
-                                following(
+                                classifier(
                                         messageContext,
                                         input,
                                         messageContext.interpreter().intent(input.text(), false),
@@ -195,23 +197,24 @@ class TicketMessageHandler implements RequestHandler {
                         .isPresent()
                 || choice.startsWith("answer:");
         if (first) {
-            return dialogs.take(messageContext, atLatest(messageContext, input, all));
+            return dialogs.runTurn(messageContext, withLatestTicketPlace(messageContext, input, all));
         }
         if (messageContext.isInDialog()) {
-            return handover.unlessTakenOver(messageContext, () -> correlated(messageContext, input, command, all));
+            return handover.unlessTakenOver(messageContext, () -> matchReply(messageContext, input, command, all));
         }
-        return Rating.read(words).isPresent() || takesBack
-                ? correlated(messageContext, input, command, all)
-                : handover.unlessStaff(messageContext, () -> correlated(messageContext, input, command, all));
+        return RatingParser.parse(words).isPresent() || takesBack
+                ? matchReply(messageContext, input, command, all)
+                : handover.unlessStaff(messageContext, () -> matchReply(messageContext, input, command, all));
     }
 
     /** Gives an emergency without a place the place of the ticket just reported: 电梯坏了, then 里面有人. */
-    private Input.Words atLatest(MessageContext messageContext, Input.Words input, List<RecentTicket> all) {
+    private Input.Words withLatestTicketPlace(
+            MessageContext messageContext, Input.Words input, List<RecentTicket> all) {
         MessageAnalysis analysis = input.reading();
         if (analysis.alarm().isEmpty() || analysis.place().named()) {
             return input;
         }
-        Instant justNow = Instant.now(clock).minus(STILL_TELLING);
+        Instant justNow = Instant.now(clock).minus(CONTINUATION_WINDOW);
         return all.stream()
                 .limit(1)
                 .filter(latest ->
@@ -220,19 +223,19 @@ class TicketMessageHandler implements RequestHandler {
                         .map(place -> new Candidate(String.valueOf(place.value()), latest.place())))
                 .findFirst()
                 .map(place -> new Input.Words(
-                        input.text(), input.tapped(), analysis.at(new PlaceMatch(List.of(place), true, true))))
+                        input.text(), input.tapped(), analysis.withPlace(new PlaceMatch(List.of(place), true, true))))
                 .orElse(input);
     }
 
-    private FollowingWords following(
+    private FollowUpClassifier classifier(
             MessageContext messageContext, Input.Words input, Prediction<Intent> intent, List<RecentTicket> all) {
-        Instant justNow = Instant.now(clock).minus(STILL_TELLING);
+        Instant justNow = Instant.now(clock).minus(CONTINUATION_WINDOW);
         RecentTicket latest = all.stream()
                 .limit(1)
                 .filter(each -> each.own() && each.isOpen() && each.toldAt().isAfter(justNow))
                 .findFirst()
                 .orElse(null);
-        return new FollowingWords(
+        return new FollowUpClassifier(
                 messageContext.release(),
                 input,
                 intent,
@@ -250,40 +253,42 @@ class TicketMessageHandler implements RequestHandler {
     }
 
     /** Returns the intent of the message when read as a reply. */
-    private static ReplyIntent kind(Input.Words input, Optional<Script> command, FollowingWords following) {
+    private static ReplyIntent kind(Input.Words input, Optional<Script> command, FollowUpClassifier following) {
         return command.filter(script -> script.head().events().contains("cancel"))
                 .map(cancel -> ReplyIntent.CANCEL)
-                .orElseGet(() -> following.kind());
+                .orElseGet(() -> following.replyIntent());
     }
 
-    private Mono<TurnResult> correlated(
+    private Mono<TurnResult> matchReply(
             MessageContext messageContext, Input.Words input, Optional<Script> command, List<RecentTicket> all) {
         boolean answers = messageContext.isInDialog()
-                && Engine.answers(messageContext.release().scripts(), messageContext.talk(), input);
+                && DialogEngine.answersPendingQuestion(
+                        messageContext.release().scripts(), messageContext.talk(), input);
         Prediction<Intent> intent = messageContext.interpreter().intent(input.text(), messageContext.isInDialog());
-        FollowingWords following = following(messageContext, input, intent, all);
+        FollowUpClassifier following = classifier(messageContext, input, intent, all);
         ReplyIntent kind = kind(input, command, following);
         boolean starts = command.isPresent() && kind == ReplyIntent.WORDS;
         boolean chooses = answers
-                && Engine.waiting(messageContext.release().scripts(), messageContext.talk())
+                && DialogEngine.pendingQuestion(messageContext.release().scripts(), messageContext.talk())
                         .filter(question -> question.kind().listed())
                         .isPresent();
         if (starts || chooses) {
-            return dialogs.take(messageContext, input);
+            return dialogs.runTurn(messageContext, input);
         }
         ReplyMatcher.Situation situation = new ReplyMatcher.Situation(
                 all,
                 messageContext.before().askedAt(),
                 answers,
                 messageContext.before().shown(),
-                command.isPresent() || isPersonAskedFor(messageContext, input) || following.areNew(),
+                command.isPresent() || isPersonAskedFor(messageContext, input) || following.isNewReport(),
                 Instant.now(clock));
         ReplyMatcher.Decision decision = ReplyMatcher.decide(input.text(), kind, situation);
-        return decided(messageContext, input, decision);
+        return applyDecision(messageContext, input, decision);
     }
 
-    private Mono<TurnResult> decided(MessageContext messageContext, Input.Words input, ReplyMatcher.Decision decision) {
-        if (decision instanceof ReplyMatcher.Decision.To to) {
+    private Mono<TurnResult> applyDecision(
+            MessageContext messageContext, Input.Words input, ReplyMatcher.Decision decision) {
+        if (decision instanceof ReplyMatcher.Decision.Matched to) {
             String number = to.matter().number().toString();
             if (to.kind() == ReplyIntent.CORRECT) {
                 PlaceId before = to.matter().placeId();
@@ -300,8 +305,8 @@ class TicketMessageHandler implements RequestHandler {
                     ? startSurvey(messageContext, number, input.text())
                     : followUp(messageContext, input, to.kind(), number);
         }
-        if (decision instanceof ReplyMatcher.Decision.Which which) {
-            return dialogs.take(
+        if (decision instanceof ReplyMatcher.Decision.Ambiguous which) {
+            return dialogs.runTurn(
                     messageContext,
                     new Input.Event(
                             "which-ticket",
@@ -313,15 +318,15 @@ class TicketMessageHandler implements RequestHandler {
                                     .toList()));
         }
         return messageContext.isInDialog()
-                ? dialogs.take(messageContext, input)
-                : handover.unlessStaff(messageContext, () -> newMatter(messageContext, input));
+                ? dialogs.runTurn(messageContext, input)
+                : handover.unlessStaff(messageContext, () -> handleUnmatched(messageContext, input));
     }
 
     private Candidate candidate(RecentTicket recentTicket, NotificationTexts texts) {
         // A neighbour's room number is never shown.
         String place = recentTicket.own() || !recentTicket.place().isEmpty()
                 ? recentTicket.place()
-                : texts.say("reported-by-neighbour", Map.of());
+                : texts.render("reported-by-neighbour", Map.of());
         return new Candidate(
                 recentTicket.number().toString(),
                 "编号 %s %s%s%s"
@@ -339,50 +344,53 @@ class TicketMessageHandler implements RequestHandler {
 
     private Mono<TurnResult> followUp(
             MessageContext messageContext, Input.Words input, ReplyIntent kind, String number) {
-        return actions.own(number, messageContext)
+        return actions.findReportedOrFollowed(number, messageContext)
                 .map(ticket -> {
-                    Map<String, String> known = new HashMap<>(actions.facts(ticket, messageContext));
+                    Map<String, String> known = new HashMap<>(actions.scriptVariables(ticket, messageContext));
                     known.put("reply", kind.code());
                     return known;
                 })
-                .flatMap(known -> dialogs.take(messageContext, new Input.Event("follow-up", input, known, List.of())))
-                .switchIfEmpty(Mono.defer(() -> dialogs.take(messageContext, input)));
+                .flatMap(
+                        known -> dialogs.runTurn(messageContext, new Input.Event("follow-up", input, known, List.of())))
+                .switchIfEmpty(Mono.defer(() -> dialogs.runTurn(messageContext, input)));
     }
 
     private Mono<TurnResult> startSurvey(MessageContext messageContext, String ticket, String mark) {
-        String score = String.valueOf(Rating.read(mark).orElseThrow());
-        return actions.own(ticket, messageContext)
-                .map(each -> actions.facts(each, messageContext))
+        String score = String.valueOf(RatingParser.parse(mark).orElseThrow());
+        return actions.findReportedOrFollowed(ticket, messageContext)
+                .map(each -> actions.scriptVariables(each, messageContext))
                 .defaultIfEmpty(Map.of("ticket.number", ticket))
                 .flatMap(facts -> {
                     Map<String, String> known = new HashMap<>(facts);
                     known.put("score", score);
-                    if (!Rating.remark(mark).isEmpty()) {
-                        known.put("remark", Rating.remark(mark));
+                    if (!RatingParser.remark(mark).isEmpty()) {
+                        known.put("remark", RatingParser.remark(mark));
                     }
-                    return dialogs.take(
+                    return dialogs.runTurn(
                             messageContext, new Input.Event("survey", Input.Words.of(mark), known, List.of()));
                 });
     }
 
-    private Mono<TurnResult> newMatter(MessageContext messageContext, Input.Words input) {
+    private Mono<TurnResult> handleUnmatched(MessageContext messageContext, Input.Words input) {
         Matcher number = NUMBER.matcher(input.text().strip());
         if (!number.matches()) {
-            return dialogs.take(messageContext, input);
+            return dialogs.runTurn(messageContext, input);
         }
-        return actions.own(number.group(1), messageContext)
+        return actions.findReportedOrFollowed(number.group(1), messageContext)
                 .map(ticket ->
                         ticketFormatter.line(ticket, messageContext.release().notices()))
-                .defaultIfEmpty(
-                        messageContext.release().notices().say("ticket-not-found", Map.of("number", number.group(1))))
+                .defaultIfEmpty(messageContext
+                        .release()
+                        .notices()
+                        .render("ticket-not-found", Map.of("number", number.group(1))))
                 .flatMap(line ->
-                        dialogs.take(messageContext, Input.Event.of("ticket-number", Map.of("ticket.line", line))));
+                        dialogs.runTurn(messageContext, Input.Event.of("ticket-number", Map.of("ticket.line", line))));
     }
 
     private Mono<TurnResult> ticketPicture(MessageContext messageContext) {
         Input input = new Input.Picture(String.valueOf(messageContext.media()));
         if (messageContext.isInDialog()) {
-            return handover.unlessTakenOver(messageContext, () -> dialogs.take(messageContext, input));
+            return handover.unlessTakenOver(messageContext, () -> dialogs.runTurn(messageContext, input));
         }
         return handover.unlessStaff(messageContext, () -> strayPicture(messageContext));
     }
@@ -390,8 +398,8 @@ class TicketMessageHandler implements RequestHandler {
     /** Handles a picture outside a dialog. It belongs to the ticket the sender is working on, or else to the one just discussed. */
     private Mono<TurnResult> strayPicture(MessageContext messageContext) {
         return assigneeCommandParser
-                .see(messageContext)
-                .flatMap(event -> dialogs.take(messageContext, event))
+                .parsePicture(messageContext)
+                .flatMap(event -> dialogs.runTurn(messageContext, event))
                 .switchIfEmpty(Mono.defer(() -> residentsPicture(messageContext)));
     }
 
@@ -401,9 +409,9 @@ class TicketMessageHandler implements RequestHandler {
                     new ReplyMatcher.Situation(all, null, false, List.of(), false, Instant.now(clock));
             ReplyMatcher.Decision decision = ReplyMatcher.decidePicture(situation);
             if (decision instanceof ReplyMatcher.Decision.Pass) {
-                return dialogs.on("stray-picture", messageContext);
+                return dialogs.runEvent("stray-picture", messageContext);
             }
-            return decided(messageContext, Input.Words.of(""), decision);
+            return applyDecision(messageContext, Input.Words.of(""), decision);
         });
     }
 }

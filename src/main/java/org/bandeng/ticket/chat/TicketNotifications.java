@@ -14,7 +14,7 @@ import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.Transcript;
 import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.dialog.NotificationTexts;
-import org.bandeng.dialog.Rating;
+import org.bandeng.dialog.RatingParser;
 import org.bandeng.notification.Outbox;
 import org.bandeng.notification.OutgoingMessage;
 import org.bandeng.ticket.Actor;
@@ -37,9 +37,9 @@ import reactor.core.publisher.Mono;
 class TicketNotifications implements TicketListener {
 
     /** Notifications that include the rating request. */
-    private static final Set<String> ASKING = Set.of("resolved", "explained", "survey-again");
+    private static final Set<String> WITH_SURVEY = Set.of("resolved", "explained", "survey-again");
 
-    private static final Set<String> RUNG_UP_FOR = Set.of("resolved", "explained", "withdrawn");
+    private static final Set<String> NOTIFIED_BY_PHONE = Set.of("resolved", "explained", "withdrawn");
 
     private final Outbox outbox;
     private final PublishedDialogs dialogs;
@@ -74,8 +74,8 @@ class TicketNotifications implements TicketListener {
 
     @Override
     public Mono<Void> onEvent(Ticket ticket, TicketEvent event) {
-        String notice = notice(ticket, event);
-        Mono<Void> told = notice.isEmpty() ? Mono.empty() : tell(ticket, event, notice);
+        String notice = notificationKey(ticket, event);
+        Mono<Void> told = notice.isEmpty() ? Mono.empty() : notifyReporters(ticket, event, notice);
         return event.action() == TicketAction.RESOLVE
                 ? told.then(Mono.defer(() -> handBackUnlessWaiting(ticket.resident())))
                 : told;
@@ -85,7 +85,7 @@ class TicketNotifications implements TicketListener {
     private Mono<Void> handBackUnlessWaiting(ResidentId resident) {
         return transcript
                 .unanswered(resident)
-                .filter(words -> dialogs.release().soundsLikeMatter(words))
+                .filter(words -> dialogs.release().soundsLikeReport(words))
                 .hasElements()
                 .flatMap(waits -> waits
                         ? Mono.<Void>empty()
@@ -93,7 +93,7 @@ class TicketNotifications implements TicketListener {
     }
 
     /** Returns the notification key, or an empty string if the event needs no notification. */
-    private static String notice(Ticket ticket, TicketEvent event) {
+    private static String notificationKey(Ticket ticket, TicketEvent event) {
         Actor.Kind by = event.actor().kind();
         boolean byRule = by == Actor.Kind.SYSTEM;
         if (event.isPrivate()) {
@@ -142,12 +142,12 @@ class TicketNotifications implements TicketListener {
             case RESOLVED -> "survey-again";
             case CLOSED -> "still-fixed";
             case WAITING ->
-                ticket.waiting() != null && ticket.waiting().what() == OnHold.For.RESIDENT ? "waiting-resident" : "";
+                ticket.waiting() != null && ticket.waiting().what() == OnHold.Reason.RESIDENT ? "waiting-resident" : "";
             default -> "";
         };
     }
 
-    private Mono<Void> tell(Ticket ticket, TicketEvent event, String notice) {
+    private Mono<Void> notifyReporters(Ticket ticket, TicketEvent event, String notice) {
         return Mono.justOrEmpty(
                         event.action() == TicketAction.DISPATCH
                                 ? ticket.assignee()
@@ -156,10 +156,10 @@ class TicketNotifications implements TicketListener {
                 .defaultIfEmpty(ticket.office())
                 .zipWith(weChatOf(event.actor().staff()))
                 .flatMapMany(both -> reporters(ticket, event, notice)
-                        .filter(resident -> !isOwnDeed(event, resident)
+                        .filter(resident -> !isOwnAction(event, resident)
                                 && !resident.equals(both.getT2().orElse(null)))
                         .flatMap(residents::find)
-                        .filter(resident -> !resident.isErased() && isToBeTold(resident, notice))
+                        .filter(resident -> !resident.isErased() && shouldNotify(resident, notice))
                         .concatMap(resident -> outbox.put(message(ticket, event, notice, both.getT1(), resident))))
                 .then();
     }
@@ -172,9 +172,9 @@ class TicketNotifications implements TicketListener {
     }
 
     /** Returns whether to notify the resident. Residents without WeChat get a phone call, but only about the outcome. */
-    private static boolean isToBeTold(Resident resident, String notice) {
+    private static boolean shouldNotify(Resident resident, String notice) {
         return !resident.openId().isCaller()
-                || RUNG_UP_FOR.contains(notice) && !resident.openId().isOffice();
+                || NOTIFIED_BY_PHONE.contains(notice) && !resident.openId().isOffice();
     }
 
     /**
@@ -183,10 +183,10 @@ class TicketNotifications implements TicketListener {
      */
     private Flux<ResidentId> reporters(Ticket ticket, TicketEvent event, String notice) {
         return switch (notice) {
-            case "survey-again", "unconfirmed" -> surveys.silent(ticket.id());
+            case "survey-again", "unconfirmed" -> surveys.nonRespondents(ticket.id());
             case "reopened" ->
                 event.cause() == ChangeReason.LOW_MARK
-                        ? surveys.lastDiscontent(ticket.id())
+                        ? surveys.lastDissatisfied(ticket.id())
                                 .map(Optional::of)
                                 .defaultIfEmpty(Optional.empty())
                                 .flatMapMany(
@@ -196,7 +196,7 @@ class TicketNotifications implements TicketListener {
         };
     }
 
-    private static boolean isOwnDeed(TicketEvent event, ResidentId resident) {
+    private static boolean isOwnAction(TicketEvent event, ResidentId resident) {
         boolean first = event.ticket().resident().equals(resident);
         return switch (event.actor().kind()) {
             case RESIDENT -> first;
@@ -213,14 +213,14 @@ class TicketNotifications implements TicketListener {
 
     private OutgoingMessage message(
             Ticket ticket, TicketEvent event, String notice, String staffName, Resident resident) {
-        Map<String, String> facts = facts(ticket, event, staffName, resident);
-        boolean asks = ASKING.contains(notice) && !resident.openId().isCaller();
+        Map<String, String> facts = variables(ticket, event, staffName, resident);
+        boolean asks = WITH_SURVEY.contains(notice) && !resident.openId().isCaller();
         return OutgoingMessage.ofEvent(
                 resident.id(),
                 notice,
                 facts,
                 text(notice, facts, asks),
-                asks ? marks(ticket) : Map.of(),
+                asks ? ratingChoices(ticket) : Map.of(),
                 ticket.id().value(),
                 event.id(),
                 resident.openId().isCaller());
@@ -232,14 +232,14 @@ class TicketNotifications implements TicketListener {
      */
     private String text(String notice, Map<String, String> facts, boolean asks) {
         NotificationTexts texts = dialogs.notices();
-        String said = texts.say(notice, facts) + (asks ? "\n" + texts.say("survey", facts) : "");
-        return facts.containsKey("page") ? said + "\n" + texts.say("page", facts) : said;
+        String said = texts.render(notice, facts) + (asks ? "\n" + texts.render("survey", facts) : "");
+        return facts.containsKey("page") ? said + "\n" + texts.render("page", facts) : said;
     }
 
-    private static Map<String, String> marks(Ticket ticket) {
+    private static Map<String, String> ratingChoices(Ticket ticket) {
         Map<String, String> choices = new LinkedHashMap<>();
         for (int score = 5; score >= 1; score--) {
-            choices.put("rate:%s:%d".formatted(ticket.number(), score), Rating.CAPTIONS.get(score));
+            choices.put("rate:%s:%d".formatted(ticket.number(), score), RatingParser.CAPTIONS.get(score));
         }
         return choices;
     }
@@ -248,12 +248,12 @@ class TicketNotifications implements TicketListener {
         return staff.find(id).map(StaffMember::name).defaultIfEmpty(ticket.office());
     }
 
-    private Map<String, String> facts(Ticket ticket, TicketEvent event, String staffName, Resident resident) {
-        Map<String, String> facts = words.facts(ticket);
+    private Map<String, String> variables(Ticket ticket, TicketEvent event, String staffName, Resident resident) {
+        Map<String, String> facts = words.notificationVariables(ticket);
         facts.put("ticket.status", TicketFormatter.status(ticket, dialogs.notices()));
         facts.put("staff.name", staffName);
         facts.put("note", event.note());
-        facts.put("time", words.stamp(event.at()));
+        facts.put("time", words.timestamp(event.at()));
         if (resident.id().equals(ticket.resident()) && !resident.openId().isCaller()) {
             links.pageOf(ticket).ifPresent(page -> facts.put("page", page));
         }

@@ -21,7 +21,7 @@ class TicketPictures implements ResolutionPhotos {
 
     /** Counts pictures that staff sent to the resident or sent in from their own WeChat. */
     @Override
-    public Mono<Boolean> isShown(Ticket ticket) {
+    public Mono<Boolean> hasPhoto(Ticket ticket) {
         return sql.queryFirst(Boolean.class, """
                         select exists (
                             select 1 from message m join media e on e.id = m.media_id
@@ -32,7 +32,7 @@ class TicketPictures implements ResolutionPhotos {
     }
 
     /** Returns residents' pictures of a ticket that the recipient has not been sent yet, latest first. */
-    Flux<Long> newFor(ResidentId who, TicketId ticket, int limit) {
+    Flux<Long> unseenBy(ResidentId who, TicketId ticket, int limit) {
         return sql.query(Long.class, """
                         select e.id from message m join media e on e.id = m.media_id
                         where m.ticket_id = $1 and m.direction = 'in' and m.resident_id <> $2

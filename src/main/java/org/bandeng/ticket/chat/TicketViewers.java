@@ -1,6 +1,6 @@
 package org.bandeng.ticket.chat;
 
-import org.bandeng.community.Scopes;
+import org.bandeng.community.ScopeRepository;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.ticket.Ticket;
@@ -15,20 +15,20 @@ import reactor.core.publisher.Mono;
 public class TicketViewers {
 
     private final StaffRepository staff;
-    private final Scopes scopes;
+    private final ScopeRepository scopes;
     private final TicketRepository tickets;
 
-    TicketViewers(StaffRepository staff, Scopes scopes, TicketRepository tickets) {
+    TicketViewers(StaffRepository staff, ScopeRepository scopes, TicketRepository tickets) {
         this.staff = staff;
         this.scopes = scopes;
         this.tickets = tickets;
     }
 
     /** Returns the inbox users who can see the ticket and the stewards it was ever assigned to. */
-    public Flux<StaffMember> whoMayKnow(Ticket ticket) {
+    public Flux<StaffMember> viewersOf(Ticket ticket) {
         return Flux.concat(
                 staff.withAccounts().filterWhen(member -> covers(member, ticket)),
-                tickets.givenTo(ticket).flatMapMany(given -> staff.present()
+                tickets.allAssigneesOf(ticket).flatMapMany(given -> staff.findActive()
                         .filter(member -> member.role() == StaffMember.Role.STEWARD && given.contains(member.id()))));
     }
 

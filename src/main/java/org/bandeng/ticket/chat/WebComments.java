@@ -45,7 +45,7 @@ public class WebComments {
     }
 
     /** Strips the text and cuts it to {@link #MAX_LENGTH}. Returns an empty string for null. */
-    public static String typed(@Nullable String words) {
+    public static String normalize(@Nullable String words) {
         String clean = words == null ? "" : words.strip();
         return clean.length() > MAX_LENGTH ? clean.substring(0, MAX_LENGTH) : clean;
     }
@@ -72,6 +72,6 @@ public class WebComments {
                         .flatMap(found -> ticketService.change(
                                 found.number(), TicketCommand.of(TicketAction.ADD, Actor.RESIDENT, text.strip()))))
                 .then(Mono.<Void>empty())
-                .then(Mono.defer(() -> live.changed(resident)));
+                .then(Mono.defer(() -> live.publish(resident)));
     }
 }

@@ -33,7 +33,7 @@ import reactor.core.publisher.Mono;
 public class WebReports {
 
     /** An identical report within this time is a duplicate submission. */
-    private static final Duration TWICE = Duration.ofMinutes(10);
+    private static final Duration DUPLICATE_WINDOW = Duration.ofMinutes(10);
 
     private final PublishedDialogs dialogs;
     private final PlaceRepository places;
@@ -67,7 +67,7 @@ public class WebReports {
     }
 
     /** Returns whether the report has a location: in the place field, in the text or as the resident's home. */
-    public Mono<Boolean> isSomewhere(Resident resident, String words, String where) {
+    public Mono<Boolean> hasLocation(Resident resident, String words, String where) {
         return places.directory()
                 .map(directory -> !where.isEmpty()
                         || resident.home() != null
@@ -83,47 +83,48 @@ public class WebReports {
      */
     public Mono<Ticket> open(Resident resident, String words, String where, @Nullable Long picture) {
         return places.directory()
-                .map(directory -> matter(resident, words, where, directory))
+                .map(directory -> newTicket(resident, words, where, directory))
                 .flatMap(matter -> transaction.transactional(residents
                         .lock(resident.id())
-                        .thenMany(tickets.of(resident.id(), 1))
+                        .thenMany(tickets.reportedBy(resident.id(), 1))
                         .next()
-                        .filter(last -> isTwice(last, matter))
+                        .filter(last -> isDuplicate(last, matter))
                         // A resubmission may carry another picture, so attach it.
-                        .flatMap(last -> show(resident, last, picture).thenReturn(last))
+                        .flatMap(last -> attachPicture(resident, last, picture).thenReturn(last))
                         .switchIfEmpty(Mono.defer(
-                                () -> ticketService.open(matter, Actor.RESIDENT).flatMap(ticket -> keep(
+                                () -> ticketService.open(matter, Actor.RESIDENT).flatMap(ticket -> addToTranscript(
                                                 resident, ticket, words, picture)
                                         .thenReturn(ticket))))))
-                .flatMap(opened -> live.changed(resident.id()).thenReturn(opened));
+                .flatMap(opened -> live.publish(resident.id()).thenReturn(opened));
     }
 
-    private boolean isTwice(Ticket last, NewTicket matter) {
+    private boolean isDuplicate(Ticket last, NewTicket matter) {
         return last.status().isOpen()
                 && last.words().equals(matter.words())
                 && last.placeText().equals(matter.placeText())
-                && last.openedAt().plus(TWICE).isAfter(clock.instant());
+                && last.openedAt().plus(DUPLICATE_WINDOW).isAfter(clock.instant());
     }
 
-    private Mono<Void> keep(Resident resident, Ticket ticket, String words, @Nullable Long picture) {
+    private Mono<Void> addToTranscript(Resident resident, Ticket ticket, String words, @Nullable Long picture) {
         return transcript
                 .addFromPage(resident.id(), ticket.id().value(), "text", words, null)
-                .then(show(resident, ticket, picture));
+                .then(attachPicture(resident, ticket, picture));
     }
 
-    private Mono<Void> show(Resident resident, Ticket ticket, @Nullable Long picture) {
+    private Mono<Void> attachPicture(Resident resident, Ticket ticket, @Nullable Long picture) {
         return picture == null
                 ? Mono.empty()
                 : transcript.addFromPage(resident.id(), ticket.id().value(), "image", "", picture);
     }
 
-    private NewTicket matter(Resident resident, String words, String where, PlaceDirectory directory) {
+    private NewTicket newTicket(Resident resident, String words, String where, PlaceDirectory directory) {
         DialogRelease release = dialogs.release();
         Optional<HomeAddress> home = HomeAddress.at(resident.home(), resident.homeRoom(), directory);
         Analysis analysis = release.understanding()
                 .understand(words, directory, home.map(HomeAddress::place).orElse(null), LocalDateTime.now(clock));
         boolean urgent = !analysis.alarm().isEmpty();
-        Script script = urgent ? release.scripts().on("emergency").orElseThrow() : likely(release, analysis);
+        Script script =
+                urgent ? release.scripts().forEvent("emergency").orElseThrow() : mostLikelyScript(release, analysis);
         PlaceReading said = release.placeIn(where.isEmpty() ? words : where, directory);
         Optional<Place> place = said.places().size() == 1
                 ? Optional.of(said.places().get(0))
@@ -143,7 +144,7 @@ public class WebReports {
     }
 
     /** Returns the script of the most probable category. The resident is not asked; staff correct mistakes. */
-    private static Script likely(DialogRelease release, Analysis analysis) {
+    private static Script mostLikelyScript(DialogRelease release, Analysis analysis) {
         List<Script> matters =
                 release.scripts().all().stream().filter(Script::isMatter).toList();
         return analysis.guesses().stream()

@@ -15,13 +15,13 @@ record ComparedWords(String words, String summary) {
     /** Matches the resident's first choice, which starts the summary: 停水、水小，整栋楼：5号楼没水了. */
     private static final Pattern CHOSEN = Pattern.compile("^([^，：]{1,12})[，：].*", Pattern.DOTALL);
 
-    private static final int LONGEST = 300;
+    private static final int MAX_LENGTH = 300;
 
     /** Returns the first choice and the first message, without personal data. */
     String text() {
         Matcher chosen = CHOSEN.matcher(summary);
         String said = words.isBlank() ? summary : words;
-        String anonymous = PersonalData.without(said.length() <= LONGEST ? said : said.substring(0, LONGEST));
+        String anonymous = PersonalData.remove(said.length() <= MAX_LENGTH ? said : said.substring(0, MAX_LENGTH));
         return chosen.matches() ? chosen.group(1) + " " + anonymous : anonymous;
     }
 }

@@ -8,5 +8,5 @@ public interface Comparison {
     TextVectorizer vectorizer();
 
     /** Returns whether such a problem affects a whole compound, like a power cut, rather than one place. */
-    boolean spreads(String category, String words);
+    boolean affectsCompound(String category, String words);
 }

@@ -36,10 +36,10 @@ class DuplicateFinder implements TicketListener {
     private static final Logger LOG = LoggerFactory.getLogger(DuplicateFinder.class);
 
     /** Tickets opened further apart than this are not compared. */
-    private static final Duration LASTS = Duration.ofDays(60);
+    private static final Duration COMPARISON_WINDOW = Duration.ofDays(60);
 
-    private static final int COMPARED = 500;
-    private static final int AT_ONCE = 20;
+    private static final int MAX_CANDIDATES = 500;
+    private static final int BATCH_SIZE = 20;
 
     /** The PostgreSQL advisory lock key. Without the lock, two instances could each create an issue for the same problem. */
     private static final long LOCK = 0x6261_6e64_656e_6701L;
@@ -62,7 +62,8 @@ class DuplicateFinder implements TicketListener {
         this.transaction = transaction;
     }
 
-    private record Fresh(long id, String category, @Nullable PlaceId place, Instant openedAt, ComparedWords words) {}
+    private record UnclusteredTicket(
+            long id, String category, @Nullable PlaceId place, Instant openedAt, ComparedWords words) {}
 
     private record Candidate(long issue, ComparedWords words) {}
 
@@ -75,40 +76,47 @@ class DuplicateFinder implements TicketListener {
 
     @DueJob
     Mono<Void> find() {
-        return findSome().repeat().takeUntil(found -> found < AT_ONCE).then().onErrorResume(problem -> {
-            LOG.warn("Tickets about one problem could not be found, trying again", problem);
-            return Mono.empty();
-        });
-    }
-
-    /** Clusters one batch and returns the number of tickets processed. The latest come first, because they matter most. */
-    Mono<Long> findSome() {
-        return places.directory().flatMap(directory -> fresh().concatMap(ticket -> settleAlone(ticket, directory))
-                .count());
-    }
-
-    private Flux<Fresh> fresh() {
-        return sql.query(
-                Fresh.class,
-                "select t.id, t.category, t.place_id, t.opened_at, t.words, t.summary from ticket t where t.issue_id is null and not t.words_forgotten order by t.id desc limit $1",
-                AT_ONCE);
-    }
-
-    /** Clusters one ticket in its own transaction, so a failure does not block the others. */
-    private Mono<Long> settleAlone(Fresh ticket, PlaceDirectory directory) {
-        return transaction
-                .transactional(mine().filter(mine -> mine).flatMap(mine -> settle(ticket, directory)))
+        return clusterBatch()
+                .repeat()
+                .takeUntil(found -> found < BATCH_SIZE)
+                .then()
                 .onErrorResume(problem -> {
-                    LOG.warn("Ticket {} is taken for a problem of its own", ticket.id(), problem);
-                    return number().flatMap(issue -> put(ticket, issue)).thenReturn(ticket.id());
+                    LOG.warn("Tickets about one problem could not be found, trying again", problem);
+                    return Mono.empty();
                 });
     }
 
-    private Mono<Boolean> mine() {
+    /** Clusters one batch and returns the number of tickets processed. The latest come first, because they matter most. */
+    Mono<Long> clusterBatch() {
+        return places.directory().flatMap(directory -> findUnclustered()
+                .concatMap(ticket -> clusterInTransaction(ticket, directory))
+                .count());
+    }
+
+    private Flux<UnclusteredTicket> findUnclustered() {
+        return sql.query(
+                UnclusteredTicket.class,
+                "select t.id, t.category, t.place_id, t.opened_at, t.words, t.summary from ticket t where t.issue_id is null and not t.words_forgotten order by t.id desc limit $1",
+                BATCH_SIZE);
+    }
+
+    /** Clusters one ticket in its own transaction, so a failure does not block the others. */
+    private Mono<Long> clusterInTransaction(UnclusteredTicket ticket, PlaceDirectory directory) {
+        return transaction
+                .transactional(tryLock().filter(mine -> mine).flatMap(mine -> cluster(ticket, directory)))
+                .onErrorResume(problem -> {
+                    LOG.warn("Ticket {} is taken for a problem of its own", ticket.id(), problem);
+                    return nextIssueId()
+                            .flatMap(issue -> assignIssue(ticket, issue))
+                            .thenReturn(ticket.id());
+                });
+    }
+
+    private Mono<Boolean> tryLock() {
         return sql.queryFirst(Boolean.class, "select pg_try_advisory_xact_lock($1)", LOCK);
     }
 
-    private Mono<Long> settle(Fresh ticket, PlaceDirectory directory) {
+    private Mono<Long> cluster(UnclusteredTicket ticket, PlaceDirectory directory) {
         TextVectorizer vectorizer = comparison.vectorizer();
         return candidates(ticket, directory)
                 .collectList()
@@ -118,47 +126,49 @@ class DuplicateFinder implements TicketListener {
                 .flatMap(issues -> write(ticket, issues));
     }
 
-    private static List<Long> issues(Fresh ticket, List<Candidate> candidates, TextVectorizer vectorizer) {
+    private static List<Long> issues(UnclusteredTicket ticket, List<Candidate> candidates, TextVectorizer vectorizer) {
         TextVector vector = vectorizer.vector(ticket.words().text());
         List<IncrementalClustering.Member> members = candidates.stream()
                 .map(each -> new IncrementalClustering.Member(
                         each.issue(), vectorizer.vector(each.words().text())))
                 .toList();
-        return IncrementalClustering.place(vector, members).groups();
+        return IncrementalClustering.assign(vector, members).groups();
     }
 
     /**
      * Returns tickets of the same category that are close in place and time. Tickets without a place are compared only with
      * each other.
      */
-    private Flux<Candidate> candidates(Fresh ticket, PlaceDirectory directory) {
+    private Flux<Candidate> candidates(UnclusteredTicket ticket, PlaceDirectory directory) {
         Place place =
                 ticket.place() == null ? null : directory.place(ticket.place()).orElse(null);
-        boolean spreads = comparison.spreads(ticket.category(), ticket.words().text());
+        boolean spreads =
+                comparison.affectsCompound(ticket.category(), ticket.words().text());
         return sql.query(
                 Candidate.class,
                 CANDIDATES.formatted(place == null ? "t.place_id is null" : "t.place_id = any(:places::bigint[])"),
                 new SqlParameters()
-                        .with("places", place == null ? null : Nearby.of(place, directory, spreads))
+                        .with("places", place == null ? null : NearbyPlaces.of(place, directory, spreads))
                         .with("id", ticket.id())
                         .with("category", ticket.category())
-                        .with("since", ticket.openedAt().minus(LASTS))
-                        .with("until", ticket.openedAt().plus(LASTS))
-                        .with("limit", COMPARED));
+                        .with("since", ticket.openedAt().minus(COMPARISON_WINDOW))
+                        .with("until", ticket.openedAt().plus(COMPARISON_WINDOW))
+                        .with("limit", MAX_CANDIDATES));
     }
 
-    private Mono<Long> write(Fresh ticket, List<Long> issues) {
-        Mono<Long> issue = issues.isEmpty() ? number() : Mono.just(issues.get(0));
-        return issue.flatMap(found -> put(ticket, found).filter(still -> still).flatMap(still -> merge(issues, found)))
+    private Mono<Long> write(UnclusteredTicket ticket, List<Long> issues) {
+        Mono<Long> issue = issues.isEmpty() ? nextIssueId() : Mono.just(issues.get(0));
+        return issue.flatMap(found ->
+                        assignIssue(ticket, found).filter(still -> still).flatMap(still -> merge(issues, found)))
                 .thenReturn(ticket.id());
     }
 
-    private Mono<Long> number() {
+    private Mono<Long> nextIssueId() {
         return sql.queryFirst(Long.class, "select nextval('issue_serial')");
     }
 
     /** Stores the issue, unless the ticket was corrected or its text erased in the meantime. */
-    private Mono<Boolean> put(Fresh ticket, long issue) {
+    private Mono<Boolean> assignIssue(UnclusteredTicket ticket, long issue) {
         return sql.update(
                         """
                         update ticket set issue_id = $1

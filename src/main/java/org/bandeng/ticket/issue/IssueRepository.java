@@ -14,8 +14,8 @@ import reactor.core.publisher.Mono;
 @Repository
 public class IssueRepository {
 
-    private static final Duration SHOWN = Duration.ofDays(60);
-    private static final int TICKETS = 50;
+    private static final Duration MAX_AGE = Duration.ofDays(60);
+    private static final int MAX_TICKETS = 50;
 
     private final Sql sql;
     private final TicketRepository tickets;
@@ -50,12 +50,12 @@ public class IssueRepository {
                                 sum(power(0.5, extract(epoch from ($2 - since)) / 604800)) as heat
                             from concerned group by issue_id)
                         select issue_id as id, reports as count, open, first as from, latest as to, h.people, h.heat::float8 as heat from several s join heat h using (issue_id)
-                        order by h.heat desc, s.issue_id desc limit $3""", clock.instant().minus(SHOWN), clock.instant(), limit)
+                        order by h.heat desc, s.issue_id desc limit $3""", clock.instant().minus(MAX_AGE), clock.instant(), limit)
                 .concatMap(this::issue);
     }
 
     private Mono<Issue> issue(Row row) {
-        return tickets.ofIssue(row.id(), Instant.now(clock).minus(SHOWN), TICKETS)
+        return tickets.ofIssue(row.id(), Instant.now(clock).minus(MAX_AGE), MAX_TICKETS)
                 .collectList()
                 .filter(reports -> !reports.isEmpty())
                 .map(reports -> new Issue(
@@ -63,10 +63,10 @@ public class IssueRepository {
     }
 
     /** Returns the other tickets of the same issue, oldest first. */
-    public Flux<Ticket> besides(Ticket ticket) {
+    public Flux<Ticket> othersInSameIssue(Ticket ticket) {
         return sql.queryFirst(Long.class, "select coalesce(issue_id, 0) from ticket where id = $1", ticket.id())
                 .filter(issue -> issue > 0)
-                .flatMapMany(issue -> tickets.ofIssue(issue, Instant.now(clock).minus(SHOWN), TICKETS))
+                .flatMapMany(issue -> tickets.ofIssue(issue, Instant.now(clock).minus(MAX_AGE), MAX_TICKETS))
                 .filter(other -> !other.id().equals(ticket.id()));
     }
 }

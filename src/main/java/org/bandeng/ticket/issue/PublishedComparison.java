@@ -20,7 +20,7 @@ class PublishedComparison implements Comparison {
     }
 
     @Override
-    public boolean spreads(String category, String words) {
+    public boolean affectsCompound(String category, String words) {
         return dialogs.scripts()
                 .named(category)
                 .filter(script -> script.head().spreads().stream().anyMatch(words::contains))

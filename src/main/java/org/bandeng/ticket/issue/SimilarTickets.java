@@ -29,16 +29,16 @@ public class SimilarTickets {
     private static final Duration RECENT = Duration.ofDays(30);
 
     /** The maximum number of tickets compared. More duplicates in one month are unlikely. */
-    private static final int LOOKED_AT = 30;
+    private static final int MAX_CANDIDATES = 30;
 
     /** The minimum similarity for suggesting a ticket with the same place and category. */
-    private static final double WORTH_ASKING = 0.2;
+    private static final double SAME_PLACE_THRESHOLD = 0.2;
 
     /** The higher minimum similarity for other places. A power cut in one building must not match cold radiators in another. */
-    private static final double ONE_CAUSE = 0.45;
+    private static final double OTHER_PLACE_THRESHOLD = 0.45;
 
     /** Texts with fewer characters are too short to compare. */
-    private static final int TELLING = 4;
+    private static final int MIN_TEXT_LENGTH = 4;
 
     private static final Pattern INDOORS =
             Pattern.compile("我家(?![门楼这那])|家里|屋里|马桶|厨房|卫生间|卧室|客厅|单元[0-9]{3,4}+(?!室?(?:门|的?楼道))");
@@ -67,8 +67,8 @@ public class SimilarTickets {
      */
     public Mono<Ticket> find(
             ResidentId resident, String category, Place place, PlaceDirectory directory, String words) {
-        boolean spreads = comparison.spreads(category, words);
-        Long[] places = Nearby.of(place, directory, spreads).toArray(Long[]::new);
+        boolean spreads = comparison.affectsCompound(category, words);
+        Long[] places = NearbyPlaces.of(place, directory, spreads).toArray(Long[]::new);
         return sql.query(
                         Open.class,
                         """
@@ -82,16 +82,16 @@ public class SimilarTickets {
                                 .with("place", place.id())
                                 .with("resident", resident)
                                 .with("since", clock.instant().minus(RECENT))
-                                .with("limit", LOOKED_AT))
+                                .with("limit", MAX_CANDIDATES))
                 .filter(open ->
                         spreads || !areDifferentFlats(words, open.words().words()))
                 .collectList()
                 .filter(open -> !open.isEmpty())
                 .publishOn(Schedulers.boundedElastic())
                 .flatMap(open -> Mono.justOrEmpty(nearest(
-                                open.stream().filter(Open::here).toList(), words, WORTH_ASKING)
+                                open.stream().filter(Open::here).toList(), words, SAME_PLACE_THRESHOLD)
                         .or(() -> nearest(
-                                open.stream().filter(each -> !each.here()).toList(), words, ONE_CAUSE))))
+                                open.stream().filter(each -> !each.here()).toList(), words, OTHER_PLACE_THRESHOLD))))
                 .flatMap(tickets::byNumber);
     }
 
@@ -101,8 +101,8 @@ public class SimilarTickets {
     }
 
     private Optional<TicketNumber> nearest(List<Open> open, String words, double least) {
-        String told = PersonalData.without(words);
-        if (told.length() < TELLING && least == WORTH_ASKING) {
+        String told = PersonalData.remove(words);
+        if (told.length() < MIN_TEXT_LENGTH && least == SAME_PLACE_THRESHOLD) {
             return open.stream().map(Open::number).findFirst();
         }
         TextVectorizer vectorizer = comparison.vectorizer();

@@ -25,7 +25,7 @@ public class Mentions {
     }
 
     /** Returns whether the text contains a mention, even of a nickname or misspelt name. E-mail addresses do not count. */
-    public static boolean isIn(String text) {
+    public static boolean containsMention(String text) {
         String rest = E_MAIL.matcher(text).replaceAll("");
         // Chinese input methods also produce the full-width sign.
         return rest.indexOf('@') >= 0 || rest.indexOf('＠') >= 0;
@@ -35,7 +35,7 @@ public class Mentions {
      * Returns the staff mentioned in a note. No space ends a name, so the longest match wins: {@code @王芳芳请看} mentions 王芳芳, not
      * 王芳. All staff with that name are returned.
      */
-    public static List<StaffMember> called(String typed, List<StaffMember> staff) {
+    public static List<StaffMember> mentionedIn(String typed, List<StaffMember> staff) {
         String note = typed.replace('＠', '@');
         List<StaffMember> longestFirst = staff.stream()
                 .filter(member -> !member.name().isBlank())
@@ -58,7 +58,7 @@ public class Mentions {
     }
 
     /** Records that a staff member was mentioned on a ticket. */
-    public Mono<Void> note(TicketId ticket, StaffId called, Instant at) {
+    public Mono<Void> save(TicketId ticket, StaffId called, Instant at) {
         return sql.execute("""
                         insert into ticket_mention (ticket_id, staff_id, at) values ($1, $2, $3)
                         on conflict (staff_id, ticket_id) do update set at = excluded.at""", ticket, called, at);

@@ -26,41 +26,41 @@ public record AssignmentPolicy(
         Deadlines deadlines, PlaceDirectory directory, RoleAssignments crew, String communityOffice, Instant now) {
 
     /** The ticket attributes that routing depends on. */
-    public record Matter(String category, @Nullable PlaceId place, boolean urgent) {
-        public static Matter of(Ticket ticket) {
-            return new Matter(ticket.category(), ticket.place(), ticket.urgent());
+    public record RoutingCriteria(String category, @Nullable PlaceId place, boolean urgent) {
+        public static RoutingCriteria of(Ticket ticket) {
+            return new RoutingCriteria(ticket.category(), ticket.place(), ticket.urgent());
         }
     }
 
     /** A new assignment and its reason. */
-    public record Given(Assignment promise, ChangeReason cause) {}
+    public record RoutingDecision(Assignment promise, ChangeReason cause) {}
 
     /** Returns the assignment to the community's dispatchers, which applies until the ticket is dispatched. */
-    public Assignment atDispatchers(Matter matter) {
-        Routing.Limits limits = routing().rung(Level.COMMUNITY).limits();
+    public Assignment atDispatchers(RoutingCriteria matter) {
+        Routing.Limits limits = routing().settingsOf(Level.COMMUNITY).limits();
         Assignment assignment =
                 new Assignment(Level.COMMUNITY, office(Level.COMMUNITY, matter), null, null, null, null);
-        return deadlines.asked(assignment, limits, matter.urgent(), now);
+        return deadlines.assigned(assignment, limits, matter.urgent(), now);
     }
 
     /** Returns the assignment under the routing rules, or empty if no rule matches. */
-    public Optional<Given> byRule(Matter matter) {
+    public Optional<RoutingDecision> byRule(RoutingCriteria matter) {
         return route(matter).flatMap(route -> {
-            Optional<Assignment> here = at(route.level(), matter, Set.of());
+            Optional<Assignment> here = atLevel(route.level(), matter, Set.of());
             return here.isPresent()
-                    ? here.map(assignment -> new Given(assignment, ChangeReason.ROUTED))
+                    ? here.map(assignment -> new RoutingDecision(assignment, ChangeReason.ROUTED))
                     : above(route.level(), matter)
-                            .map(assignment -> new Given(assignment, ChangeReason.NOBODY_ON_DUTY));
+                            .map(assignment -> new RoutingDecision(assignment, ChangeReason.NOBODY_ON_DUTY));
         });
     }
 
     /** Assigns the next candidate at the same level. Returns empty if there is none. */
     public Optional<Assignment> next(Ticket ticket, Set<StaffId> asked) {
-        Matter matter = Matter.of(ticket);
-        return at(ticket.level(), matter, asked)
+        RoutingCriteria matter = RoutingCriteria.of(ticket);
+        return atLevel(ticket.level(), matter, asked)
                 .filter(assignment -> assignment.assignee() != null)
-                .map(assignment -> deadlines.askedToo(
-                        assignment.due(null, null, ticket.assignment().resolveBy()),
+                .map(assignment -> deadlines.reassigned(
+                        assignment.withDeadlines(null, null, ticket.assignment().resolveBy()),
                         limits(ticket.level(), matter),
                         matter.urgent(),
                         now));
@@ -73,13 +73,13 @@ public record AssignmentPolicy(
 
     /** Assigns the next available higher level, preferring staff who have not declined the ticket. */
     public Optional<Assignment> above(Ticket ticket, Set<StaffId> declined) {
-        return above(ticket.level(), Matter.of(ticket), declined);
+        return above(ticket.level(), RoutingCriteria.of(ticket), declined);
     }
 
     /** Dispatches the ticket again at its level, preferring staff who have not declined it. */
-    public Assignment hereAgain(Ticket ticket, Set<StaffId> declined) {
-        Matter matter = Matter.of(ticket);
-        return rather(ticket.level(), matter, declined)
+    public Assignment redispatch(Ticket ticket, Set<StaffId> declined) {
+        RoutingCriteria matter = RoutingCriteria.of(ticket);
+        return atLevelAvoiding(ticket.level(), matter, declined)
                 .orElseGet(() -> above(ticket.level(), matter).orElseGet(() -> atDispatchers(matter)));
     }
 
@@ -87,16 +87,18 @@ public record AssignmentPolicy(
      * Returns a manual assignment. The same level keeps its resolution deadline; another level gets a new one. Without an
      * assignee, the ticket goes to the level's staff or office.
      */
-    public Assignment byHand(Ticket ticket, @Nullable Level level, @Nullable StaffId assignee) {
-        Matter matter = Matter.of(ticket);
+    public Assignment manual(Ticket ticket, @Nullable Level level, @Nullable StaffId assignee) {
+        RoutingCriteria matter = RoutingCriteria.of(ticket);
         Level which = level == null ? ticket.level() : level;
         boolean same = which == ticket.level();
         if (assignee == null && (!same || which == Level.BUILDING)) {
-            return at(which, matter, Set.of()).or(() -> above(which, matter)).orElseGet(() -> atDispatchers(matter));
+            return atLevel(which, matter, Set.of())
+                    .or(() -> above(which, matter))
+                    .orElseGet(() -> atDispatchers(matter));
         }
         String office = same && which != Level.BUILDING ? ticket.office() : office(which, matter);
         Instant resolveBy = same ? ticket.assignment().resolveBy() : null;
-        return deadlines.askedToo(
+        return deadlines.reassigned(
                 new Assignment(which, office, assignee, null, null, resolveBy),
                 limits(which, matter),
                 matter.urgent(),
@@ -104,29 +106,33 @@ public record AssignmentPolicy(
     }
 
     /** Restarts the deadlines of an overdue ticket at the highest level. */
-    public Assignment again(Ticket ticket) {
-        return deadlines.again(
-                ticket.assignment(), ticket.status(), limits(ticket.level(), Matter.of(ticket)), ticket.urgent(), now);
+    public Assignment restartDeadlines(Ticket ticket) {
+        return deadlines.restarted(
+                ticket.assignment(),
+                ticket.status(),
+                limits(ticket.level(), RoutingCriteria.of(ticket)),
+                ticket.urgent(),
+                now);
     }
 
     /** Returns the office of the next escalation level. */
     public Optional<String> officeAbove(Ticket ticket) {
-        return routing().above(ticket.level()).map(level -> office(level, Matter.of(ticket)));
+        return routing().above(ticket.level()).map(level -> office(level, RoutingCriteria.of(ticket)));
     }
 
     /** Returns the possible assignees for the ticket's place, nearest first. */
-    public List<StaffMember> people(Ticket ticket) {
-        return crew.around(place(Matter.of(ticket)), directory);
+    public List<StaffMember> candidates(Ticket ticket) {
+        return crew.staffCovering(place(RoutingCriteria.of(ticket)), directory);
     }
 
-    private Optional<Assignment> above(Level level, Matter matter) {
+    private Optional<Assignment> above(Level level, RoutingCriteria matter) {
         return above(level, matter, Set.of());
     }
 
-    private Optional<Assignment> above(Level level, Matter matter, Set<StaffId> declined) {
+    private Optional<Assignment> above(Level level, RoutingCriteria matter, Set<StaffId> declined) {
         Optional<Level> higher = routing().above(level);
         while (higher.isPresent()) {
-            Optional<Assignment> promise = rather(higher.get(), matter, declined);
+            Optional<Assignment> promise = atLevelAvoiding(higher.get(), matter, declined);
             if (promise.isPresent()) {
                 return promise;
             }
@@ -136,17 +142,17 @@ public record AssignmentPolicy(
     }
 
     /** Assigns a level, preferring staff who have not declined. */
-    private Optional<Assignment> rather(Level level, Matter matter, Set<StaffId> declined) {
-        return at(level, matter, declined)
+    private Optional<Assignment> atLevelAvoiding(Level level, RoutingCriteria matter, Set<StaffId> declined) {
+        return atLevel(level, matter, declined)
                 .filter(assignment -> assignment.assignee() != null)
-                .or(() -> at(level, matter, Set.of()));
+                .or(() -> atLevel(level, matter, Set.of()));
     }
 
     /** Returns the assignment at a level, or empty if it has neither an available assignee nor an office. */
-    private Optional<Assignment> at(Level level, Matter matter, Set<StaffId> asked) {
+    private Optional<Assignment> atLevel(Level level, RoutingCriteria matter, Set<StaffId> asked) {
         Place place = place(matter);
         String role = role(level, matter);
-        List<StaffMember> people = role.isEmpty() ? List.of() : crew.asked(role, place, directory, local());
+        List<StaffMember> people = role.isEmpty() ? List.of() : crew.onDutyFor(role, place, directory, local());
         StaffId assignee = people.stream()
                 .map(StaffMember::id)
                 .filter(each -> !asked.contains(each))
@@ -155,36 +161,38 @@ public record AssignmentPolicy(
         boolean hasOffice = level != Level.BUILDING
                 && (level != Level.COMPOUND
                         || place != null && !place.office().isEmpty()
-                        || !routing().rung(level).office().isEmpty());
+                        || !routing().settingsOf(level).office().isEmpty());
         if (assignee == null && !hasOffice) {
             return Optional.empty();
         }
         Assignment assignment = new Assignment(level, office(level, matter), assignee, null, null, null);
-        return Optional.of(deadlines.asked(assignment, limits(level, matter), matter.urgent(), now));
+        return Optional.of(deadlines.assigned(assignment, limits(level, matter), matter.urgent(), now));
     }
 
-    private String role(Level level, Matter matter) {
+    private String role(Level level, RoutingCriteria matter) {
         return route(matter)
                 .filter(route -> route.level() == level && !route.role().isEmpty())
                 .map(Routing.Route::role)
-                .orElseGet(() -> routing().rung(level).role());
+                .orElseGet(() -> routing().settingsOf(level).role());
     }
 
-    private Routing.Limits limits(Level level, Matter matter) {
+    private Routing.Limits limits(Level level, RoutingCriteria matter) {
         if (matter.urgent()) {
             return routing().urgent();
         }
         return route(matter)
                 .filter(route -> route.level() == level)
                 .map(Routing.Route::limits)
-                .orElseGet(() -> routing().rung(level).limits());
+                .orElseGet(() -> routing().settingsOf(level).limits());
     }
 
-    private Optional<Routing.Route> route(Matter matter) {
+    private Optional<Routing.Route> route(RoutingCriteria matter) {
         Place place = place(matter);
         List<String> around = place == null
                 ? List.of()
-                : directory.around(place).stream().map(Place::fullName).toList();
+                : directory.selfAndAncestors(place).stream()
+                        .map(Place::fullName)
+                        .toList();
         return routing()
                 .route(
                         matter.category(),
@@ -193,8 +201,8 @@ public record AssignmentPolicy(
                         deadlines.calendar().isOpen(local()));
     }
 
-    private String office(Level level, Matter matter) {
-        Routing.Rung rung = routing().rung(level);
+    private String office(Level level, RoutingCriteria matter) {
+        Routing.LevelSettings rung = routing().settingsOf(level);
         Place place = place(matter);
         String fallback =
                 switch (level) {
@@ -205,7 +213,7 @@ public record AssignmentPolicy(
         return rung.office().isEmpty() ? fallback : rung.office();
     }
 
-    private @Nullable Place place(Matter matter) {
+    private @Nullable Place place(RoutingCriteria matter) {
         return matter.place() == null ? null : directory.place(matter.place()).orElse(null);
     }
 

@@ -22,39 +22,41 @@ public record Deadlines(Routing routing, BusinessCalendar calendar, ZoneId zone)
     private static final int ALL = 100;
 
     /** Starts the acceptance and resolution deadlines of a new assignment. */
-    Assignment asked(Assignment who, Limits limits, boolean urgent, Instant now) {
-        Instant accept = by(limits.accept(), urgent, now);
-        return who.due(between(now, accept, urgent), accept, by(limits.resolve(), urgent, now));
+    Assignment assigned(Assignment who, Limits limits, boolean urgent, Instant now) {
+        Instant accept = deadline(limits.accept(), urgent, now);
+        return who.withDeadlines(reminderTime(now, accept, urgent), accept, deadline(limits.resolve(), urgent, now));
     }
 
     /**
      * Starts a new acceptance deadline for another assignee at the same level. Keeps the resolution deadline unless it has
      * passed.
      */
-    Assignment askedToo(Assignment who, Limits limits, boolean urgent, Instant now) {
-        Assignment asked = asked(who, limits, urgent, now);
+    Assignment reassigned(Assignment who, Limits limits, boolean urgent, Instant now) {
+        Assignment asked = assigned(who, limits, urgent, now);
         Instant whole = who.resolveBy();
         Instant accept = asked.dueAt();
         if (whole == null || accept == null || !whole.isAfter(now)) {
             return asked;
         }
         return accept.isBefore(whole)
-                ? asked.due(asked.remindAt(), accept, whole)
-                : asked.due(between(now, whole, urgent), whole, whole);
+                ? asked.withDeadlines(asked.remindAt(), accept, whole)
+                : asked.withDeadlines(reminderTime(now, whole, urgent), whole, whole);
     }
 
     /** Switches to the resolution deadline after acceptance. */
     public Assignment accepted(Assignment assignment, boolean urgent, Instant now) {
         Instant resolve = assignment.resolveBy();
-        return resolve == null ? assignment : assignment.due(between(now, resolve, urgent), resolve, resolve);
+        return resolve == null
+                ? assignment
+                : assignment.withDeadlines(reminderTime(now, resolve, urgent), resolve, resolve);
     }
 
     /** Sets the deadlines of a ticket that is put on hold. */
-    public Assignment waits(Assignment assignment, OnHold.For what, Instant until, Instant now) {
+    public Assignment onHold(Assignment assignment, OnHold.Reason what, Instant until, Instant now) {
         Instant resolve = assignment.resolveBy();
         Instant told = instant(local(until));
         Instant due = what.stopsTheClock() || resolve == null || told.isBefore(resolve) ? told : resolve;
-        return assignment.due(between(now, due, true), due, resolve);
+        return assignment.withDeadlines(reminderTime(now, due, true), due, resolve);
     }
 
     /** Sets the deadlines after a hold. If the hold paused the clock, the resolution deadline is extended accordingly. */
@@ -64,37 +66,37 @@ public record Deadlines(Routing routing, BusinessCalendar calendar, ZoneId zone)
             return accepted(assignment, urgent, now);
         }
         Duration left = time(urgent).between(local(onHold.since()), local(resolve));
-        Instant later = by(left, urgent, now);
-        return assignment.due(between(now, later, urgent), later, later);
+        Instant later = deadline(left, urgent, now);
+        return assignment.withDeadlines(reminderTime(now, later, urgent), later, later);
     }
 
     /** Schedules the survey reminder and the end of the feedback period. */
     public Assignment resolved(Assignment assignment, Instant now) {
-        Routing.After after = routing.after();
-        return assignment.due(now.plus(after.remind()), now.plus(after.unconfirmed()), null);
+        Routing.FeedbackSettings after = routing.after();
+        return assignment.withDeadlines(now.plus(after.remind()), now.plus(after.unconfirmed()), null);
     }
 
     /** Clears the deadlines. Optionally schedules a later check that the problem is still fixed. */
     public Assignment closed(Assignment assignment, boolean checkAgain, Instant now) {
         Duration check = routing.after().check();
-        return assignment.due(checkAgain && !check.isZero() ? now.plus(check) : null, null, null);
+        return assignment.withDeadlines(checkAgain && !check.isZero() ? now.plus(check) : null, null, null);
     }
 
     /** Restarts the deadlines of an overdue ticket at the highest level. */
-    Assignment again(Assignment assignment, TicketStatus status, Limits limits, boolean urgent, Instant now) {
-        Instant resolve = by(limits.resolve(), urgent, now);
+    Assignment restarted(Assignment assignment, TicketStatus status, Limits limits, boolean urgent, Instant now) {
+        Instant resolve = deadline(limits.resolve(), urgent, now);
         Instant due = status == TicketStatus.OPENED || status == TicketStatus.DISPATCHED
-                ? by(limits.accept(), urgent, now)
+                ? deadline(limits.accept(), urgent, now)
                 : resolve;
-        return assignment.due(between(now, due, urgent), due, resolve);
+        return assignment.withDeadlines(reminderTime(now, due, urgent), due, resolve);
     }
 
-    private Instant by(Duration limit, boolean urgent, Instant now) {
+    private Instant deadline(Duration limit, boolean urgent, Instant now) {
         return instant(time(urgent).deadline(local(now), limit));
     }
 
     /** Returns the reminder time, when the configured percentage of the time until the deadline has passed. */
-    private Instant between(Instant now, Instant due, boolean urgent) {
+    private Instant reminderTime(Instant now, Instant due, boolean urgent) {
         WorkingTime time = time(urgent);
         Duration whole = time.between(local(now), local(due));
         return instant(time.deadline(
@@ -103,7 +105,7 @@ public record Deadlines(Routing routing, BusinessCalendar calendar, ZoneId zone)
 
     /** Returns the working time to count in. Uses elapsed time for urgent tickets and for offices without opening hours. */
     private WorkingTime time(boolean urgent) {
-        return new WorkingTime(urgent || !calendar.hasHours() ? BusinessCalendar.always() : calendar);
+        return new WorkingTime(urgent || !calendar.hasHours() ? BusinessCalendar.alwaysOpen() : calendar);
     }
 
     private LocalDateTime local(Instant instant) {

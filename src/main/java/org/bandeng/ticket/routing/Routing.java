@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
  * @param longestWait the maximum length of a hold
  */
 public record Routing(
-        Map<Level, Rung> rungs,
+        Map<Level, LevelSettings> rungs,
         Limits urgent,
         int remindPercent,
         List<Route> routes,
-        After after,
+        FeedbackSettings after,
         List<String> reasons,
         Set<String> photo,
         Duration longestWait) {
@@ -37,12 +37,12 @@ public record Routing(
     /** The rules used without a file: every ticket goes to the place's office and escalates to the community. */
     public static final Routing DEFAULT = new Routing(
             Map.of(
-                    Level.COMPOUND, new Rung("", "", new Limits(Duration.ofHours(2), Duration.ofHours(24))),
-                    Level.COMMUNITY, new Rung("", "", new Limits(Duration.ofHours(2), Duration.ofHours(24)))),
+                    Level.COMPOUND, new LevelSettings("", "", new Limits(Duration.ofHours(2), Duration.ofHours(24))),
+                    Level.COMMUNITY, new LevelSettings("", "", new Limits(Duration.ofHours(2), Duration.ofHours(24)))),
             new Limits(Duration.ofMinutes(15), Duration.ofHours(4)),
             75,
             List.of(new Route(Set.of(), Set.of(), null, null, Level.COMPOUND, "", null)),
-            new After(Duration.ofDays(1), Duration.ofDays(3), 50, Duration.ofDays(28)),
+            new FeedbackSettings(Duration.ofDays(1), Duration.ofDays(3), 50, Duration.ofDays(28)),
             List.of("这件事不归我们管"),
             Set.of(),
             Duration.ofDays(10));
@@ -68,7 +68,7 @@ public record Routing(
      * @param role the directory role of its assignees, such as 红管家; empty to assign no person
      * @param office the responsible office; empty to take it from the directory or the settings
      */
-    public record Rung(String role, String office, Limits limits) {}
+    public record LevelSettings(String role, String office, Limits limits) {}
 
     /**
      * A routing rule.
@@ -93,7 +93,7 @@ public record Routing(
             places = Set.copyOf(places);
         }
 
-        boolean fits(String category, List<String> around, boolean isUrgent, boolean isOpen) {
+        boolean matches(String category, List<String> around, boolean isUrgent, boolean isOpen) {
             return (categories.isEmpty() || categories.contains(category))
                     && (places.isEmpty() || around.stream().anyMatch(places::contains))
                     && (urgent == null || urgent == isUrgent)
@@ -109,7 +109,7 @@ public record Routing(
      * @param share the percentage that must confirm the fix: of those asked, or at the deadline of those who answered
      * @param check the delay before asking whether the problem is still fixed; zero for never
      */
-    public record After(Duration remind, Duration unconfirmed, int share, Duration check) {}
+    public record FeedbackSettings(Duration remind, Duration unconfirmed, int share, Duration check) {}
 
     /**
      * Finds the first matching rule.
@@ -119,7 +119,7 @@ public record Routing(
      */
     Optional<Route> route(String category, List<String> around, boolean isUrgent, boolean isOpen) {
         return routes.stream()
-                .filter(route -> route.fits(category, around, isUrgent, isOpen))
+                .filter(route -> route.matches(category, around, isUrgent, isOpen))
                 .findFirst();
     }
 
@@ -130,7 +130,7 @@ public record Routing(
                 .findFirst();
     }
 
-    Rung rung(Level level) {
+    LevelSettings settingsOf(Level level) {
         return Objects.requireNonNull(
                 rungs.getOrDefault(level, rungs.getOrDefault(Level.COMMUNITY, DEFAULT.rungs.get(Level.COMMUNITY))));
     }

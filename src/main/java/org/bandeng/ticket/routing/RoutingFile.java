@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bandeng.ticket.Level;
-import org.bandeng.yaml.Nearest;
+import org.bandeng.yaml.ClosestName;
 import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.YamlFile;
 import org.bandeng.yaml.YamlMap;
@@ -22,24 +22,24 @@ import org.jspecify.annotations.Nullable;
 /** Reads {@code routing.yaml}. */
 public final class RoutingFile {
 
-    private static final int MOST_REASONS = 9;
+    private static final int MAX_REASONS = 9;
 
     /** Leaves room within 400 characters for each reason's number and line break. */
-    private static final int LONGEST_REASONS = 360;
+    private static final int MAX_REASONS_LENGTH = 360;
 
     private static final List<String> LEVELS =
             Stream.of(Level.values()).map(Level::code).toList();
     private static final Pattern SPAN = Pattern.compile("([0-9]{1,4})(m|h|d)");
-    private static final Duration LONGEST = Duration.ofDays(366);
+    private static final Duration MAX_DURATION = Duration.ofDays(366);
 
     /**
      * The longest limit in working time. It ends within {@link org.bandeng.community.WorkingTime}'s horizon even at one working
      * hour a day.
      */
-    private static final Duration LONGEST_WORKING = Duration.ofHours(200);
+    private static final Duration MAX_WORKING_DURATION = Duration.ofHours(200);
 
     private final Collection<String> categories;
-    private final Map<Level, Routing.Rung> rungs = new EnumMap<>(Level.class);
+    private final Map<Level, Routing.LevelSettings> rungs = new EnumMap<>(Level.class);
 
     private RoutingFile(Collection<String> categories) {
         this.categories = categories;
@@ -70,21 +70,21 @@ public final class RoutingFile {
                 routes(top),
                 top.map("after").map(this::after).orElse(standard.after()),
                 top.has("reasons") ? reasons(top) : standard.reasons(),
-                Set.copyOf(known(top, "photo")),
+                Set.copyOf(readCategories(top, "photo")),
                 optionalSpan(top, "longest-wait", "mhd").orElse(standard.longestWait()));
     }
 
     private void levels(YamlMap levels) {
         levels.allowOnly(LEVELS);
         for (Level level : Level.values()) {
-            levels.map(level.code()).ifPresent(each -> rungs.put(level, rung(level, each)));
+            levels.map(level.code()).ifPresent(each -> rungs.put(level, levelSettings(level, each)));
         }
         if (!levels.has(Level.COMMUNITY.code())) {
             levels.problem("the level \"community\" is missing; its dispatchers get what no rule fits");
         }
     }
 
-    private static Routing.Rung rung(Level level, YamlMap map) {
+    private static Routing.LevelSettings levelSettings(Level level, YamlMap map) {
         Routing.Limits limits = limits(map, List.of("role", "office"));
         String role = map.optionalText("role").orElse("");
         String office = map.optionalText("office").orElse("");
@@ -94,7 +94,7 @@ public final class RoutingFile {
         if (level == Level.STREET && office.isEmpty()) {
             map.problem("say with \"office\" who answers at the street");
         }
-        return new Routing.Rung(role, office, limits);
+        return new Routing.LevelSettings(role, office, limits);
     }
 
     private static Routing.Limits limits(YamlMap map, List<String> besides) {
@@ -130,7 +130,7 @@ public final class RoutingFile {
 
     private Routing.Route route(YamlMap map) {
         map.allowOnly(List.of("for", "places", "urgent", "hours", "level", "role", "accept", "resolve"));
-        List<String> wanted = known(map, "for");
+        List<String> wanted = readCategories(map, "for");
         @Nullable Boolean open = map.optionalText("hours")
                 .map(hours -> {
                     if (!List.of("open", "closed").contains(hours)) {
@@ -143,7 +143,7 @@ public final class RoutingFile {
         Routing.@Nullable Limits limits = null;
         if (map.has("accept") || map.has("resolve")) {
             Routing.Limits usual =
-                    rungs.getOrDefault(level, Routing.DEFAULT.rung(level)).limits();
+                    rungs.getOrDefault(level, Routing.DEFAULT.settingsOf(level)).limits();
             limits = new Routing.Limits(
                     optionalSpan(map, "accept", "mh").orElse(usual.accept()),
                     optionalSpan(map, "resolve", "mh").orElse(usual.resolve()));
@@ -162,24 +162,24 @@ public final class RoutingFile {
     private static List<String> reasons(YamlMap top) {
         List<String> reasons = top.texts("reasons");
         int characters = reasons.stream().mapToInt(String::length).sum();
-        if (reasons.size() > MOST_REASONS || characters > LONGEST_REASONS) {
+        if (reasons.size() > MAX_REASONS || characters > MAX_REASONS_LENGTH) {
             top.problemAt(
                     "reasons",
                     "%d reasons of %d characters are too many for one message; keep to %d of %d characters in all"
-                            .formatted(reasons.size(), characters, MOST_REASONS, LONGEST_REASONS));
+                            .formatted(reasons.size(), characters, MAX_REASONS, MAX_REASONS_LENGTH));
         }
         return reasons;
     }
 
     /** Reads categories and checks that each names a script that opens tickets. */
-    private List<String> known(YamlMap map, String key) {
+    private List<String> readCategories(YamlMap map, String key) {
         List<String> wanted = map.texts(key);
         wanted.stream()
                 .filter(each -> !categories.contains(each))
                 .forEach(each -> map.problemAt(
                         key,
                         "no script \"%s\" opens tickets; did you mean \"%s\"?"
-                                .formatted(each, Nearest.to(each, categories))));
+                                .formatted(each, ClosestName.to(each, categories))));
         return wanted;
     }
 
@@ -192,7 +192,7 @@ public final class RoutingFile {
                     "there is no level \"%s\" under \"levels\"; did you mean \"%s\"?"
                             .formatted(
                                     code,
-                                    Nearest.to(
+                                    ClosestName.to(
                                             code,
                                             rungs.keySet().stream()
                                                     .map(Level::code)
@@ -201,9 +201,9 @@ public final class RoutingFile {
         return level.orElse(Level.COMMUNITY);
     }
 
-    private Routing.After after(YamlMap map) {
+    private Routing.FeedbackSettings after(YamlMap map) {
         map.allowOnly(List.of("remind", "unconfirmed", "share", "check"));
-        Routing.After standard = Routing.DEFAULT.after();
+        Routing.FeedbackSettings standard = Routing.DEFAULT.after();
         Duration remind = optionalSpan(map, "remind", "mhd").orElse(standard.remind());
         Duration unconfirmed = optionalSpan(map, "unconfirmed", "mhd").orElse(standard.unconfirmed());
         if (unconfirmed.compareTo(remind) <= 0) {
@@ -212,7 +212,7 @@ public final class RoutingFile {
         Duration check = map.optionalText("check").filter("never"::equals).isPresent()
                 ? Duration.ZERO
                 : optionalSpan(map, "check", "mhd").orElse(standard.check());
-        return new Routing.After(remind, unconfirmed, percent(map, "share", standard.share()), check);
+        return new Routing.FeedbackSettings(remind, unconfirmed, percent(map, "share", standard.share()), check);
     }
 
     private static int percent(YamlMap map, String key, int otherwise) {
@@ -257,7 +257,7 @@ public final class RoutingFile {
                     case "h" -> Duration.ofHours(number);
                     default -> Duration.ofDays(number);
                 };
-        Duration longest = units.contains("d") ? LONGEST : LONGEST_WORKING;
+        Duration longest = units.contains("d") ? MAX_DURATION : MAX_WORKING_DURATION;
         return Optional.of(duration).filter(each -> !each.isZero() && each.compareTo(longest) <= 0);
     }
 }

@@ -15,7 +15,7 @@ import org.bandeng.ticket.TicketId;
  */
 public record TicketCursor(boolean first, Instant at, TicketId id) {
 
-    private static final Pattern WRITTEN = Pattern.compile("([01])-([0-9]{1,18})-([0-9]{1,18})");
+    private static final Pattern FORMAT = Pattern.compile("([01])-([0-9]{1,18})-([0-9]{1,18})");
     private static final long MICROS = 1_000_000;
     private static final int NANOS = 1_000;
 
@@ -34,7 +34,7 @@ public record TicketCursor(boolean first, Instant at, TicketId id) {
 
     /** Parses a cursor from a URL. Returns empty if it is malformed. */
     public static Optional<TicketCursor> parse(String text) {
-        Matcher written = WRITTEN.matcher(text);
+        Matcher written = FORMAT.matcher(text);
         if (!written.matches()) {
             return Optional.empty();
         }

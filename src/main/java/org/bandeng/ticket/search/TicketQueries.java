@@ -30,13 +30,13 @@ import reactor.core.publisher.Mono;
 public class TicketQueries {
 
     private static final String ORDER = " order by (urgent and open) desc, updated_at desc, id desc ";
-    private static final String FIRST_DUE_FIRST = " order by due_at, id ";
+    private static final String ORDER_BY_DEADLINE = " order by due_at, id ";
 
     /** Matches the display name of a resident who has no name. */
     private static final Pattern RESIDENT = Pattern.compile("居民\\s*([1-9][0-9]{0,17})");
 
-    private static final int SHORTEST_NAME = 2;
-    private static final int MOST_REPORTERS = 50;
+    private static final int MIN_NAME_LENGTH = 2;
+    private static final int MAX_REPORTERS = 50;
     private final Clock clock;
     private final PhoneContacts contacts;
     private final Sql sql;
@@ -69,7 +69,7 @@ public class TicketQueries {
             List<Ticket> shown = more ? rows.subList(0, size) : rows;
             return new Page(
                     shown.stream()
-                            .filter(ticket -> isFoundOpenly(ticket, filter))
+                            .filter(ticket -> matchesAfterMasking(ticket, filter))
                             .toList(),
                     more ? TicketCursor.after(shown.get(size - 1), filter.byDeadline()) : null);
         });
@@ -77,14 +77,14 @@ public class TicketQueries {
 
     /** Returns up to {@code limit} matching tickets in the filter's order. */
     public Flux<Ticket> all(TicketFilter filter, int limit) {
-        return rows(filter, null, limit).filter(ticket -> isFoundOpenly(ticket, filter));
+        return rows(filter, null, limit).filter(ticket -> matchesAfterMasking(ticket, filter));
     }
 
     /**
      * Returns whether the search still matches after masking. Without this check, a viewer could guess a masked number digit by
      * digit.
      */
-    private static boolean isFoundOpenly(Ticket ticket, TicketFilter filter) {
+    private static boolean matchesAfterMasking(Ticket ticket, TicketFilter filter) {
         if (filter.text().isBlank() || filter.byReporter()) {
             return true;
         }
@@ -103,7 +103,7 @@ public class TicketQueries {
                         sql.query(
                                         Long.class,
                                         "select id from staff where $1 and name ilike $2",
-                                        filter.byReporter() && filter.text().length() >= SHORTEST_NAME,
+                                        filter.byReporter() && filter.text().length() >= MIN_NAME_LENGTH,
                                         like(filter.text()))
                                 .collectList(),
                         People::new)
@@ -117,14 +117,14 @@ public class TicketQueries {
         if (number.matches()) {
             return Mono.just(List.of(Long.valueOf(number.group(1))));
         }
-        return words.length() < SHORTEST_NAME
+        return words.length() < MIN_NAME_LENGTH
                 ? Mono.just(List.of())
                 : sql.query(
                                 Long.class,
                                 "select id from resident where name <> '' and name ilike $1 or phone_hash = $2 order by id desc limit $3",
                                 like(words),
                                 contacts.hash(words),
-                                MOST_REPORTERS)
+                                MAX_REPORTERS)
                         .collectList();
     }
 
@@ -143,7 +143,7 @@ public class TicketQueries {
             }
         }
         String where = conditions.isEmpty() ? "" : " where " + String.join(" and ", conditions);
-        String order = filter.byDeadline() ? FIRST_DUE_FIRST : ORDER;
+        String order = filter.byDeadline() ? ORDER_BY_DEADLINE : ORDER;
         return sql.stream(
                 Ticket.class,
                 "select" + COLUMNS + "from ticket" + where + order + "limit :limit",
@@ -156,14 +156,14 @@ public class TicketQueries {
      * @param categories the categories to include
      * @param open true for open tickets, false for the others, null for both
      */
-    public record Opened(
+    public record PeriodQuery(
             Set<String> categories,
             Instant from,
             Instant until,
             @Nullable Boolean open,
             int offset,
             int limit) {
-        public Opened {
+        public PeriodQuery {
             categories = Set.copyOf(categories);
         }
     }
@@ -172,7 +172,7 @@ public class TicketQueries {
      * Returns the tickets opened in a period and not withdrawn, latest first. An urgent ticket counts as opened at the start of
      * its day, which is its published time.
      */
-    public Flux<Ticket> opened(Opened query) {
+    public Flux<Ticket> opened(PeriodQuery query) {
         String status = query.open() == null ? "" : query.open() ? " and open" : " and not open";
         return sql.query(
                 Ticket.class,
@@ -197,8 +197,8 @@ public class TicketQueries {
         if (!whatever || filter.byDeadline()) {
             conditions.add("open");
         }
-        part(filter.view(), filter.visibility(), conditions, values);
-        seenBy(filter.visibility(), conditions, values);
+        addViewCondition(filter.view(), filter.visibility(), conditions, values);
+        addVisibilityCondition(filter.visibility(), conditions, values);
         Scope places = filter.places();
         if (places != null && !places.isEverywhere()) {
             conditions.add("place_id = any(:places)");
@@ -236,11 +236,11 @@ public class TicketQueries {
             conditions.add("tags @> array[:tag]::text[]");
             values.with("tag", filter.tag());
         }
-        containing(filter.text(), people, conditions, values);
+        addTextCondition(filter.text(), people, conditions, values);
         return conditions;
     }
 
-    private void part(
+    private void addViewCondition(
             TicketFilter.View view, TicketVisibility visibility, List<String> conditions, SqlParameters values) {
         switch (view) {
             case ALL, OPEN -> {}
@@ -265,7 +265,8 @@ public class TicketQueries {
     }
 
     /** Restricts the query to the user's scope plus the tickets assigned to them. */
-    private static void seenBy(TicketVisibility visibility, List<String> conditions, SqlParameters values) {
+    private static void addVisibilityCondition(
+            TicketVisibility visibility, List<String> conditions, SqlParameters values) {
         if (visibility.scope().isEverywhere()) {
             return;
         }
@@ -281,7 +282,7 @@ public class TicketQueries {
      * Adds the text search. The index finds tickets with all character pairs of the words; LIKE then checks for the whole
      * words.
      */
-    private static void containing(String text, People people, List<String> conditions, SqlParameters values) {
+    private static void addTextCondition(String text, People people, List<String> conditions, SqlParameters values) {
         List<String> words = List.of(text.strip().split("\\s+")).stream()
                 .filter(word -> !word.isEmpty())
                 .toList();

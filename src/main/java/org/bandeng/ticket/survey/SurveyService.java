@@ -58,7 +58,7 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
     @Override
     public Mono<Void> onEvent(Ticket ticket, TicketEvent event) {
         if (event.action() == TicketAction.REOPEN) {
-            return withdraw(ticket);
+            return deleteUnanswered(ticket);
         }
         if (event.action() != TicketAction.RESOLVE) {
             return Mono.empty();
@@ -73,12 +73,12 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
     }
 
     /** Deletes the unanswered surveys of a reopened ticket. The next resolution creates new ones. */
-    private Mono<Void> withdraw(Ticket ticket) {
+    private Mono<Void> deleteUnanswered(Ticket ticket) {
         return sql.execute("delete from survey where ticket_id = $1 and score is null", ticket.id());
     }
 
     @Override
-    public Mono<Tally> of(Ticket ticket) {
+    public Mono<Tally> tally(Ticket ticket) {
         return sql.queryFirst(Tally.class, """
                         select count(*) as asked, count(*) filter (where score > $1) as fixed,
                             count(*) filter (where score <= $1) as not_fixed
@@ -87,7 +87,7 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
     }
 
     /** Finds the resident's unanswered survey for a ticket. */
-    public Mono<Survey> open(ResidentId resident, TicketNumber ticket) {
+    public Mono<Survey> findUnanswered(ResidentId resident, TicketNumber ticket) {
         return sql.queryFirst(
                 Survey.class,
                 SELECT + "where s.resident_id = $1 and t.number = $2 and s.score is null order by s.id desc limit 1",
@@ -96,12 +96,12 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
     }
 
     /** Returns the residents who have not answered the latest survey. */
-    public Flux<ResidentId> silent(TicketId ticket) {
+    public Flux<ResidentId> nonRespondents(TicketId ticket) {
         return lastAsked(ticket, "score is null");
     }
 
     /** Returns the resident who gave the latest low rating, or empty if there is none. */
-    public Mono<ResidentId> lastDiscontent(TicketId ticket) {
+    public Mono<ResidentId> lastDissatisfied(TicketId ticket) {
         return sql.queryFirst(ResidentId.class, """
                         select resident_id from survey where ticket_id = $1 and score <= $2
                         order by answered_at desc limit 1""", ticket, LOW);
@@ -115,7 +115,7 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
     }
 
     /** Returns the latest rating of each ticket. Unrated tickets are left out. */
-    public Mono<Map<TicketNumber, Integer>> marks(Collection<TicketNumber> tickets) {
+    public Mono<Map<TicketNumber, Integer>> latestRatings(Collection<TicketNumber> tickets) {
 
         return sql.query(Score.class, """
                         select distinct on (t.number) t.number, s.score from survey s join ticket t on t.id = s.ticket_id
@@ -135,15 +135,15 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
      *
      * @return the result; empty if the resident has no open survey for the ticket
      */
-    public Mono<Rated> rate(ResidentId resident, TicketNumber ticket, int score) {
+    public Mono<RatingResult> rate(ResidentId resident, TicketNumber ticket, int score) {
         return sql.update("""
                         update survey s set score = $1, answered_at = $2 from ticket t
                         where t.id = s.ticket_id and t.number = $3 and s.resident_id = $4 and s.score is null
                           and s.asked_at = (select max(asked_at) from survey where ticket_id = t.id)""", score, clock.instant(), ticket, resident)
                 .filter(rows -> rows > 0)
                 .flatMap(rows -> tickets.byNumber(ticket))
-                .flatMap(rated ->
-                        moveOn(rated, rated.resident().equals(resident) ? Actor.RESIDENT : Actor.NEIGHBOUR, score));
+                .flatMap(rated -> applyRating(
+                        rated, rated.resident().equals(resident) ? Actor.RESIDENT : Actor.NEIGHBOUR, score));
     }
 
     /**
@@ -151,7 +151,7 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
      *
      * @return see {@link #rate}; also empty if this staff member resolved the ticket
      */
-    public Mono<Rated> rateFor(TicketNumber ticket, int score, StaffId staff) {
+    public Mono<RatingResult> rateByPhone(TicketNumber ticket, int score, StaffId staff) {
         return sql.update("""
                         update survey s set score = $1, answered_at = $2 from ticket t
                         where t.id = s.ticket_id and t.number = $3 and s.resident_id = t.resident_id and s.score is null
@@ -160,7 +160,7 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
                           and not exists (select 1 from ticket_event e where e.ticket_id = t.id and e.type = 'resolve' and e.staff_id = $4)""", score, clock.instant(), ticket, staff)
                 .filter(rows -> rows > 0)
                 .flatMap(rows -> tickets.byNumber(ticket))
-                .flatMap(rated -> moveOn(rated, Actor.staff(staff), score));
+                .flatMap(rated -> applyRating(rated, Actor.staff(staff), score));
     }
 
     /**
@@ -169,10 +169,10 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
      * @param low whether it counts as dissatisfied
      * @param reopened whether the ticket was reopened
      */
-    public record Rated(boolean low, boolean reopened) {}
+    public record RatingResult(boolean low, boolean reopened) {}
 
     /** Adds a comment to the resident's latest rating of the ticket. */
-    public Mono<Void> remark(ResidentId resident, TicketNumber ticket, String words) {
+    public Mono<Void> addComment(ResidentId resident, TicketNumber ticket, String words) {
         return sql.execute("""
                         update survey set comment = $1 where id = (
                             select s.id from survey s join ticket t on t.id = s.ticket_id
@@ -181,19 +181,19 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
     }
 
     /** Applies a rating to the ticket. If its status no longer allows that, the rating is only stored in the survey. */
-    private Mono<Rated> moveOn(Ticket ticket, Actor who, int score) {
+    private Mono<RatingResult> applyRating(Ticket ticket, Actor who, int score) {
         boolean low = score <= low(ticket);
         // A late positive rating confirms an unconfirmed ticket.
         Resolution end = !low && ticket.outcome() == Resolution.UNCONFIRMED ? Resolution.FIXED : null;
         TicketCommand rate =
-                TicketCommand.of(TicketAction.RATE, who, String.valueOf(score)).as(end);
+                TicketCommand.of(TicketAction.RATE, who, String.valueOf(score)).withOutcome(end);
         return ticketService
                 .getObject()
                 .change(ticket.number(), rate)
-                .flatMap(this::of)
+                .flatMap(this::tally)
                 .flatMap(tally -> ticketService.getObject().applyFeedback(ticket.number(), tally))
-                .map(moved -> new Rated(low, moved.status().isOpen()))
+                .map(moved -> new RatingResult(low, moved.status().isOpen()))
                 .onErrorResume(IllegalTicketActionException.class, moved -> Mono.empty())
-                .defaultIfEmpty(new Rated(low, false));
+                .defaultIfEmpty(new RatingResult(low, false));
     }
 }

@@ -44,8 +44,8 @@ class BulkActionController {
 
     private static final Logger LOG = LoggerFactory.getLogger(BulkActionController.class);
 
-    private static final int MOST = 100;
-    private static final int LONGEST = 300;
+    private static final int MAX_TICKETS = 100;
+    private static final int MAX_TEXT_LENGTH = 300;
 
     /** Matches a previewed ticket: NUMBER:VERSION. */
     private static final Pattern SHOWN = Pattern.compile("([0-9]{2,15}):([0-9]{1,9})");
@@ -70,7 +70,7 @@ class BulkActionController {
     }
 
     /** The available bulk actions. */
-    enum Deed {
+    enum BulkAction {
         DISPATCH(TicketAction.DISPATCH),
         NOTE(TicketAction.NOTE),
         TAG(TicketAction.TAG),
@@ -78,7 +78,7 @@ class BulkActionController {
 
         private final TicketAction action;
 
-        Deed(TicketAction action) {
+        BulkAction(TicketAction action) {
             this.action = action;
         }
 
@@ -90,29 +90,29 @@ class BulkActionController {
     /**
      * A submitted bulk action.
      *
-     * @param assignee the new assignee, for {@link Deed#DISPATCH}
+     * @param assignee the new assignee, for {@link BulkAction#DISPATCH}
      * @param words the reason, progress note or tag
      */
-    record Wanted(Deed deed, @Nullable StaffId assignee, Labels.Priority priority, String words) {
+    record BulkRequest(BulkAction deed, @Nullable StaffId assignee, Labels.Priority priority, String words) {
 
-        static Optional<Wanted> of(MultiValueMap<String, String> form) {
+        static Optional<BulkRequest> of(MultiValueMap<String, String> form) {
             String code = Optional.ofNullable(form.getFirst("deed")).orElse("");
             String assignee = Optional.ofNullable(form.getFirst("assignee")).orElse("");
             String priority = Optional.ofNullable(form.getFirst("priority")).orElse("");
             String words =
                     Optional.ofNullable(form.getFirst("words")).orElse("").strip();
-            return Stream.of(Deed.values())
+            return Stream.of(BulkAction.values())
                     .filter(deed -> deed.code().equals(code))
                     .findFirst()
-                    .map(deed -> new Wanted(
+                    .map(deed -> new BulkRequest(
                             deed,
                             assignee.matches("[0-9]{1,18}") ? new StaffId(Long.parseLong(assignee)) : null,
                             Stream.of(Labels.Priority.values())
                                     .filter(each -> each.code().equals(priority))
                                     .findFirst()
                                     .orElse(Labels.Priority.NORMAL),
-                            words.length() > LONGEST ? words.substring(0, LONGEST) : words))
-                    .filter(Wanted::isComplete);
+                            words.length() > MAX_TEXT_LENGTH ? words.substring(0, MAX_TEXT_LENGTH) : words))
+                    .filter(BulkRequest::isComplete);
         }
 
         private boolean isComplete() {
@@ -140,28 +140,28 @@ class BulkActionController {
 
     @PostMapping("/inbox/bulk/preview")
     Mono<String> preview(@AuthenticationPrincipal StaffUser user, ServerWebExchange exchange, Model model) {
-        return exchange.getFormData().flatMap(this::withoutWhoLeft).flatMap(form -> {
+        return exchange.getFormData().flatMap(this::withoutFormerStaff).flatMap(form -> {
             List<String> numbers = form.getOrDefault("number", List.of());
-            Wanted wanted = Wanted.of(form).orElse(null);
-            if (wanted == null || numbers.isEmpty() || numbers.size() > MOST) {
+            BulkRequest wanted = BulkRequest.of(form).orElse(null);
+            if (wanted == null || numbers.isEmpty() || numbers.size() > MAX_TICKETS) {
                 model.addAttribute("problem", numbers.isEmpty() ? "none" : "incomplete");
                 return fill(user, form, List.of(), model).thenReturn("inbox/bulk");
             }
             return Flux.fromIterable(numbers)
-                    .filterWhen(number -> access.seesTicket(user, number))
+                    .filterWhen(number -> access.canSeeTicket(user, number))
                     .concatMap(number -> Mono.justOrEmpty(TicketNumber.parse(number)))
                     .concatMap(tickets::byNumber)
-                    .map(ticket -> new Row(ticket, can(ticket, wanted, user) ? "" : "impossible"))
+                    .map(ticket -> new Row(ticket, isAllowed(ticket, wanted, user) ? "" : "impossible"))
                     .collectList()
                     .flatMap(rows -> fill(user, form, rows, model).thenReturn("inbox/bulk"));
         });
     }
 
     /** Removes the assignee from the form if they no longer work here. */
-    private Mono<MultiValueMap<String, String>> withoutWhoLeft(MultiValueMap<String, String> form) {
+    private Mono<MultiValueMap<String, String>> withoutFormerStaff(MultiValueMap<String, String> form) {
         String assignee = Optional.ofNullable(form.getFirst("assignee")).orElse("");
         return assignee.matches("[0-9]{1,18}")
-                ? staff.isHere(new StaffId(Long.parseLong(assignee))).map(here -> {
+                ? staff.isActive(new StaffId(Long.parseLong(assignee))).map(here -> {
                     MultiValueMap<String, String> known = new LinkedMultiValueMap<>(form);
                     if (!here) {
                         known.remove("assignee");
@@ -171,7 +171,7 @@ class BulkActionController {
                 : Mono.just(form);
     }
 
-    private static boolean can(Ticket ticket, Wanted wanted, StaffUser user) {
+    private static boolean isAllowed(Ticket ticket, BulkRequest wanted, StaffUser user) {
         return ticket.allows(wanted.deed.action, Actor.staff(user.id()));
     }
 
@@ -192,15 +192,15 @@ class BulkActionController {
     }
 
     @PostMapping("/inbox/bulk")
-    Mono<String> carryOut(@AuthenticationPrincipal StaffUser user, ServerWebExchange exchange, Model model) {
-        return exchange.getFormData().flatMap(this::withoutWhoLeft).flatMap(form -> {
-            Wanted wanted = Wanted.of(form).orElse(null);
+    Mono<String> execute(@AuthenticationPrincipal StaffUser user, ServerWebExchange exchange, Model model) {
+        return exchange.getFormData().flatMap(this::withoutFormerStaff).flatMap(form -> {
+            BulkRequest wanted = BulkRequest.of(form).orElse(null);
             List<String> shown = new ArrayList<>(form.getOrDefault("shown", List.of()));
-            if (wanted == null || shown.size() > MOST) {
+            if (wanted == null || shown.size() > MAX_TICKETS) {
                 return Mono.just("redirect:/inbox");
             }
             return Flux.fromIterable(shown)
-                    .concatMap(each -> one(each, wanted, user))
+                    .concatMap(each -> executeOne(each, wanted, user))
                     .collectList()
                     .flatMap(rows -> {
                         model.addAttribute("done", true);
@@ -210,14 +210,14 @@ class BulkActionController {
     }
 
     /** Changes one ticket and returns its result. Returns empty if the user may not see it. */
-    private Mono<Row> one(String shown, Wanted wanted, StaffUser user) {
+    private Mono<Row> executeOne(String shown, BulkRequest wanted, StaffUser user) {
         Matcher parts = SHOWN.matcher(shown);
         if (!parts.matches()) {
             return Mono.empty();
         }
         int version = Integer.parseInt(parts.group(2));
         return Mono.just(parts.group(1))
-                .filterWhen(number -> access.seesTicket(user, number))
+                .filterWhen(number -> access.canSeeTicket(user, number))
                 .flatMap(number -> Mono.justOrEmpty(TicketNumber.parse(number)))
                 .flatMap(number -> change(number, version, wanted, user)
                         .map(changed -> new Row(changed, ""))
@@ -234,7 +234,7 @@ class BulkActionController {
         return tickets.byNumber(number).map(ticket -> new Row(ticket, why));
     }
 
-    private Mono<Ticket> change(TicketNumber number, int version, Wanted wanted, StaffUser user) {
+    private Mono<Ticket> change(TicketNumber number, int version, BulkRequest wanted, StaffUser user) {
         Actor who = Actor.staff(user.id());
         return switch (wanted.deed) {
             case DISPATCH ->
@@ -242,15 +242,16 @@ class BulkActionController {
                         number,
                         version,
                         TicketCommand.of(TicketAction.DISPATCH, who, wanted.words)
-                                .to(wanted.assignee));
+                                .withAssignee(wanted.assignee));
             case NOTE -> ticketActions.change(number, version, TicketCommand.of(TicketAction.NOTE, who, wanted.words));
             case TAG ->
-                ticketActions.told(tickets.byNumber(number)
+                ticketActions.refreshPagesAfter(tickets.byNumber(number)
                         .map(ticket -> Stream.concat(ticket.labels().tags().stream(), Stream.of(wanted.words))
                                 .distinct()
                                 .toList())
                         .flatMap(tags -> ties.tag(number, version, tags, user.id())));
-            case PRIORITIZE -> ticketActions.told(ties.prioritize(number, version, wanted.priority, user.id()));
+            case PRIORITIZE ->
+                ticketActions.refreshPagesAfter(ties.prioritize(number, version, wanted.priority, user.id()));
         };
     }
 }

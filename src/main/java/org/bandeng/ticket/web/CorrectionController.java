@@ -6,7 +6,7 @@ import org.bandeng.community.PlaceId;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.inbox.AccessService;
-import org.bandeng.inbox.Corrections;
+import org.bandeng.inbox.CorrectionOptions;
 import org.bandeng.inbox.TicketActions;
 import org.bandeng.ticket.IllegalTicketActionException;
 import org.bandeng.ticket.Ticket;
@@ -15,7 +15,7 @@ import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketService;
 import org.bandeng.ticket.learning.StaffCorrection;
-import org.bandeng.ticket.learning.StaffCorrections;
+import org.bandeng.ticket.learning.StaffCorrectionRepository;
 import org.bandeng.ticket.mention.MentionException;
 import org.bandeng.ui.Form;
 import org.bandeng.ui.Times;
@@ -37,12 +37,12 @@ import reactor.core.publisher.Mono;
 @Controller
 class CorrectionController {
 
-    private static final int LESSONS = 200;
+    private static final int MAX_CORRECTIONS = 200;
 
     private final TicketActions ticketActions;
     private final AccessService access;
-    private final Corrections corrections;
-    private final StaffCorrections staffCorrections;
+    private final CorrectionOptions corrections;
+    private final StaffCorrectionRepository staffCorrections;
     private final StaffRepository staff;
     private final Times times;
     private final TicketService service;
@@ -52,8 +52,8 @@ class CorrectionController {
     CorrectionController(
             TicketActions ticketActions,
             AccessService access,
-            Corrections corrections,
-            StaffCorrections staffCorrections,
+            CorrectionOptions corrections,
+            StaffCorrectionRepository staffCorrections,
             StaffRepository staff,
             Times times,
             TicketService service,
@@ -71,46 +71,50 @@ class CorrectionController {
     }
 
     /** The submitted correction and the ticket version that the user saw. */
-    record Right(
+    record CorrectionForm(
             int version,
             @Nullable String category,
             @Nullable String place,
             @Nullable String name) {}
 
     /** A correction formatted for display. */
-    record Learned(StaffCorrection lesson, String meaning, String who, String time, String withdrawnBy) {}
+    record CorrectionRow(StaffCorrection lesson, String meaning, String who, String time, String withdrawnBy) {}
 
     @PostMapping("/inbox/tickets/{number}/category")
     Mono<String> recategorize(
-            @AuthenticationPrincipal StaffUser user, @PathVariable String number, @ModelAttribute Right right) {
+            @AuthenticationPrincipal StaffUser user,
+            @PathVariable String number,
+            @ModelAttribute CorrectionForm right) {
         String category = right.category() == null ? "" : right.category();
         String title = corrections.categories().get(category);
         return title == null
                 ? Mono.just(back(number, "category"))
-                : done(number, ticketActions.recategorize(number(number), right.version(), category, title, user.id()));
+                : redirectAfter(
+                        number,
+                        ticketActions.recategorize(number(number), right.version(), category, title, user.id()));
     }
 
     @PostMapping("/inbox/tickets/{number}/place")
     Mono<String> relocate(
             @AuthenticationPrincipal StaffUser user,
             @PathVariable String number,
-            @ModelAttribute Right right,
+            @ModelAttribute CorrectionForm right,
             Form form) {
         String name = form.optional("name", 100);
         String text = form.text("place", 100);
         return corrections
                 .place(text)
-                .flatMap(place -> (name.isEmpty() ? Mono.just(true) : corrections.canBeName(name, place))
+                .flatMap(place -> (name.isEmpty() ? Mono.just(true) : corrections.isValidAlias(name, place))
                         .flatMap(fit -> fit
-                                ? done(
+                                ? redirectAfter(
                                         number,
                                         ticketActions.relocate(number(number), right.version(), place, name, user.id()))
                                 : Mono.just(back(number, "name"))))
                 .switchIfEmpty(
                         name.isEmpty()
-                                ? done(
+                                ? redirectAfter(
                                         number,
-                                        ticketActions.told(tickets.byNumber(number(number))
+                                        ticketActions.refreshPagesAfter(tickets.byNumber(number(number))
                                                 .flatMap(ticket -> placeOf(text, ticket))
                                                 .flatMap(place -> service.relocate(
                                                         number(number),
@@ -119,14 +123,14 @@ class CorrectionController {
                                                         text,
                                                         user.id()))))
                                 : Mono.just(back(number, "place")))
-                .filterWhen(page -> access.seesTicket(user, number))
+                .filterWhen(page -> access.canSeeTicket(user, number))
                 .defaultIfEmpty("redirect:/inbox");
     }
 
     /** Resolves a typed place. An unknown place falls back to the ticket's compound, so the ticket still has an office. */
     private Mono<Optional<PlaceId>> placeOf(String text, Ticket ticket) {
         return corrections
-                .placeSaid(text)
+                .resolvePlace(text)
                 .switchIfEmpty(places.directory()
                         .flatMap(directory -> Mono.justOrEmpty(Optional.ofNullable(ticket.place())
                                 .flatMap(directory::place)
@@ -156,16 +160,16 @@ class CorrectionController {
 
     @PostMapping("/inbox/tickets/{number}/summary")
     Mono<String> edit(@PathVariable String number, Form form) {
-        return done(
+        return redirectAfter(
                 number,
-                ticketActions.told(service.edit(
+                ticketActions.refreshPagesAfter(service.edit(
                         number(number),
                         form.number("version"),
                         form.text("words", 500),
                         form.user().id())));
     }
 
-    private static Mono<String> done(String number, Mono<Ticket> change) {
+    private static Mono<String> redirectAfter(String number, Mono<Ticket> change) {
         return change.map(changed -> back(number, ""))
                 .switchIfEmpty(Mono.error(() -> new ResponseStatusException(HttpStatus.NOT_FOUND)))
                 .onErrorReturn(MentionException.class, back(number, "mention"))
@@ -187,10 +191,10 @@ class CorrectionController {
     String page(@AuthenticationPrincipal StaffUser user, Model model) {
         model.addAttribute("user", user).addAttribute("lessons", staff.names().flatMapMany(names -> places.directory()
                 .flatMapMany(directory -> staffCorrections
-                        .latest(LESSONS)
+                        .latest(MAX_CORRECTIONS)
                         .filterWhen(lesson ->
-                                access.seesTicket(user, lesson.ticket().toString()))
-                        .map(lesson -> new Learned(
+                                access.canSeeTicket(user, lesson.ticket().toString()))
+                        .map(lesson -> new CorrectionRow(
                                 lesson,
                                 lesson.place() == null
                                         ? corrections.categories().getOrDefault(lesson.category(), lesson.category())
@@ -204,12 +208,12 @@ class CorrectionController {
     @PostMapping("/inbox/lessons/{id}/withdraw")
     Mono<String> withdraw(@AuthenticationPrincipal StaffUser user, @PathVariable long id) {
         return staffCorrections
-                .latest(LESSONS)
+                .latest(MAX_CORRECTIONS)
                 .filter(correction -> correction.id() == id)
                 .filterWhen(correction ->
-                        access.seesTicket(user, correction.ticket().toString()))
+                        access.canSeeTicket(user, correction.ticket().toString()))
                 .next()
-                .flatMap(correction -> ticketActions.withdraw(id, user.id()))
+                .flatMap(correction -> ticketActions.withdrawCorrection(id, user.id()))
                 .thenReturn("redirect:/inbox/lessons");
     }
 

@@ -14,12 +14,12 @@ record RejectedForm(String number, String action, String note) implements Serial
     private static final String ATTRIBUTE = "typed";
 
     /** Stores the form in the session for the next page. */
-    void keep(WebSession session) {
+    void saveTo(WebSession session) {
         session.getAttributes().put(ATTRIBUTE, this);
     }
 
     /** Removes the stored form from the session. Returns it if it belongs to this ticket, else null. */
-    static @Nullable RejectedForm taken(WebSession session, String number) {
+    static @Nullable RejectedForm takeFrom(WebSession session, String number) {
         return session.getAttributes().remove(ATTRIBUTE) instanceof RejectedForm rejectedForm
                         && rejectedForm.number.equals(number)
                 ? rejectedForm

@@ -13,7 +13,7 @@ import org.bandeng.conversation.history.DialogHistory;
 import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.dialog.Script;
-import org.bandeng.privacy.Retention;
+import org.bandeng.privacy.RetentionJob;
 import org.bandeng.ticket.Level;
 import org.bandeng.ticket.routing.Routing;
 import org.bandeng.ui.Times;
@@ -37,13 +37,13 @@ class RoutingController {
     private static final int DAYS_SHOWN = 120;
 
     private final PublishedDialogs dialogs;
-    private final Retention retention;
+    private final RetentionJob retention;
     private final AuditLog audit;
     private final MessageSource messages;
     private final Times times;
 
     RoutingController(
-            PublishedDialogs dialogs, Retention retention, AuditLog audit, MessageSource messages, Times times) {
+            PublishedDialogs dialogs, RetentionJob retention, AuditLog audit, MessageSource messages, Times times) {
         this.dialogs = dialogs;
         this.retention = retention;
         this.audit = audit;
@@ -61,23 +61,23 @@ class RoutingController {
     record Rule(String what, String where, String when, String level, String role, String accept, String resolve) {}
 
     /** A retention period. Zero days means that the data is kept while its owner exists, or forever. */
-    record Kept(String name, long days, String oldest) {}
+    record RetentionRow(String name, long days, String oldest) {}
 
     @GetMapping("/inbox/rules")
     Mono<String> page(@AuthenticationPrincipal StaffUser user, Locale language, Model model) {
-        return retention.oldest().map(times::show).defaultIfEmpty("").map(oldest -> {
+        return retention.oldestMessageTime().map(times::show).defaultIfEmpty("").map(oldest -> {
             DialogRelease release = dialogs.release();
             model.addAttribute("user", user);
             calendar(release.calendar(), model);
             routing(release, language, model);
-            model.addAttribute("kept", kept(oldest));
+            model.addAttribute("kept", retentionRows(oldest));
             return "inbox/rules";
         });
     }
 
     private void calendar(BusinessCalendar calendar, Model model) {
         LocalDate today = times.now().atZone(times.zone()).toLocalDate();
-        model.addAttribute("week", calendar.inWords());
+        model.addAttribute("week", calendar.formatWeeklyHours());
         model.addAttribute(
                 "days",
                 calendar.unusualDays(today, today.plusDays(DAYS_SHOWN)).stream()
@@ -85,7 +85,7 @@ class RoutingController {
                         .toList());
         // The State Council announces next year's holidays in November.
         int year = today.plusDays(ChronoUnit.WEEKS.getDuration().toDays() * 6).getYear();
-        model.addAttribute("unknownYear", calendar.knows(year) ? "" : String.valueOf(year));
+        model.addAttribute("unknownYear", calendar.hasHolidaysFor(year) ? "" : String.valueOf(year));
     }
 
     private static Day day(LocalDate date, BusinessCalendar calendar) {
@@ -106,26 +106,28 @@ class RoutingController {
                 .forEach((level, rung) -> limits.add(new Limit(
                         level(level, language),
                         rung.role().isEmpty() ? rung.office() : rung.role(),
-                        span(rung.limits().accept(), language),
-                        span(rung.limits().resolve(), language))));
+                        formatDuration(rung.limits().accept(), language),
+                        formatDuration(rung.limits().resolve(), language))));
         model.addAttribute("limits", limits);
         model.addAttribute(
                 "urgent",
                 Map.of(
-                        "accept", span(routing.urgent().accept(), language),
-                        "resolve", span(routing.urgent().resolve(), language)));
+                        "accept", formatDuration(routing.urgent().accept(), language),
+                        "resolve", formatDuration(routing.urgent().resolve(), language)));
         model.addAttribute(
                 "rules",
                 routing.routes().stream()
                         .map(route -> rule(route, release, language))
                         .toList());
         model.addAttribute("remindPercent", String.valueOf(routing.remindPercent()));
-        model.addAttribute("askAgain", span(routing.after().remind(), language));
-        model.addAttribute("unconfirmed", span(routing.after().unconfirmed(), language));
+        model.addAttribute("askAgain", formatDuration(routing.after().remind(), language));
+        model.addAttribute("unconfirmed", formatDuration(routing.after().unconfirmed(), language));
         model.addAttribute(
                 "check",
-                routing.after().check().isZero() ? "" : span(routing.after().check(), language));
-        model.addAttribute("longestWait", span(routing.longestWait(), language));
+                routing.after().check().isZero()
+                        ? ""
+                        : formatDuration(routing.after().check(), language));
+        model.addAttribute("longestWait", formatDuration(routing.longestWait(), language));
         model.addAttribute(
                 "photo",
                 routing.photo().stream()
@@ -137,10 +139,10 @@ class RoutingController {
     private Rule rule(Routing.Route route, DialogRelease release, Locale language) {
         List<String> when = new ArrayList<>();
         if (route.urgent() != null) {
-            when.add(say(route.urgent() ? "rules.urgent" : "rules.not-urgent", language));
+            when.add(message(route.urgent() ? "rules.urgent" : "rules.not-urgent", language));
         }
         if (route.open() != null) {
-            when.add(say(route.open() ? "rules.open" : "rules.closed", language));
+            when.add(message(route.open() ? "rules.open" : "rules.closed", language));
         }
         Routing.Limits limits = route.limits();
         return new Rule(
@@ -154,8 +156,8 @@ class RoutingController {
                 String.join("，", when),
                 level(route.level(), language),
                 route.role(),
-                limits == null ? "" : span(limits.accept(), language),
-                limits == null ? "" : span(limits.resolve(), language));
+                limits == null ? "" : formatDuration(limits.accept(), language),
+                limits == null ? "" : formatDuration(limits.resolve(), language));
     }
 
     private static String title(String category, DialogRelease release) {
@@ -163,30 +165,30 @@ class RoutingController {
     }
 
     private String level(Level level, Locale language) {
-        return say("level." + level.code(), language);
+        return message("level." + level.code(), language);
     }
 
     /** Formats a duration in the largest unit that divides it evenly. */
-    private String span(Duration time, Locale language) {
+    private String formatDuration(Duration time, Locale language) {
         if (time.toMinutesPart() > 0) {
-            return say("rules.minutes", language, String.valueOf(time.toMinutes()));
+            return message("rules.minutes", language, String.valueOf(time.toMinutes()));
         }
         return time.toHoursPart() > 0 || time.isZero()
-                ? say("rules.hours", language, String.valueOf(time.toHours()))
-                : say("rules.days", language, String.valueOf(time.toDays()));
+                ? message("rules.hours", language, String.valueOf(time.toHours()))
+                : message("rules.days", language, String.valueOf(time.toDays()));
     }
 
-    private String say(String key, Locale language, Object... values) {
+    private String message(String key, Locale language, Object... values) {
         return messages.getMessage(key, values, language);
     }
 
-    private List<Kept> kept(String oldest) {
+    private List<RetentionRow> retentionRows(String oldest) {
         return List.of(
-                new Kept("conversations", retention.conversations().toDays(), oldest),
-                new Kept("callers", PhoneContacts.KEPT.toDays(), ""),
-                new Kept("recordings", DialogHistory.KEPT.toDays(), ""),
-                new Kept("audit", audit.kept().toDays(), ""),
-                new Kept("tickets", 0, ""),
-                new Kept("left", 0, ""));
+                new RetentionRow("conversations", retention.conversations().toDays(), oldest),
+                new RetentionRow("callers", PhoneContacts.RETENTION.toDays(), ""),
+                new RetentionRow("recordings", DialogHistory.RETENTION.toDays(), ""),
+                new RetentionRow("audit", audit.retention().toDays(), ""),
+                new RetentionRow("tickets", 0, ""),
+                new RetentionRow("left", 0, ""));
     }
 }

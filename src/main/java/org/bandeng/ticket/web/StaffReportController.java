@@ -7,7 +7,7 @@ import org.bandeng.community.Place;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.inbox.AccessService;
-import org.bandeng.inbox.Corrections;
+import org.bandeng.inbox.CorrectionOptions;
 import org.bandeng.inbox.TicketActions;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.NewTicket;
@@ -31,18 +31,18 @@ import reactor.core.publisher.Mono;
 @Controller
 class StaffReportController {
 
-    private static final int LONGEST_NAME = 20;
-    private static final int LONGEST_WORDS = 500;
+    private static final int MAX_NAME_LENGTH = 20;
+    private static final int MAX_TEXT_LENGTH = 500;
 
     /** Matches seven (local) to fifteen (international) digits, with optional spaces, hyphens or brackets. */
     private static final Pattern TELEPHONE = Pattern.compile("[+(（]?(?:[0-9][- ()（）]*){7,15}");
 
     private final TicketService ticketService;
-    private final TicketActions told;
+    private final TicketActions ticketActions;
     private final TransactionalOperator transaction;
     private final PhoneContacts phoneContacts;
     private final StaffRepository staff;
-    private final Corrections corrections;
+    private final CorrectionOptions corrections;
     private final AccessService access;
 
     StaffReportController(
@@ -51,10 +51,10 @@ class StaffReportController {
             TransactionalOperator transaction,
             PhoneContacts phoneContacts,
             StaffRepository staff,
-            Corrections corrections,
+            CorrectionOptions corrections,
             AccessService access) {
         this.ticketService = ticketService;
-        this.told = told;
+        this.ticketActions = told;
         this.transaction = transaction;
         this.phoneContacts = phoneContacts;
         this.staff = staff;
@@ -77,27 +77,27 @@ class StaffReportController {
         }
 
         String said() {
-            return text(words, LONGEST_WORDS);
+            return text(words, MAX_TEXT_LENGTH);
         }
 
         /** Returns the place text. Returns an empty string if it contains a mention, because residents see this text. */
         String where() {
-            String typed = text(place, LONGEST_WORDS);
-            return Mentions.isIn(typed) ? "" : typed;
+            String typed = text(place, MAX_TEXT_LENGTH);
+            return Mentions.containsMention(typed) ? "" : typed;
         }
 
         String caller() {
-            return text(name, LONGEST_NAME);
+            return text(name, MAX_NAME_LENGTH);
         }
 
         /** Returns whether a phone number was entered but is invalid. */
-        boolean isWrongNumber() {
-            String typed = text(phone, LONGEST_NAME);
+        boolean hasInvalidPhone() {
+            String typed = text(phone, MAX_NAME_LENGTH);
             return !typed.isEmpty() && !TELEPHONE.matcher(typed).matches();
         }
 
         String digits() {
-            return text(phone, LONGEST_NAME).replaceAll("[^0-9+-]", "");
+            return text(phone, MAX_NAME_LENGTH).replaceAll("[^0-9+-]", "");
         }
     }
 
@@ -117,7 +117,7 @@ class StaffReportController {
     @ResponseBody
     Mono<Suggestion> suggest(@RequestParam(defaultValue = "") String words) {
         return corrections
-                .placeSaid(words)
+                .resolvePlace(words)
                 .map(Place::fullName)
                 .defaultIfEmpty("")
                 .map(place -> new Suggestion(corrections.categoryOf(words), place));
@@ -130,16 +130,16 @@ class StaffReportController {
         String title = corrections.categories().get(category);
         boolean incomplete =
                 title == null || report.said().isEmpty() || report.where().isEmpty();
-        if (title == null || incomplete || report.isWrongNumber()) {
-            return Mono.just(again(user, incomplete ? "incomplete" : "phone", model));
+        if (title == null || incomplete || report.hasInvalidPhone()) {
+            return Mono.just(showFormAgain(user, incomplete ? "incomplete" : "phone", model));
         }
         return place(user, report)
-                .flatMap(place -> told.told(transaction.transactional(reporter(user, report)
-                        .flatMap(reporter ->
-                                ticketService.open(matter(report, title, reporter, place), Actor.staff(user.id()))))))
+                .flatMap(place -> ticketActions.refreshPagesAfter(transaction.transactional(reporter(user, report)
+                        .flatMap(reporter -> ticketService.open(
+                                newTicket(report, title, reporter, place), Actor.staff(user.id()))))))
                 .map(ticket -> "redirect:/inbox/tickets/" + ticket.number())
                 // Staff may not open a ticket outside their scope.
-                .switchIfEmpty(Mono.fromSupplier(() -> again(user, "elsewhere", model)));
+                .switchIfEmpty(Mono.fromSupplier(() -> showFormAgain(user, "elsewhere", model)));
     }
 
     /** Opens a ticket on behalf of a resident who reported the problem to staff. */
@@ -147,15 +147,15 @@ class StaffReportController {
     Mono<String> openFor(
             @AuthenticationPrincipal StaffUser user, @PathVariable long id, @ModelAttribute("report") Report report) {
         String title = corrections.categories().get(report.category() == null ? "" : report.category());
-        if (Mentions.isIn(report.said())) {
+        if (Mentions.containsMention(report.said())) {
             return Mono.just("redirect:/inbox/residents/%d?problem=mention".formatted(id));
         }
         if (title == null || report.said().isEmpty() || report.where().isEmpty()) {
             return Mono.just("redirect:/inbox/residents/%d?problem=incomplete".formatted(id));
         }
         return place(user, report)
-                .flatMap(place -> told.told(
-                        ticketService.open(matter(report, title, new ResidentId(id), place), Actor.staff(user.id()))))
+                .flatMap(place -> ticketActions.refreshPagesAfter(ticketService.open(
+                        newTicket(report, title, new ResidentId(id), place), Actor.staff(user.id()))))
                 .map(ticket -> "redirect:/inbox/tickets/" + ticket.number())
                 .defaultIfEmpty("redirect:/inbox/residents/%d?problem=elsewhere".formatted(id));
     }
@@ -163,7 +163,7 @@ class StaffReportController {
     /** Looks up the place in the directory. The Mono is empty if the place is outside the user's scope. */
     private Mono<Optional<Place>> place(StaffUser user, Report report) {
         return corrections
-                .placeSaid(report.where())
+                .resolvePlace(report.where())
                 .map(Optional::of)
                 .defaultIfEmpty(Optional.empty())
                 .filterWhen(place -> access.visibilityOf(user)
@@ -171,14 +171,14 @@ class StaffReportController {
                                 visibility.scope().contains(place.map(Place::id).orElse(null))));
     }
 
-    private String again(StaffUser user, String problem, Model model) {
+    private String showFormAgain(StaffUser user, String problem, Model model) {
         model.addAttribute("user", user);
         model.addAttribute("problem", problem);
         model.addAttribute("categories", corrections.categories());
         return "ticket/report";
     }
 
-    private static NewTicket matter(Report report, String title, ResidentId reporter, Optional<Place> place) {
+    private static NewTicket newTicket(Report report, String title, ResidentId reporter, Optional<Place> place) {
         return new NewTicket(
                 reporter,
                 String.valueOf(report.category()),

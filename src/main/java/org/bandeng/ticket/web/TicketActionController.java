@@ -14,9 +14,9 @@ import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.release.PublishedDialogs;
-import org.bandeng.inbox.StaffReplies;
+import org.bandeng.inbox.StaffReplyService;
 import org.bandeng.inbox.TicketActions;
-import org.bandeng.media.Media;
+import org.bandeng.media.MediaService;
 import org.bandeng.media.MediaSource;
 import org.bandeng.notification.Notice;
 import org.bandeng.notification.NotificationService;
@@ -59,7 +59,7 @@ import reactor.core.publisher.Mono;
 class TicketActionController {
 
     /** The manual actions, in page order. */
-    static final List<TicketAction> BY_HAND = List.of(
+    static final List<TicketAction> MANUAL_ACTIONS = List.of(
             TicketAction.ACCEPT,
             TicketAction.START,
             TicketAction.RESUME,
@@ -73,7 +73,7 @@ class TicketActionController {
             TicketAction.WITHDRAW);
 
     /** Actions that handlers may perform only on their own tickets. Dispatchers may perform them on any ticket. */
-    private static final Set<TicketAction> OWN =
+    private static final Set<TicketAction> OWN_TICKET_ACTIONS =
             Set.of(TicketAction.DISPATCH, TicketAction.DECLINE, TicketAction.WITHDRAW);
 
     /** Actions that require a note. */
@@ -90,8 +90,8 @@ class TicketActionController {
     private final TicketActions ticketActions;
     private final TicketRepository tickets;
     private final StaffRepository staff;
-    private final StaffReplies replies;
-    private final Media media;
+    private final StaffReplyService replies;
+    private final MediaService media;
     private final PublishedDialogs dialogs;
     private final Clock clock;
     private final TransactionalOperator transaction;
@@ -102,8 +102,8 @@ class TicketActionController {
             TicketActions ticketActions,
             TicketRepository tickets,
             StaffRepository staff,
-            StaffReplies replies,
-            Media media,
+            StaffReplyService replies,
+            MediaService media,
             PublishedDialogs dialogs,
             Clock clock,
             TransactionalOperator transaction,
@@ -132,7 +132,7 @@ class TicketActionController {
      * @param until the last day of the hold
      * @param picture a photo of the work, or null
      */
-    record Wanted(
+    record ActionForm(
             int version,
             @Nullable String note,
             @Nullable Long assignee,
@@ -159,17 +159,18 @@ class TicketActionController {
             @AuthenticationPrincipal StaffUser user,
             @PathVariable String number,
             @PathVariable String action,
-            @ModelAttribute Wanted wanted,
+            @ModelAttribute ActionForm wanted,
             WebSession session) {
         TicketAction wantedAction = action(action);
-        return checked(user, number, wantedAction, wanted).doOnNext(address -> {
+        return validateAndExecute(user, number, wantedAction, wanted).doOnNext(address -> {
             if (address.contains("?problem=") && !wanted.words().isEmpty()) {
-                new RejectedForm(number, wantedAction.code(), wanted.words()).keep(session);
+                new RejectedForm(number, wantedAction.code(), wanted.words()).saveTo(session);
             }
         });
     }
 
-    private Mono<String> checked(StaffUser user, String number, TicketAction wantedAction, Wanted wanted) {
+    private Mono<String> validateAndExecute(
+            StaffUser user, String number, TicketAction wantedAction, ActionForm wanted) {
         if (wanted.words().length() > MAX_NOTE
                 || wanted.words().isEmpty()
                         && NEEDS_NOTE.contains(wantedAction)
@@ -180,16 +181,16 @@ class TicketActionController {
         }
         return needsReason(wantedAction, wanted, number)
                 .flatMap(missing ->
-                        missing ? Mono.just(back(number, "reason")) : carryOut(user, number, wantedAction, wanted));
+                        missing ? Mono.just(back(number, "reason")) : execute(user, number, wantedAction, wanted));
     }
 
-    private Mono<String> carryOut(StaffUser user, String number, TicketAction action, Wanted wanted) {
+    private Mono<String> execute(StaffUser user, String number, TicketAction action, ActionForm wanted) {
         return allowed(user, number, action)
-                .filter(ticket -> !isTheSame(ticket, action, wanted))
+                .filter(ticket -> !isRedundantDispatch(ticket, action, wanted))
                 .switchIfEmpty(Mono.error(NothingNewException::new))
                 .then(assignee(action, user, wanted))
-                .flatMap(assignee ->
-                        ticketActions.told(change(user, number, wanted, command(action, user, wanted, assignee))))
+                .flatMap(assignee -> ticketActions.refreshPagesAfter(
+                        change(user, number, wanted, command(action, user, wanted, assignee))))
                 .map(changed -> back(number, ""))
                 .switchIfEmpty(Mono.error(() -> new ResponseStatusException(HttpStatus.NOT_FOUND)))
                 .onErrorReturn(NothingNewException.class, back(number, "same"))
@@ -198,7 +199,7 @@ class TicketActionController {
                 .onErrorReturn(DateTimeException.class, back(number, "until"))
                 .onErrorReturn(TasksOpenException.class, back(number, "tasks"))
                 .onErrorReturn(PhotoMissingException.class, back(number, "photo"))
-                .onErrorReturn(Media.UnfitMediaException.class, back(number, "no-picture"))
+                .onErrorReturn(MediaService.UnsupportedMediaException.class, back(number, "no-picture"))
                 .onErrorReturn(DataBufferLimitException.class, back(number, "no-picture"))
                 .onErrorReturn(IllegalTicketActionException.class, back(number, "impossible"));
     }
@@ -207,7 +208,7 @@ class TicketActionController {
      * Applies the command. Notes skip the version check, because they cannot conflict. Resolving an unaccepted ticket accepts
      * it first.
      */
-    private Mono<Ticket> change(StaffUser user, String number, Wanted wanted, TicketCommand command) {
+    private Mono<Ticket> change(StaffUser user, String number, ActionForm wanted, TicketCommand command) {
         if (command.action() != TicketAction.RESOLVE) {
             return command.action() == TicketAction.NOTE
                     ? service.change(number(number), command)
@@ -222,7 +223,7 @@ class TicketActionController {
                                 .inPrivate()))
                 .map(Ticket::version)
                 .defaultIfEmpty(wanted.version())
-                .delayUntil(version -> show(user, number, wanted))
+                .delayUntil(version -> attachPhoto(user, number, wanted))
                 .flatMap(version -> service.change(number(number), version, command))
                 .as(transaction::transactional);
     }
@@ -231,7 +232,7 @@ class TicketActionController {
     @PostMapping("/inbox/tickets/{number}/progress")
     Mono<String> progress(@PathVariable String number, Form form) {
         return ticketActions
-                .told(service.change(
+                .refreshPagesAfter(service.change(
                         number(number),
                         TicketCommand.of(
                                 TicketAction.NOTE, Actor.staff(form.user().id()), form.text("note", MAX_NOTE))))
@@ -241,26 +242,26 @@ class TicketActionController {
     }
 
     /** Attaches the uploaded photo to the ticket and sends it to the resident. */
-    private Mono<Void> show(StaffUser user, String number, Wanted wanted) {
+    private Mono<Void> attachPhoto(StaffUser user, String number, ActionForm wanted) {
         FilePart chosen = wanted.picture();
         return chosen == null || !wanted.hasPicture()
                 ? Mono.empty()
                 : tickets.byNumber(number(number)).flatMap(ticket -> Uploads.read(chosen, MediaSource.MAX_BYTES)
-                        .flatMap(bytes -> media.keepPicture(ticket.resident(), bytes))
-                        .flatMap(kept -> replies.show(
+                        .flatMap(bytes -> media.storePicture(ticket.resident(), bytes))
+                        .flatMap(kept -> replies.sendPicture(
                                 ticket.resident(), user.id(), kept, ticket.id().value())));
     }
 
     /** Returns whether the user's role permits the action on this ticket. */
-    static boolean isFor(StaffUser user, TicketAction action, Ticket ticket) {
+    static boolean isPermitted(StaffUser user, TicketAction action, Ticket ticket) {
         boolean own = user.id().equals(ticket.assignee());
-        return user.isDispatcher() || user.isHandler() && (own || !OWN.contains(action));
+        return user.isDispatcher() || user.isHandler() && (own || !OWN_TICKET_ACTIONS.contains(action));
     }
 
     private static final class NothingNewException extends RuntimeException {}
 
     /** Returns whether a dispatch repeats the current assignment, which would only extend the deadline. */
-    private static boolean isTheSame(Ticket ticket, TicketAction action, Wanted wanted) {
+    private static boolean isRedundantDispatch(Ticket ticket, TicketAction action, ActionForm wanted) {
         StaffId assignee = wanted.assignee() == null ? null : new StaffId(wanted.assignee());
         Level level = level(wanted);
         return action == TicketAction.DISPATCH
@@ -271,12 +272,12 @@ class TicketActionController {
 
     private Mono<Ticket> allowed(StaffUser user, String number, TicketAction action) {
         return tickets.byNumber(number(number))
-                .filter(ticket -> isFor(user, action, ticket))
+                .filter(ticket -> isPermitted(user, action, ticket))
                 .switchIfEmpty(Mono.error(() -> new ResponseStatusException(HttpStatus.FORBIDDEN)));
     }
 
     /** Returns whether the reason required for reassigning an accepted ticket is missing. */
-    private Mono<Boolean> needsReason(TicketAction action, Wanted wanted, String number) {
+    private Mono<Boolean> needsReason(TicketAction action, ActionForm wanted, String number) {
         return action == TicketAction.DISPATCH && wanted.words().isEmpty()
                 ? tickets.byNumber(number(number))
                         .map(ticket -> ticket.status().isOpen()
@@ -286,20 +287,20 @@ class TicketActionController {
                 : Mono.just(false);
     }
 
-    private TicketCommand command(TicketAction action, StaffUser user, Wanted wanted, StaffId assignee) {
+    private TicketCommand command(TicketAction action, StaffUser user, ActionForm wanted, StaffId assignee) {
         Actor who = Actor.staff(user.id());
         return switch (action) {
             case RESOLVE -> resolved(who, wanted);
-            case WAIT -> TicketCommand.waits(who, waitingFor(wanted), until(wanted), wanted.words());
+            case WAIT -> TicketCommand.hold(who, waitingFor(wanted), until(wanted), wanted.words());
             case NOTE -> TicketCommand.of(action, who, wanted.words()).inPrivate();
             default ->
                 TicketCommand.of(action, who, wanted.words())
-                        .to(assignee.value() == 0 ? null : assignee)
-                        .at(level(wanted));
+                        .withAssignee(assignee.value() == 0 ? null : assignee)
+                        .withLevel(level(wanted));
         };
     }
 
-    private TicketCommand resolved(Actor who, Wanted wanted) {
+    private TicketCommand resolved(Actor who, ActionForm wanted) {
         if (!Resolution.EXPLAINED.code().equals(wanted.outcome())) {
             return TicketCommand.fixed(
                     who,
@@ -312,15 +313,15 @@ class TicketActionController {
         return TicketCommand.explained(who, reason + "。" + wanted.words());
     }
 
-    private static OnHold.For waitingFor(Wanted wanted) {
-        return Stream.of(OnHold.For.values())
+    private static OnHold.Reason waitingFor(ActionForm wanted) {
+        return Stream.of(OnHold.Reason.values())
                 .filter(each -> each.code().equals(wanted.waiting()))
                 .findFirst()
                 .orElseThrow(() -> new ResponseStatusException(HttpStatus.BAD_REQUEST));
     }
 
     /** Returns the end of work on the chosen day. Fails if that is in the past or beyond the longest allowed hold. */
-    private Instant until(Wanted wanted) {
+    private Instant until(ActionForm wanted) {
         Instant until = OnHold.evening(LocalDate.parse(String.valueOf(wanted.until())), clock.getZone());
         Instant now = Instant.now(clock);
         Duration longest = dialogs.release().config(Routing.class).longestWait().plusDays(1);
@@ -330,7 +331,7 @@ class TicketActionController {
         return until;
     }
 
-    private static @Nullable Level level(Wanted wanted) {
+    private static @Nullable Level level(ActionForm wanted) {
         return Stream.of(Level.values())
                 .filter(each -> each.code().equals(wanted.level()))
                 .findFirst()
@@ -338,14 +339,14 @@ class TicketActionController {
     }
 
     /** Returns the accepting user or the assignee chosen for a dispatch. Returns id 0 if there is neither. */
-    private Mono<StaffId> assignee(TicketAction action, StaffUser user, Wanted wanted) {
+    private Mono<StaffId> assignee(TicketAction action, StaffUser user, ActionForm wanted) {
         if (action == TicketAction.ACCEPT) {
             return Mono.just(user.id());
         }
         if (action == TicketAction.DISPATCH && wanted.assignee() != null) {
             return staff.find(new StaffId(wanted.assignee()))
                     .map(StaffMember::id)
-                    .filterWhen(staff::isHere);
+                    .filterWhen(staff::isActive);
         }
         return Mono.just(new StaffId(0));
     }
@@ -355,7 +356,7 @@ class TicketActionController {
     }
 
     private static TicketAction action(String code) {
-        return BY_HAND.stream()
+        return MANUAL_ACTIONS.stream()
                 .filter(action -> action.code().equals(code.toLowerCase(Locale.ROOT)))
                 .findFirst()
                 .orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND));

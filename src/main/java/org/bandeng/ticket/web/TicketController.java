@@ -12,8 +12,8 @@ import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.Transcript;
 import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.inbox.AccessService;
-import org.bandeng.inbox.Corrections;
-import org.bandeng.inbox.ReadMarks;
+import org.bandeng.inbox.CorrectionOptions;
+import org.bandeng.inbox.ReadMarkRepository;
 import org.bandeng.inbox.ViewerPrivacy;
 import org.bandeng.inbox.web.ConversationController;
 import org.bandeng.inbox.web.ThreadLine;
@@ -26,7 +26,7 @@ import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketService;
 import org.bandeng.ticket.TicketStatus;
 import org.bandeng.ticket.TicketTask;
-import org.bandeng.ticket.TicketTasks;
+import org.bandeng.ticket.TicketTaskService;
 import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ticket.chat.TicketFormatter;
 import org.bandeng.ticket.chat.TicketViewers;
@@ -61,14 +61,14 @@ class TicketController {
     private final PublishedDialogs dialogs;
     private final ResidentRepository residents;
     private final ConversationController conversation;
-    private final ReadMarks readMarks;
+    private final ReadMarkRepository readMarks;
     private final UndoController undo;
     private final Transcript transcript;
     private final SurveyService surveys;
     private final StaffRepository staff;
-    private final Corrections corrections;
+    private final CorrectionOptions corrections;
     private final IssueRepository issues;
-    private final TicketTasks tasks;
+    private final TicketTaskService tasks;
     private final PhoneContacts phoneContacts;
     private final TicketViewers ticketViewers;
     private final Times times;
@@ -84,14 +84,14 @@ class TicketController {
             PublishedDialogs dialogs,
             ResidentRepository residents,
             ConversationController conversation,
-            ReadMarks readMarks,
+            ReadMarkRepository readMarks,
             UndoController undo,
             Transcript transcript,
             SurveyService surveys,
             StaffRepository staff,
-            Corrections corrections,
+            CorrectionOptions corrections,
             IssueRepository issues,
-            TicketTasks tasks,
+            TicketTaskService tasks,
             PhoneContacts phoneContacts,
             TicketViewers ticketViewers,
             Times times,
@@ -137,16 +137,16 @@ class TicketController {
             @RequestParam(defaultValue = "") String other,
             WebSession session,
             Model model) {
-        model.addAttribute("typed", RejectedForm.taken(session, number));
+        model.addAttribute("typed", RejectedForm.takeFrom(session, number));
         return ticket(number)
                 .flatMap(ticket -> Mono.zip(
                         fill(user, ticket, model),
                         residents
                                 .find(ticket.resident())
-                                .flatMap(resident -> conversation.fill(user, resident, ticket, model)),
-                        other(user, other)
+                                .flatMap(resident -> conversation.populateModel(user, resident, ticket, model)),
+                        mergeTarget(user, other)
                                 .doOnNext(found -> found.ifPresent(each -> model.addAttribute("other", each))),
-                        readMarks.look(user.id(), ticket).thenReturn(true)))
+                        readMarks.markRead(user.id(), ticket).thenReturn(true)))
                 .map(all -> {
                     model.addAttribute("problem", problem);
                     return "ticket/ticket";
@@ -167,19 +167,19 @@ class TicketController {
         Routing routing = dialogs.release().config(Routing.class);
         Mono<Map<StaffId, String>> names = staff.names().cache();
         Mono<List<TicketEvent>> history = tickets.history(ticket)
-                .map(event -> ViewerPrivacy.shown(event, user))
+                .map(event -> ViewerPrivacy.maskFor(event, user))
                 .collectList()
                 .cache();
         Mono<TicketService.Outlook> outlook = ticketService.outlook(ticket).cache();
-        Mono<Around> around = around(ticket, user, visibility).cache();
-        Flux<StaffMember> viewers = ticketViewers.whoMayKnow(ticket).cache();
+        Mono<RelatedData> around = relatedData(ticket, user, visibility).cache();
+        Flux<StaffMember> viewers = ticketViewers.viewersOf(ticket).cache();
         Flux<StaffMember> handlers = Mono.justOrEmpty(ticket.assignee())
                 .flatMap(staff::find)
                 .concatWith(viewers.filter(member -> member.role() != StaffMember.Role.VIEWER))
                 .cache();
         model.addAttribute("user", user)
                 .addAttribute("times", times)
-                .addAttribute("ticket", ViewerPrivacy.shown(ticket, user))
+                .addAttribute("ticket", ViewerPrivacy.maskFor(ticket, user))
                 .addAttribute("details", lists.details(List.of(ticket)).next())
                 .addAttribute("opened", times.show(ticket.openedAt()))
                 .addAttribute("due", words.due(ticket))
@@ -188,16 +188,16 @@ class TicketController {
                 .addAttribute("names", names)
                 .addAttribute("assignee", names.mapNotNull(all -> all.get(ticket.assignee())))
                 .addAttribute("steps", history.zipWith(names, this::steps))
-                .addAttribute("undo", history.map(events -> undo.offered(user, events)
+                .addAttribute("undo", history.map(events -> undo.undoableAction(user, events)
                         .map(TicketAction::code)
                         .orElse("")))
                 .addAttribute("rated", surveys.ofTicket(ticket.id()).filter(survey -> survey.score() != null))
                 .addAttribute("media", transcript.mediaOf(ticket.id().value()))
                 .addAttribute(
                         "same",
-                        issues.besides(ticket)
+                        issues.othersInSameIssue(ticket)
                                 .filter(visibility::covers)
-                                .map(other -> ViewerPrivacy.shown(other, user)))
+                                .map(other -> ViewerPrivacy.maskFor(other, user)))
                 .addAttribute("around", around)
                 .addAttribute("phone", around.map(known -> phone(user, ticket, known)))
                 .addAttribute(
@@ -210,7 +210,7 @@ class TicketController {
                         viewers.filter(member -> !member.id().equals(user.id()))
                                 .map(StaffMember::name)
                                 .distinct())
-                .addAttribute("unheard", handlers.collectList().map(people -> isUnheard(ticket, people)))
+                .addAttribute("unheard", handlers.collectList().map(people -> isUnnotifiedEmergency(ticket, people)))
                 .addAttribute(
                         "panels",
                         Flux.fromIterable(panels)
@@ -224,7 +224,7 @@ class TicketController {
                 .addAttribute("recategorizable", ticket.allows(TicketAction.RECATEGORIZE))
                 .addAttribute("relocatable", ticket.allows(TicketAction.RELOCATE))
                 .addAttribute("categories", corrections.categories())
-                .addAttribute("guesses", corrections.guesses(ticket));
+                .addAttribute("guesses", corrections.suggestCategories(ticket));
         return Mono.just(ticket);
     }
 
@@ -236,8 +236,11 @@ class TicketController {
      * @param recurrence the number of tickets of this category and place within three months, including this one
      * @param caller the reporter's phone contact; null if they use WeChat
      */
-    record Around(
-            List<TicketTask> tasks, List<Ticket> related, long recurrence, PhoneContacts.@Nullable Caller caller) {
+    record RelatedData(
+            List<TicketTask> tasks,
+            List<Ticket> related,
+            long recurrence,
+            PhoneContacts.@Nullable ContactDetails caller) {
 
         /** Returns whether a follow-up call is pending. */
         public boolean callsBack() {
@@ -245,15 +248,16 @@ class TicketController {
         }
     }
 
-    private Mono<Around> around(Ticket ticket, StaffUser user, TicketVisibility visibility) {
+    private Mono<RelatedData> relatedData(Ticket ticket, StaffUser user, TicketVisibility visibility) {
         return tasks.of(ticket.id()).collectList().flatMap(parts -> tickets.relatedTo(ticket)
                 .filter(visibility::covers)
-                .map(other -> ViewerPrivacy.shown(other, user))
+                .map(other -> ViewerPrivacy.maskFor(other, user))
                 .collectList()
                 .flatMap(related -> tickets.recurrence(ticket)
                         .zipWith(
                                 phoneContacts.find(ticket.resident()).singleOptional(),
-                                (recurrence, caller) -> new Around(parts, related, recurrence, caller.orElse(null)))));
+                                (recurrence, caller) ->
+                                        new RelatedData(parts, related, recurrence, caller.orElse(null)))));
     }
 
     private List<Step> steps(List<TicketEvent> history, Map<StaffId, String> names) {
@@ -265,7 +269,7 @@ class TicketController {
 
     private static String to(TicketEvent event, Map<StaffId, String> names) {
         Ticket after = event.ticket();
-        boolean handedOn = event.action().moves() && after.status() == TicketStatus.DISPATCHED;
+        boolean handedOn = event.action().hasTargetStatus() && after.status() == TicketStatus.DISPATCHED;
         String to = after.assignee() == null ? after.office() : names.getOrDefault(after.assignee(), after.office());
         return !handedOn || to.equals(event.note()) ? "" : to;
     }
@@ -279,7 +283,7 @@ class TicketController {
     }
 
     /** Returns the phone number of a reporter without WeChat. It is masked for everybody except the assignee and dispatchers. */
-    private static String phone(StaffUser user, Ticket ticket, Around around) {
+    private static String phone(StaffUser user, Ticket ticket, RelatedData around) {
         if (around.caller() == null) {
             return "";
         }
@@ -288,7 +292,7 @@ class TicketController {
     }
 
     /** Returns whether an urgent ticket is unaccepted and has no assignee with WeChat. */
-    private static boolean isUnheard(Ticket ticket, List<StaffMember> people) {
+    private static boolean isUnnotifiedEmergency(Ticket ticket, List<StaffMember> people) {
         boolean waits = ticket.urgent()
                 && (ticket.status() == TicketStatus.OPENED || ticket.status() == TicketStatus.DISPATCHED);
         return waits
@@ -297,10 +301,10 @@ class TicketController {
     }
 
     private static List<String> actions(StaffUser user, Ticket ticket, TicketService.Outlook outlook) {
-        return TicketActionController.BY_HAND.stream()
+        return TicketActionController.MANUAL_ACTIONS.stream()
                 .filter(action ->
                         ticket.allows(action) || action == TicketAction.RESOLVE && ticket.allows(TicketAction.ACCEPT))
-                .filter(action -> TicketActionController.isFor(user, action, ticket))
+                .filter(action -> TicketActionController.isPermitted(user, action, ticket))
                 .filter(action -> action != TicketAction.ESCALATE
                         || !outlook.officeAbove().isEmpty())
                 .map(TicketAction::code)
@@ -308,11 +312,11 @@ class TicketController {
     }
 
     /** Finds the proposed merge target, if the user may see it. */
-    private Mono<Optional<Ticket>> other(StaffUser user, String number) {
-        return access.seesTicket(user, number)
+    private Mono<Optional<Ticket>> mergeTarget(StaffUser user, String number) {
+        return access.canSeeTicket(user, number)
                 .filter(sees -> sees)
                 .flatMap(sees -> tickets.byNumber(number(number)))
-                .map(ticket -> Optional.of(ViewerPrivacy.shown(ticket, user)))
+                .map(ticket -> Optional.of(ViewerPrivacy.maskFor(ticket, user)))
                 .defaultIfEmpty(Optional.empty());
     }
 

@@ -24,7 +24,7 @@ import org.bandeng.community.StaffRepository;
 import org.bandeng.inbox.AccessService;
 import org.bandeng.inbox.ViewerPrivacy;
 import org.bandeng.inbox.web.ListFilter;
-import org.bandeng.text.Formulas;
+import org.bandeng.text.FormulaEscaper;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.search.TicketQueries;
@@ -50,9 +50,9 @@ import reactor.core.scheduler.Schedulers;
 class TicketExportController {
 
     /** The maximum number of rows. Excel allows a million, but nobody needs that many. */
-    private static final int MOST = 200_000;
+    private static final int MAX_ROWS = 200_000;
 
-    private static final int AT_ONCE = 500;
+    private static final int BATCH_SIZE = 500;
     private static final List<String> COLUMNS = List.of(
             "number",
             "status",
@@ -138,7 +138,9 @@ class TicketExportController {
     }
 
     private List<String> header(Locale locale) {
-        return COLUMNS.stream().map(column -> word("export." + column, locale)).toList();
+        return COLUMNS.stream()
+                .map(column -> message("export." + column, locale))
+                .toList();
     }
 
     /** Returns the rows. Each cell is a text, number or time. */
@@ -148,16 +150,16 @@ class TicketExportController {
                         .flatMapMany(visibility -> lists.all(
                                 filter.asTicketFilter(user, visibility, directory, clock.getZone())
                                         .build(),
-                                MOST))
-                        .buffer(AT_ONCE)
-                        .concatMap(some -> surveys.marks(
+                                MAX_ROWS))
+                        .buffer(BATCH_SIZE)
+                        .concatMap(some -> surveys.latestRatings(
                                         some.stream().map(Ticket::number).toList())
                                 .zipWith(
                                         lists.details(some).collectMap(TicketQueries.Details::id),
                                         (marks, details) -> some.stream()
                                                 .map(ticket -> Stream.concat(
                                                                 row(
-                                                                        ViewerPrivacy.shown(ticket, user),
+                                                                        ViewerPrivacy.maskFor(ticket, user),
                                                                         names,
                                                                         marks,
                                                                         locale)
@@ -188,7 +190,7 @@ class TicketExportController {
                 .map(Grid::fullName)
                 .orElse("");
         return Stream.of(
-                ticket.urgent() ? word("inbox.urgent", locale) : "",
+                ticket.urgent() ? message("inbox.urgent", locale) : "",
                 user.isHandler() ? reporter : "",
                 time(details.resolvedAt()),
                 time(details.lateSince()),
@@ -199,21 +201,21 @@ class TicketExportController {
             Ticket ticket, Map<StaffId, String> names, Map<TicketNumber, Integer> marks, Locale locale) {
         return List.of(
                 ticket.number().value(),
-                word("status." + ticket.status().code(), locale),
+                message("status." + ticket.status().code(), locale),
                 ticket.outcome() == null
                         ? ""
-                        : word("outcome." + ticket.outcome().code(), locale),
+                        : message("outcome." + ticket.outcome().code(), locale),
                 ticket.title(),
                 ticket.placeText(),
                 ticket.summary(),
                 ticket.office(),
-                word("level." + ticket.level().code(), locale),
+                message("level." + ticket.level().code(), locale),
                 ticket.assignee() == null ? "" : names.getOrDefault(ticket.assignee(), ""),
                 time(ticket.openedAt()),
                 time(ticket.dueAt()),
                 time(ticket.updatedAt()),
                 marks.containsKey(ticket.number()) ? marks.get(ticket.number()) : "",
-                word("priority." + ticket.labels().priority().code(), locale),
+                message("priority." + ticket.labels().priority().code(), locale),
                 String.join("，", ticket.labels().tags()));
     }
 
@@ -225,13 +227,14 @@ class TicketExportController {
         return cell instanceof LocalDateTime time ? time.format(TIME) : String.valueOf(cell);
     }
 
-    private String word(String key, Locale locale) {
+    private String message(String key, Locale locale) {
         return String.valueOf(words.getMessage(key, null, key, locale));
     }
 
     /** Formats a CSV line. Escapes cells that a spreadsheet would read as formulas. */
     static String line(List<String> cells) {
-        return CSVFormat.RFC4180.format(cells.stream().map(Formulas::escaped).toArray()) + "\r\n";
+        return CSVFormat.RFC4180.format(
+                        cells.stream().map(FormulaEscaper::escape).toArray()) + "\r\n";
     }
 
     private static byte[] sheet(List<String> header, List<List<Object>> rows) {

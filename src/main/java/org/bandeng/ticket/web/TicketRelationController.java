@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bandeng.inbox.AccessService;
-import org.bandeng.inbox.Corrections;
+import org.bandeng.inbox.CorrectionOptions;
 import org.bandeng.inbox.TicketActions;
 import org.bandeng.ticket.IllegalTicketActionException;
 import org.bandeng.ticket.Labels;
@@ -15,7 +15,7 @@ import org.bandeng.ticket.TicketChangedException;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRelations;
 import org.bandeng.ticket.TicketRepository;
-import org.bandeng.ticket.TicketTasks;
+import org.bandeng.ticket.TicketTaskService;
 import org.bandeng.ticket.mention.Mentions;
 import org.bandeng.ticket.survey.SurveyService;
 import org.bandeng.web.StaffUser;
@@ -34,25 +34,25 @@ import reactor.core.publisher.Mono;
 @Controller
 class TicketRelationController {
 
-    private static final int LONGEST = 300;
+    private static final int MAX_TEXT_LENGTH = 300;
 
     private final TicketActions ticketActions;
     private final AccessService access;
     private final TicketRelations ties;
-    private final TicketTasks tasks;
+    private final TicketTaskService tasks;
     private final TicketRepository tickets;
     private final SurveyService surveys;
-    private final Corrections corrections;
+    private final CorrectionOptions corrections;
     private final TransactionalOperator transaction;
 
     TicketRelationController(
             TicketActions ticketActions,
             AccessService access,
             TicketRelations ties,
-            TicketTasks tasks,
+            TicketTaskService tasks,
             TicketRepository tickets,
             SurveyService surveys,
-            Corrections corrections,
+            CorrectionOptions corrections,
             TransactionalOperator transaction) {
         this.ticketActions = ticketActions;
         this.access = access;
@@ -65,7 +65,7 @@ class TicketRelationController {
     }
 
     /** The submitted fields. Each form uses only a few. */
-    record Wanted(
+    record RelationForm(
             @Nullable Integer version,
             @Nullable String other,
             @Nullable String category,
@@ -77,13 +77,13 @@ class TicketRelationController {
             @Nullable String sure) {
 
         /** Returns the ticket version that the user saw, or 0 if the form sends none. */
-        int seen() {
+        int expectedVersion() {
             return version == null ? 0 : version;
         }
 
-        String said() {
+        String text() {
             String text = words == null ? "" : words.strip();
-            return text.length() > LONGEST ? text.substring(0, LONGEST) : text;
+            return text.length() > MAX_TEXT_LENGTH ? text.substring(0, MAX_TEXT_LENGTH) : text;
         }
 
         Optional<TicketNumber> otherNumber() {
@@ -93,12 +93,13 @@ class TicketRelationController {
 
     @PostMapping("/inbox/tickets/{number}/merge")
     Mono<String> merge(
-            @AuthenticationPrincipal StaffUser user, @PathVariable String number, @ModelAttribute Wanted wanted) {
+            @AuthenticationPrincipal StaffUser user, @PathVariable String number, @ModelAttribute RelationForm wanted) {
         return other(user, wanted)
                 .flatMap(into -> isAlike(number(number), into)
                         .flatMap(alike -> alike || wanted.sure() != null
                                 ? ticketActions
-                                        .told(ties.merge(number(number), wanted.seen(), into, user.id()))
+                                        .refreshPagesAfter(
+                                                ties.merge(number(number), wanted.expectedVersion(), into, user.id()))
                                         .map(goesOn -> back(goesOn.number().toString(), ""))
                                 : Mono.just(back(number, "unlike&other=" + into))))
                 .transform(answer -> orProblem(number, answer));
@@ -113,15 +114,15 @@ class TicketRelationController {
     }
 
     /** Returns the other ticket's number if the user may see that ticket. */
-    private Mono<TicketNumber> other(StaffUser user, Wanted wanted) {
-        return Mono.justOrEmpty(wanted.otherNumber()).filterWhen(other -> access.seesTicket(user, other.toString()));
+    private Mono<TicketNumber> other(StaffUser user, RelationForm wanted) {
+        return Mono.justOrEmpty(wanted.otherNumber()).filterWhen(other -> access.canSeeTicket(user, other.toString()));
     }
 
     @PostMapping("/inbox/tickets/{number}/link")
     Mono<String> link(
-            @AuthenticationPrincipal StaffUser user, @PathVariable String number, @ModelAttribute Wanted wanted) {
+            @AuthenticationPrincipal StaffUser user, @PathVariable String number, @ModelAttribute RelationForm wanted) {
         return other(user, wanted)
-                .flatMap(other -> ticketActions.told(ties.link(number(number), other, user.id())))
+                .flatMap(other -> ticketActions.refreshPagesAfter(ties.link(number(number), other, user.id())))
                 .map(linked -> back(number, ""))
                 .transform(answer -> orProblem(number, answer));
     }
@@ -129,18 +130,18 @@ class TicketRelationController {
     /** Splits off a second ticket with the same place and resident. */
     @PostMapping("/inbox/tickets/{number}/split")
     Mono<String> split(
-            @AuthenticationPrincipal StaffUser user, @PathVariable String number, @ModelAttribute Wanted wanted) {
+            @AuthenticationPrincipal StaffUser user, @PathVariable String number, @ModelAttribute RelationForm wanted) {
         String category = wanted.category() == null ? "" : wanted.category();
         String title = corrections.categories().get(category);
-        if (Mentions.isIn(wanted.said())) {
+        if (Mentions.containsMention(wanted.text())) {
             return Mono.just(back(number, "mention"));
         }
-        if (title == null || wanted.said().isEmpty()) {
+        if (title == null || wanted.text().isEmpty()) {
             return Mono.just(back(number, "note"));
         }
         return tickets.byNumber(number(number))
-                .flatMap(ticket -> ticketActions.told(
-                        ties.split(ticket.number(), second(ticket, category, title, wanted.said()), user.id())))
+                .flatMap(ticket -> ticketActions.refreshPagesAfter(
+                        ties.split(ticket.number(), second(ticket, category, title, wanted.text()), user.id())))
                 .map(second -> back(second.number().toString(), ""))
                 .transform(answer -> orProblem(number, answer));
     }
@@ -152,35 +153,35 @@ class TicketRelationController {
 
     @PostMapping("/inbox/tickets/{number}/tags")
     Mono<String> tag(
-            @AuthenticationPrincipal StaffUser user, @PathVariable String number, @ModelAttribute Wanted wanted) {
+            @AuthenticationPrincipal StaffUser user, @PathVariable String number, @ModelAttribute RelationForm wanted) {
         List<String> tags = List.of((wanted.tags() == null ? "" : wanted.tags()).split("[,，、\\s]+"));
         return ticketActions
-                .told(ties.tag(number(number), wanted.seen(), tags, user.id()))
+                .refreshPagesAfter(ties.tag(number(number), wanted.expectedVersion(), tags, user.id()))
                 .map(tagged -> back(number, ""))
                 .transform(answer -> orProblem(number, answer));
     }
 
     @PostMapping("/inbox/tickets/{number}/priority")
     Mono<String> prioritize(
-            @AuthenticationPrincipal StaffUser user, @PathVariable String number, @ModelAttribute Wanted wanted) {
+            @AuthenticationPrincipal StaffUser user, @PathVariable String number, @ModelAttribute RelationForm wanted) {
         return Mono.justOrEmpty(Stream.of(Labels.Priority.values())
                         .filter(each -> each.code().equals(wanted.priority()))
                         .findFirst())
-                .flatMap(priority ->
-                        ticketActions.told(ties.prioritize(number(number), wanted.seen(), priority, user.id())))
+                .flatMap(priority -> ticketActions.refreshPagesAfter(
+                        ties.prioritize(number(number), wanted.expectedVersion(), priority, user.id())))
                 .map(changed -> back(number, ""))
                 .transform(answer -> orProblem(number, answer));
     }
 
     @PostMapping("/inbox/tickets/{number}/tasks")
     Mono<String> addTask(
-            @AuthenticationPrincipal StaffUser user, @PathVariable String number, @ModelAttribute Wanted wanted) {
+            @AuthenticationPrincipal StaffUser user, @PathVariable String number, @ModelAttribute RelationForm wanted) {
         String office = wanted.office() == null ? "" : wanted.office().strip();
-        if (wanted.said().isEmpty() || office.isEmpty() || office.length() > LONGEST) {
+        if (wanted.text().isEmpty() || office.isEmpty() || office.length() > MAX_TEXT_LENGTH) {
             return Mono.just(back(number, "note"));
         }
         return ticketActions
-                .told(tasks.add(number(number), wanted.said(), office, null, user.id()))
+                .refreshPagesAfter(tasks.add(number(number), wanted.text(), office, null, user.id()))
                 .map(added -> back(number, ""))
                 .transform(answer -> orProblem(number, answer));
     }
@@ -190,12 +191,12 @@ class TicketRelationController {
             @AuthenticationPrincipal StaffUser user,
             @PathVariable String number,
             @PathVariable long task,
-            @ModelAttribute Wanted wanted) {
-        if (wanted.said().isEmpty()) {
+            @ModelAttribute RelationForm wanted) {
+        if (wanted.text().isEmpty()) {
             return Mono.just(back(number, "note"));
         }
         return ticketActions
-                .told(tasks.finish(number(number), task, wanted.said(), user.id()))
+                .refreshPagesAfter(tasks.finish(number(number), task, wanted.text(), user.id()))
                 .map(finished -> back(number, ""))
                 .defaultIfEmpty(back(number, "task"))
                 .transform(answer -> orProblem(number, answer));
@@ -207,16 +208,17 @@ class TicketRelationController {
      */
     @PostMapping("/inbox/tickets/{number}/rating")
     Mono<String> rate(
-            @AuthenticationPrincipal StaffUser user, @PathVariable String number, @ModelAttribute Wanted wanted) {
+            @AuthenticationPrincipal StaffUser user, @PathVariable String number, @ModelAttribute RelationForm wanted) {
         Integer score = wanted.score();
         if (score == null || score < 1 || score > 5) {
             return Mono.just(back(number, "note"));
         }
         return transaction
-                .transactional(surveys.rateFor(number(number), score, user.id()))
+                .transactional(surveys.rateByPhone(number(number), score, user.id()))
                 .flatMap(rated -> tickets.byNumber(number(number)))
-                .flatMap(ticket -> ticketActions.told(surveys.remark(ticket.resident(), ticket.number(), wanted.said())
-                        .thenReturn(ticket)))
+                .flatMap(ticket -> ticketActions.refreshPagesAfter(
+                        surveys.addComment(ticket.resident(), ticket.number(), wanted.text())
+                                .thenReturn(ticket)))
                 .map(ticket -> back(number, ""))
                 .defaultIfEmpty(back(number, "rating"))
                 .transform(answer -> orProblem(number, answer));

@@ -35,9 +35,9 @@ import reactor.core.publisher.Mono;
 class UndoController {
 
     /** How long an action can be undone. */
-    private static final Duration OFFERED = Duration.ofMinutes(10);
+    private static final Duration UNDO_WINDOW = Duration.ofMinutes(10);
 
-    private static final Set<TicketAction> UNDONE = EnumSet.of(
+    private static final Set<TicketAction> UNDOABLE_ACTIONS = EnumSet.of(
             TicketAction.TAG,
             TicketAction.PRIORITIZE,
             TicketAction.RECATEGORIZE,
@@ -66,7 +66,7 @@ class UndoController {
     }
 
     /** Returns the action that the user can undo, or empty if there is none. */
-    Optional<TicketAction> offered(StaffUser user, List<TicketEvent> history) {
+    Optional<TicketAction> undoableAction(StaffUser user, List<TicketEvent> history) {
         return last(user, history).map(TicketEvent::action);
     }
 
@@ -74,10 +74,10 @@ class UndoController {
         return Optional.of(history)
                 .filter(events -> events.size() > 1)
                 .map(events -> events.get(events.size() - 1))
-                .filter(event -> UNDONE.contains(event.action())
+                .filter(event -> UNDOABLE_ACTIONS.contains(event.action())
                         && event.cause() != ChangeReason.UNDONE
                         && user.id().equals(event.actor().staff())
-                        && event.at().plus(OFFERED).isAfter(times.now()));
+                        && event.at().plus(UNDO_WINDOW).isAfter(times.now()));
     }
 
     @PostMapping("/inbox/tickets/{number}/undo")
@@ -86,7 +86,7 @@ class UndoController {
                 .flatMap(tickets::byNumber)
                 .flatMap(ticket -> tickets.history(ticket).collectList().flatMap(history -> Mono.justOrEmpty(
                                 last(user, history))
-                        .flatMap(event -> takeBack(
+                        .flatMap(event -> revert(
                                 user, event, history.get(history.size() - 2).ticket()))))
                 .map(done -> back(number, ""))
                 .switchIfEmpty(Mono.fromSupplier(() -> back(number, "changed")))
@@ -94,42 +94,42 @@ class UndoController {
                 .onErrorReturn(IllegalTicketActionException.class, back(number, "impossible"));
     }
 
-    private Mono<Ticket> takeBack(StaffUser user, TicketEvent event, Ticket before) {
+    private Mono<Ticket> revert(StaffUser user, TicketEvent event, Ticket before) {
         Ticket now = event.ticket();
         Actor who = Actor.staff(user.id());
         return switch (event.action()) {
             case TAG ->
-                ticketActions.told(
+                ticketActions.refreshPagesAfter(
                         ties.tag(now.number(), now.version(), before.labels().tags(), user.id()));
             case PRIORITIZE ->
-                ticketActions.told(ties.prioritize(
+                ticketActions.refreshPagesAfter(ties.prioritize(
                         now.number(), now.version(), before.labels().priority(), user.id()));
             case RECATEGORIZE ->
                 ticketActions.recategorize(now.number(), now.version(), before.category(), before.title(), user.id());
             case RELOCATE ->
-                ticketActions.told(
+                ticketActions.refreshPagesAfter(
                         service.relocate(now.number(), now.version(), before.place(), before.placeText(), user.id()));
             case DISPATCH ->
                 ticketActions.change(
                         now.number(),
                         now.version(),
-                        undoing(TicketAction.DISPATCH, who)
-                                .to(before.assignee())
-                                .at(before.level()));
+                        undoCommand(TicketAction.DISPATCH, who)
+                                .withAssignee(before.assignee())
+                                .withLevel(before.level()));
             case RESOLVE ->
                 ticketActions
-                        .change(now.number(), now.version(), undoing(TicketAction.REOPEN, who))
+                        .change(now.number(), now.version(), undoCommand(TicketAction.REOPEN, who))
                         .flatMap(open -> user.id().equals(open.assignee())
                                 ? ticketActions.change(
                                         open.number(),
                                         open.version(),
-                                        undoing(TicketAction.ACCEPT, who).inPrivate())
+                                        undoCommand(TicketAction.ACCEPT, who).inPrivate())
                                 : Mono.just(open));
-            default -> ticketActions.change(now.number(), now.version(), undoing(TicketAction.RESUME, who));
+            default -> ticketActions.change(now.number(), now.version(), undoCommand(TicketAction.RESUME, who));
         };
     }
 
-    private static TicketCommand undoing(TicketAction action, Actor who) {
+    private static TicketCommand undoCommand(TicketAction action, Actor who) {
         return TicketCommand.of(action, who, "").because(ChangeReason.UNDONE);
     }
 

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceId;
-import org.bandeng.community.Responsibility;
+import org.bandeng.community.ResponsibilityService;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.MessageContext;
@@ -66,7 +66,7 @@ class MeetingCommands implements ChatFeature {
     private final PollRepository polls;
     private final PollService pollService;
     private final StaffRepository staff;
-    private final Responsibility responsibility;
+    private final ResponsibilityService responsibility;
     private final Clock clock;
 
     MeetingCommands(
@@ -78,7 +78,7 @@ class MeetingCommands implements ChatFeature {
             PollRepository polls,
             PollService pollService,
             StaffRepository staff,
-            Responsibility responsibility,
+            ResponsibilityService responsibility,
             Clock clock) {
         this.meetings = meetings;
         this.service = service;
@@ -137,7 +137,7 @@ class MeetingCommands implements ChatFeature {
                 "^.*?开.*?会(?:客厅|议)?[了吧啦]?[:：,，\\s]*(?:\\S{1,12}(?:楼|栋|单元)[,，\\s]+)?(?:商量|讨论|议一议|说说)?(?:一下)?", "");
         Optional<Place> place = context.placeIn(words.substring(0, words.length() - subject.length()))
                 .or(() -> context.placeIn(subject));
-        return staff.inWeChat(context.sender())
+        return staff.findByResident(context.sender())
                 .filter(member -> member.role() != StaffMember.Role.VIEWER)
                 .flatMap(chair -> topics.meetingToday()
                         .filter(topic -> topic.chairId() == null
@@ -147,7 +147,7 @@ class MeetingCommands implements ChatFeature {
                         .filterWhen(topic -> chair.id().equals(topic.convenorId())
                                 ? Mono.just(true)
                                 : responsibility
-                                        .has(chair, topic.placeId(), context.directory())
+                                        .isResponsible(chair, topic.placeId(), context.directory())
                                         .map(has -> has && !topic.closed()))
                         .sort(Comparator.comparing(topic -> !chair.id().equals(topic.convenorId())))
                         .next()
@@ -170,7 +170,7 @@ class MeetingCommands implements ChatFeature {
         PlaceId area = forum.areaAround(
                 place.kind() == Place.Kind.SPOT ? context.directory().compoundOf(place) : place, context.directory());
         return responsibility
-                .has(chair, area, context.directory())
+                .isResponsible(chair, area, context.directory())
                 .filter(has -> has)
                 .flatMap(has -> service.open(
                         new Topic.Draft(forum.id(), false, area, MeetingLines.title(subject), ""),
@@ -181,7 +181,7 @@ class MeetingCommands implements ChatFeature {
     }
 
     private Mono<Notice> minutes(Arguments arguments, MessageContext context) {
-        return staff.inWeChat(context.sender()).flatMap(chair -> topics.find(arguments.number())
+        return staff.findByResident(context.sender()).flatMap(chair -> topics.find(arguments.number())
                 .filter(topic -> chair.id().equals(topic.chairId()))
                 .flatMap(topic -> line(topic, chair, arguments.words().strip(), context)));
     }
@@ -225,7 +225,7 @@ class MeetingCommands implements ChatFeature {
                 .defaultIfEmpty(Notice.of(
                         line.isEmpty()
                                 ? "meeting-photo"
-                                : context.isDanger(line) ? "meeting-danger" : "meeting-noted"));
+                                : context.isEmergency(line) ? "meeting-danger" : "meeting-noted"));
     }
 
     private Mono<TopicEntry> last(Topic topic) {

@@ -142,7 +142,7 @@ class PollCommands implements ChatFeature {
                 .with("text", chosen)
                 .asking(TopicNotifications.questionOf(poll).asFollowUp());
         // Words about a person or a flat are for the convenor alone.
-        boolean personal = !PersonalData.in(reason).isEmpty() || reason.matches(".*(?:\\d{3}|我是|我家|错了).*");
+        boolean personal = !PersonalData.find(reason).isEmpty() || reason.matches(".*(?:\\d{3}|我是|我家|错了).*");
         TopicEntry.Kind kind = personal ? TopicEntry.Kind.FEEDBACK : TopicCommands.stance(chosen);
         return topicService
                 .comment(topic.id(), resident.id(), kind, personal ? "" : chosen, reason)
@@ -153,13 +153,13 @@ class PollCommands implements ChatFeature {
     private Mono<Notice> address(Arguments arguments, MessageContext context) {
         String[] waiting = arguments.comment().split(" ", 2);
         if (waiting.length < 2
-                || AnswerPatterns.namesTrouble(arguments.words())
+                || AnswerPatterns.describesProblem(arguments.words())
                 || !arguments.words().matches(".*[\\p{Nd}楼栋幢元].*")) {
             return Mono.empty();
         }
         return Mono.justOrEmpty(context.addressIn(arguments.words()))
-                .flatMap(
-                        home -> residents.livesAt(context.sender(), home.place().id(), home.room()))
+                .flatMap(home ->
+                        residents.updateHome(context.sender(), home.place().id(), home.room()))
                 .then(residents.find(context.sender()))
                 .flatMap(resident -> vote(new Arguments(arguments.number(), waiting[0], waiting[1]), resident));
     }

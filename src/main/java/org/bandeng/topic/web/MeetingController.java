@@ -8,7 +8,7 @@ import java.util.List;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.ResidentId;
 import org.bandeng.data.ValidationException;
-import org.bandeng.media.Media;
+import org.bandeng.media.MediaService;
 import org.bandeng.notification.Notice;
 import org.bandeng.notification.NotificationService;
 import org.bandeng.ticket.Actor;
@@ -56,7 +56,7 @@ class MeetingController {
     private final NotificationService notifications;
     private final VolunteerService volunteers;
     private final PhoneContacts contacts;
-    private final Media media;
+    private final MediaService media;
     private final TemporaryQrCodes codes;
 
     MeetingController(
@@ -69,7 +69,7 @@ class MeetingController {
             NotificationService notifications,
             VolunteerService volunteers,
             PhoneContacts contacts,
-            Media media,
+            MediaService media,
             TemporaryQrCodes codes) {
         this.service = service;
         this.meetings = meetings;
@@ -109,7 +109,8 @@ class MeetingController {
                 .addAttribute("purpose", "sign-in")
                 .addAttribute(
                         "picture",
-                        codes.code("meeting:" + topic.id(), Duration.ofDays(30)).map(QrPicture::of));
+                        codes.create("meeting:" + topic.id(), Duration.ofDays(30))
+                                .map(QrPicture::of));
         return "ui/qr-code";
     }
 
@@ -175,10 +176,10 @@ class MeetingController {
     Mono<String> addPhoto(Topic topic, @RequestPart FilePart photo) {
         return after(
                 Uploads.read(photo, LARGEST_PHOTO)
-                        .flatMap(bytes -> contacts.addOffice("").flatMap(office -> media.keepPicture(office, bytes)))
+                        .flatMap(bytes -> contacts.addOffice("").flatMap(office -> media.storePicture(office, bytes)))
                         .flatMap(id -> topics.addEntry(topic.id(), TopicEntry.Kind.MINUTES, null, "", "", id))
                         .onErrorMap(
-                                problem -> problem instanceof Media.UnfitMediaException
+                                problem -> problem instanceof MediaService.UnsupportedMediaException
                                         || problem instanceof DataBufferLimitException,
                                 problem -> new ValidationException("photo", "photo")),
                 topic,
@@ -189,7 +190,7 @@ class MeetingController {
     Mono<ResponseEntity<byte[]>> photo(Topic topic, @PathVariable long entry) {
         return entry(topic, entry)
                 .mapNotNull(TopicEntry::mediaId)
-                .flatMap(media::bytes)
+                .flatMap(media::load)
                 .map(photo -> ResponseEntity.ok()
                         .contentType(MediaType.parseMediaType(photo.contentType()))
                         .header("Content-Security-Policy", "default-src 'none'; sandbox")

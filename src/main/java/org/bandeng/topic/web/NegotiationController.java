@@ -57,7 +57,7 @@ class NegotiationController {
                             .addAttribute("purpose", "join")
                             .addAttribute(
                                     "picture",
-                                    codes.code("negotiation:0:" + invited.code(), Duration.ofDays(7))
+                                    codes.create("negotiation:0:" + invited.code(), Duration.ofDays(7))
                                             .map(QrPicture::of));
                     return "ui/qr-code";
                 })

@@ -93,9 +93,9 @@ class PublicTopicController {
     /** A hidden topic and one that does not exist look the same. */
     @GetMapping("/r/topics/{id}")
     Mono<String> page(@PathVariable long id, ServerWebExchange exchange, Model model) {
-        boolean anonymous = login.whose(exchange).isEmpty();
+        boolean anonymous = login.currentOpenId(exchange).isEmpty();
         if (anonymous && exchange.getRequest().getQueryParams().containsKey("login")) {
-            return Mono.just(login.ask(exchange, 1));
+            return Mono.just(login.redirectToLogin(exchange, 1));
         }
         Mono<Participant> me = resident(exchange).flatMap(resident -> participants.find(id, resident.id()));
         return topics.find(id)
@@ -113,14 +113,14 @@ class PublicTopicController {
                 })
                 .switchIfEmpty(
                         anonymous
-                                ? Mono.fromSupplier(() -> login.ask(exchange, 1))
+                                ? Mono.fromSupplier(() -> login.redirectToLogin(exchange, 1))
                                 : Mono.error(new ResponseStatusException(HttpStatus.NOT_FOUND)));
     }
 
     @PostMapping("/r/topics/{id}")
     Mono<String> answer(@PathVariable long id, @ModelAttribute Answer answer, ServerWebExchange exchange) {
         return resident(exchange)
-                .filter(resident -> login.isOwnForm(exchange, String.valueOf(answer.token)))
+                .filter(resident -> login.matchesFormToken(exchange, String.valueOf(answer.token)))
                 .flatMap(resident -> topics.find(id)
                         .filter(Topic::isPublic)
                         .flatMap(topic -> answer.poll == null
@@ -144,7 +144,7 @@ class PublicTopicController {
     }
 
     private Mono<String> say(Topic topic, Resident resident, Answer answer) {
-        String words = Markup.removed(WebComments.typed(answer.words));
+        String words = Markup.strip(WebComments.normalize(answer.words));
         int score = Objects.requireNonNullElse(answer.score, 0);
         TopicEntry.Kind stance = Stream.of(TopicEntry.Kind.FOR, TopicEntry.Kind.AGAINST)
                 .filter(kind -> kind.name().equals(answer.stance))
@@ -168,6 +168,6 @@ class PublicTopicController {
     }
 
     private Mono<Resident> resident(ServerWebExchange exchange) {
-        return Mono.justOrEmpty(login.whose(exchange)).flatMap(residents::named);
+        return Mono.justOrEmpty(login.currentOpenId(exchange)).flatMap(residents::findByOpenId);
     }
 }

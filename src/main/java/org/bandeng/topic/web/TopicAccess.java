@@ -31,7 +31,7 @@ class TopicAccess {
                 .filter(topic -> topic.id() == id)
                 .next()
                 .filter(topic -> exchange.getRequest().getMethod().equals(HttpMethod.GET) || mayChange(topic, form))
-                .switchIfEmpty(Mono.defer(() -> audit.refused(exchange))
+                .switchIfEmpty(Mono.defer(() -> audit.recordAccessDenied(exchange))
                         .then(Mono.error(() -> new ResponseStatusException(HttpStatus.NOT_FOUND))));
     }
 

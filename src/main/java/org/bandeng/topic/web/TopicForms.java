@@ -42,7 +42,7 @@ class TopicForms {
         String title = form.text("title", Topic.LONGEST_TITLE);
         String description = form.optional("description", 500);
         require(place == null || place.kind() != Place.Kind.SPOT, "nobody-lives-there", "place");
-        require(form.has("checked") || PersonalData.in(title).isEmpty(), "personal", "title");
+        require(form.has("checked") || PersonalData.find(title).isEmpty(), "personal", "title");
         Forum forum = notices.forums()
                 .forum(form.optional("forum", 40))
                 .orElse(notices.forums().forPlace(place));

@@ -69,7 +69,7 @@ record TopicView(
     }
     /** Hides names and numbers of people from the public. */
     public String masked(String words) {
-        return PersonalData.masked(words);
+        return PersonalData.mask(words);
     }
 
     /** The decision without the lines of its measures. */

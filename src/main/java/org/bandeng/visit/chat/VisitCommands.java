@@ -73,7 +73,7 @@ class VisitCommands implements ChatFeature {
     }
 
     private Flux<Latest> latest(MessageContext context) {
-        return staff.inWeChat(context.sender()).flatMapMany(member -> visits.knownTo(member.id())
+        return staff.findByResident(context.sender()).flatMapMany(member -> visits.knownTo(member.id())
                 .concatMap(recipient ->
                         visits.visitsOf(recipient).next().map(visit -> new Latest(recipient, visit, member.id()))));
     }
@@ -90,7 +90,7 @@ class VisitCommands implements ChatFeature {
             Visit.Finding finding = FindingParser.parse(rest)
                     .filter(found -> !named.isEmpty() || !FindingParser.isAboutWork(words))
                     .orElse(null);
-            boolean danger = context.isDanger(FindingParser.besides(rest));
+            boolean danger = context.isEmergency(FindingParser.besides(rest));
             boolean corrects = finding != null
                     && !finding.isGood()
                     && (!named.isEmpty() || all.stream().allMatch(each -> each.visit.isOver()));
@@ -102,7 +102,7 @@ class VisitCommands implements ChatFeature {
             if (named.isEmpty()
                             && (FindingParser.isAboutWork(words)
                                             && open.stream().noneMatch(each -> each.visit.isUrgent())
-                                    || open.isEmpty() && (words.length() > 5 || context.isAtWork()))
+                                    || open.isEmpty() && (words.length() > 5 || context.isInAssigneeDialog()))
                     || danger && open.size() != 1) {
                 return Mono.empty();
             }

@@ -117,7 +117,7 @@ class VisitController {
     }
 
     private Mono<List<StaffMember>> colleagues() {
-        return staff.present().filter(member -> member.weChat() != null).collectList();
+        return staff.findActive().filter(member -> member.weChat() != null).collectList();
     }
 
     private Mono<Recipient> known(Form form) {

@@ -128,7 +128,7 @@ class VolunteerCommands implements ChatFeature {
         ChatQuestion more = ChatQuestion.of(TEXT, VolunteerService.TASK, arguments.number());
         if (photo != null && arguments.words().isEmpty()) {
             return transcript
-                    .show(context.sender(), List.of(photo), ticket.id().value())
+                    .attachMedia(context.sender(), List.of(photo), ticket.id().value())
                     .thenReturn(
                             own.status() == DONE
                                     ? Notice.of("volunteer-noted").asking(more)

@@ -2,7 +2,7 @@ package org.bandeng.volunteer.web;
 
 import java.util.List;
 import org.bandeng.community.ResidentId;
-import org.bandeng.community.Scopes;
+import org.bandeng.community.ScopeRepository;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRepository;
@@ -28,14 +28,14 @@ class VolunteerController implements TicketPanel {
     private final VolunteerService service;
     private final VolunteerRepository volunteers;
     private final TicketRepository tickets;
-    private final Scopes scopes;
+    private final ScopeRepository scopes;
     private final Times times;
 
     VolunteerController(
             VolunteerService service,
             VolunteerRepository volunteers,
             TicketRepository tickets,
-            Scopes scopes,
+            ScopeRepository scopes,
             Times times) {
         this.service = service;
         this.volunteers = volunteers;

@@ -4,7 +4,7 @@ import org.bandeng.notification.Outbox;
 import org.bandeng.ui.Times;
 import org.bandeng.web.PublicAddress;
 import org.bandeng.web.StaffUser;
-import org.bandeng.wechat.AccountEvents;
+import org.bandeng.wechat.AccountEventRepository;
 import org.bandeng.wechat.AccountMenu;
 import org.bandeng.wechat.ApiCircuitBreaker;
 import org.bandeng.wechat.MessageTemplates;
@@ -29,7 +29,7 @@ class OfficialAccountController {
     private final AccountMenu menu;
     private final MessageTemplates templates;
     private final ApiCircuitBreaker gate;
-    private final AccountEvents events;
+    private final AccountEventRepository events;
     private final Outbox outbox;
     private final WeChatProperties properties;
     private final PublicAddress address;
@@ -39,7 +39,7 @@ class OfficialAccountController {
             AccountMenu menu,
             MessageTemplates templates,
             ApiCircuitBreaker gate,
-            AccountEvents events,
+            AccountEventRepository events,
             Outbox outbox,
             WeChatProperties properties,
             PublicAddress address,
@@ -95,6 +95,6 @@ class OfficialAccountController {
     /** Unblocks all APIs and retries waiting messages after a problem has been fixed. */
     @PostMapping("/inbox/wechat/reopen")
     Mono<String> reopen() {
-        return gate.reopen().then(outbox.tryNow()).thenReturn("redirect:/inbox/wechat?said=reopened");
+        return gate.reset().then(outbox.retryNow()).thenReturn("redirect:/inbox/wechat?said=reopened");
     }
 }

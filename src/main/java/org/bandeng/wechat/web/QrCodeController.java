@@ -47,14 +47,14 @@ class QrCodeController {
      *
      * @param made how many of its places have one
      */
-    record Compound(Place place, int made, int all, List<Coded> coded) {}
+    record Compound(Place place, int made, int all, List<PlaceWithCode> coded) {}
 
     /**
      * A place and its QR code.
      *
      * @param code the encoded URL; empty if there is no code yet
      */
-    record Coded(Place place, String code) {}
+    record PlaceWithCode(Place place, String code) {}
 
     /** A sheet to print. */
     record Poster(Place place, QrPicture picture) {}
@@ -78,9 +78,9 @@ class QrCodeController {
     }
 
     private static Compound compound(Place compound, PlaceDirectory directory, Map<PlaceId, String> codes) {
-        List<Coded> coded = PlaceQrCodes.placesIn(directory).stream()
+        List<PlaceWithCode> coded = PlaceQrCodes.placesIn(directory).stream()
                 .filter(place -> directory.isWithin(place, compound))
-                .map(place -> new Coded(place, codes.getOrDefault(place.id(), "")))
+                .map(place -> new PlaceWithCode(place, codes.getOrDefault(place.id(), "")))
                 .toList();
         int made = (int) coded.stream().filter(each -> !each.code.isEmpty()).count();
         return new Compound(compound, made, coded.size(), coded);
@@ -88,7 +88,7 @@ class QrCodeController {
 
     @PostMapping("/inbox/qr")
     Mono<String> make() {
-        return codes.makeMissing().map(made -> "redirect:/inbox/qr?said=made").onErrorResume(problem -> {
+        return codes.createMissing().map(made -> "redirect:/inbox/qr?said=made").onErrorResume(problem -> {
             LOG.warn("Not all QR codes could be made", problem);
             return Mono.just("redirect:/inbox/qr?said=failed");
         });

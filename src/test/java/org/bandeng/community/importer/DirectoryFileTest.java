@@ -14,7 +14,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.bandeng.community.BusinessCalendar;
 import org.bandeng.community.Place;
-import org.bandeng.text.Formulas;
+import org.bandeng.text.FormulaEscaper;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.junit.jupiter.api.Test;
@@ -55,8 +55,8 @@ class DirectoryFileTest {
             fill(sheet, 4, "幸福里", "", "2单元", "", "", "物业");
         }
 
-        String text =
-                DirectoryImport.NamedFile.of("小区.xlsx", workbook.toByteArray()).text();
+        String text = DirectoryImportService.NamedFile.of("小区.xlsx", workbook.toByteArray())
+                .text();
 
         assertThatThrownBy(() -> read(text))
                 .isInstanceOfSatisfying(DirectoryMistakesException.class, problem -> assertThat(problem.getMessage())
@@ -84,15 +84,15 @@ class DirectoryFileTest {
 
         for (ByteArrayOutputStream workbook : List.of(zeros, oneTextInManyCells)) {
             assertThat(workbook.size()).isLessThan(200_000);
-            assertThatThrownBy(() -> DirectoryImport.NamedFile.of("小区.xlsx", workbook.toByteArray()))
+            assertThatThrownBy(() -> DirectoryImportService.NamedFile.of("小区.xlsx", workbook.toByteArray()))
                     .hasMessageContaining("too large once it is unpacked");
         }
     }
 
     @Test
     void aFormulaIsATextInTheExportedFileAndReadAsItWas() throws IOException {
-        assertThat(Formulas.escaped("=1+1")).isEqualTo("'=1+1");
-        assertThat(Formulas.escaped("3号楼")).isEqualTo("3号楼");
+        assertThat(FormulaEscaper.escape("=1+1")).isEqualTo("'=1+1");
+        assertThat(FormulaEscaper.escape("3号楼")).isEqualTo("3号楼");
 
         assertThat(read(HEADER + "幸福里,,,'@门,,'老物业\n")).singleElement().satisfies(row -> assertThat(row.cells())
                 .contains("@门", "'老物业"));
@@ -128,8 +128,8 @@ class DirectoryFileTest {
 
     @Test
     void hoursOfDutyAreReadInChineseToo() {
-        assertThat(BusinessCalendar.ofDuty("周一至周五 8:00-12:00 14:00-18:00；周日 9:00-12:00"))
-                .isEqualTo(BusinessCalendar.ofDuty("mon-fri 8:00-12:00 14:00-18:00; sun 9:00-12:00"))
+        assertThat(BusinessCalendar.parseDutyHours("周一至周五 8:00-12:00 14:00-18:00；周日 9:00-12:00"))
+                .isEqualTo(BusinessCalendar.parseDutyHours("mon-fri 8:00-12:00 14:00-18:00; sun 9:00-12:00"))
                 .isPresent();
     }
 

@@ -25,9 +25,9 @@ class DialogReleaseTest {
                 shipped.understanding(),
                 texts);
 
-        assertThat(shipped.advisedFor("drowning")).isEqualTo("drowning");
-        assertThat(older.advisedFor("drowning")).isEqualTo("help");
-        assertThat(older.advisedFor("fire")).isEqualTo("fire");
-        assertThat(older.advisedFor("")).isEmpty();
+        assertThat(shipped.supportedAlarm("drowning")).isEqualTo("drowning");
+        assertThat(older.supportedAlarm("drowning")).isEqualTo("help");
+        assertThat(older.supportedAlarm("fire")).isEqualTo("fire");
+        assertThat(older.supportedAlarm("")).isEmpty();
     }
 }

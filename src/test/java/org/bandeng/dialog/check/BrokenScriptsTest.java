@@ -41,7 +41,7 @@ class BrokenScriptsTest {
         List<Problem> problems = problems(name, text);
 
         assertThat(problems).isNotEmpty();
-        assertThat(problems).as("each has a Chinese text").noneMatch(problem -> problem.in(Locale.CHINA)
+        assertThat(problems).as("each has a Chinese text").noneMatch(problem -> problem.translated(Locale.CHINA)
                 .equals(problem));
         Problem first = problems.get(0);
         assertThat(first.message()).contains(expected.group(2));
@@ -62,7 +62,7 @@ class BrokenScriptsTest {
         texts.put(name, text);
         try {
             String script = name.replace(".yaml", "");
-            return Checker.check(DialogFiles.of("dialogs", texts).scripts(), each -> each.name()
+            return ScriptChecker.check(DialogFiles.of("dialogs", texts).scripts(), each -> each.name()
                             .equals(script))
                     .problems();
         } catch (ProblemsException e) {

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.DialogAction;
-import org.bandeng.dialog.Engine;
+import org.bandeng.dialog.DialogEngine;
+import org.bandeng.dialog.EngineResult;
 import org.bandeng.dialog.Input;
-import org.bandeng.dialog.Result;
 import org.bandeng.dialog.Scripts;
 import org.bandeng.dialog.Variables;
 
@@ -31,7 +31,7 @@ final class HouseRules {
         ConversationState state = from;
         Input next = input;
         while (next != null) {
-            Result result = Engine.turn(scripts, state, next, variables);
+            EngineResult result = DialogEngine.turn(scripts, state, next, variables);
             state = result.state();
             replies.addAll(result.replies());
             DialogAction action = result.effect();

@@ -72,7 +72,7 @@ class ModelCheckTest {
             HouseRules.Turned turned = HouseRules.turn(SCRIPTS, state, input, FACTS, outcome);
             turns++;
             add(HouseRules.brokenBy(turned, input), state);
-            ConversationState same = EQUIVALENCE.of(turned.state());
+            ConversationState same = EQUIVALENCE.canonical(turned.state());
             if (after.add(same)) {
                 add(HouseRules.brokenIn(SCRIPTS, same, FACTS, outcome), same);
             }
@@ -109,7 +109,7 @@ class ModelCheckTest {
                     .forEach(start -> inputs.add(Input.Words.of(start)));
         } else {
             Script script = SCRIPTS.named(top.dialog()).orElseThrow();
-            inputs.addAll(SAMPLES.at(script.steps().get(top.at()), top));
+            inputs.addAll(SAMPLES.forStep(script.steps().get(top.at()), top));
         }
         inputs.add(words("对了，车位也被占了", "parking", ""));
         inputs.add(words("冒烟了", "", "fire"));

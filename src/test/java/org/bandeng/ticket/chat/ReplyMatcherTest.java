@@ -78,10 +78,10 @@ class ReplyMatcherTest {
     }
 
     private static String words(ReplyMatcher.Decision decision) {
-        if (decision instanceof ReplyMatcher.Decision.To to) {
+        if (decision instanceof ReplyMatcher.Decision.Matched to) {
             return "to %s %s".formatted(to.kind().code(), to.matter().number());
         }
-        return decision instanceof ReplyMatcher.Decision.Which which
+        return decision instanceof ReplyMatcher.Decision.Ambiguous which
                 ? "which " + which.kind().code()
                 : "pass";
     }

@@ -114,7 +114,7 @@ public class IssueBenchmark {
                         "update ticket set issue_id = null where id = (select max(id) from ticket where category = 'noise')")
                 .then()
                 .block();
-        return finder.findSome().block();
+        return finder.clusterBatch().block();
     }
 
     @Benchmark

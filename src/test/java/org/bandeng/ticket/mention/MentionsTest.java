@@ -11,11 +11,11 @@ class MentionsTest {
     @ParameterizedTest
     @ValueSource(strings = {"@王芳 去看看", "请＠小王去看看", "wangfang@", "写信到 office@example.org，@王芳"})
     void anAtSignCallsAColleague(String text) {
-        assertThat(Mentions.isIn(text)).isTrue();
+        assertThat(Mentions.containsMention(text)).isTrue();
     }
 
     @Test
     void anEMailAddressCallsNobody() {
-        assertThat(Mentions.isIn("写信到 office@example.org 就行")).isFalse();
+        assertThat(Mentions.containsMention("写信到 office@example.org 就行")).isFalse();
     }
 }

@@ -1,0 +1,70 @@
+package org.bandeng.chinese;
+
+import com.github.houbb.pinyin.api.IPinyinContext;
+import com.github.houbb.pinyin.api.impl.PinyinContext;
+import com.github.houbb.pinyin.support.style.PinyinToneStyles;
+import com.github.houbb.pinyin.support.tone.PinyinTones;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/** Converts text to pinyin without tones, because transcribed voice messages contain wrong characters with the right sound. */
+public final class FuzzyPinyin {
+
+    /** Sounds that many speakers, and therefore speech recognition, confuse. */
+    private static final String[][] ALIKE = {{"zh", "z"}, {"ch", "c"}, {"sh", "s"}, {"ng", "n"}};
+
+    /** An unbounded cache: only a few thousand characters are in use. */
+    private static final Map<Character, List<String>> CACHE = new ConcurrentHashMap<>();
+
+    private static final IPinyinContext WITHOUT_TONES =
+            PinyinContext.newInstance().style(PinyinToneStyles.normal());
+
+    private FuzzyPinyin() {}
+
+    /** Returns the most common syllable of each character, surrounded by spaces: {@code " lou dao "}. */
+    public static String of(String plain) {
+        return plain.chars()
+                .mapToObj(character -> primarySyllable((char) character))
+                .collect(Collectors.joining(" ", " ", " "));
+    }
+
+    /** Returns all syllables of a character, the most common first. */
+    public static List<String> of(char character) {
+        // Use only the library's character table. PinyinHelper also loads phrase and tone tables, which take 50 MB.
+        return CACHE.computeIfAbsent(
+                character, unknown -> PinyinTones.defaults().toneList(String.valueOf(unknown), WITHOUT_TONES).stream()
+                        .map(FuzzyPinyin::mergeSimilarSounds)
+                        .distinct()
+                        .toList());
+    }
+
+    /** Spells words in pinyin, without tones and blanks. Other characters stay. */
+    public static String spell(String words) {
+        return words.codePoints()
+                .mapToObj(Character::toString)
+                .map(character -> PinyinTones.defaults()
+                        .toneList(character, WITHOUT_TONES)
+                        .get(0))
+                .collect(Collectors.joining());
+    }
+
+    /** The most usual syllable of a character. */
+    public static String primarySyllable(char character) {
+        return of(character).get(0);
+    }
+
+    /** Whether two characters can sound alike. */
+    public static boolean areAlike(char a, char b) {
+        return a == b || of(a).stream().anyMatch(of(b)::contains);
+    }
+
+    private static String mergeSimilarSounds(String sound) {
+        String plain = sound;
+        for (String[] pair : ALIKE) {
+            plain = plain.replace(pair[0], pair[1]);
+        }
+        return plain;
+    }
+}

@@ -1,0 +1,136 @@
+package org.bandeng.community;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bandeng.data.ReadThroughCache;
+import org.bandeng.data.Sql;
+import org.springframework.stereotype.Repository;
+import org.springframework.transaction.reactive.TransactionalOperator;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Stores which places each staff member may see. */
+@Repository
+public class ScopeRepository {
+
+    /** The longest time until a change on another instance becomes visible here. */
+    private static final Duration MAX_AGE = Duration.ofSeconds(5);
+
+    private final Sql sql;
+    private final PlaceRepository places;
+    private final TransactionalOperator transaction;
+    private final ReadThroughCache<StaffId, Scope> cache = new ReadThroughCache<>(MAX_AGE, this::load);
+
+    ScopeRepository(Sql sql, PlaceRepository places, TransactionalOperator transaction) {
+        this.sql = sql;
+        this.places = places;
+        this.transaction = transaction;
+    }
+
+    /** Returns a staff member's scope. The result is at most five seconds old. */
+    public Mono<Scope> of(StaffId staff) {
+        return cache.get(staff);
+    }
+
+    private Mono<Scope> load(StaffId staff) {
+        return Mono.zip(loadAreas(staff).collectList(), places.directory())
+                .map(both -> both.getT1().isEmpty() ? Scope.EVERYWHERE : scope(both.getT1(), both.getT2()));
+    }
+
+    /** A place id or a grid id; the other is 0. */
+    private record Area(long place, long grid) {}
+
+    private record StaffPart(StaffId staff, Area part) {}
+
+    private Flux<Area> loadAreas(StaffId staff) {
+        return sql.query(
+                Area.class,
+                "select coalesce(place_id, 0) as place, coalesce(grid_id, 0) as grid from staff_scope where staff_id = $1",
+                staff);
+    }
+
+    private static Scope scope(List<Area> parts, PlaceDirectory directory) {
+        List<Place> outer = parts.stream()
+                .flatMap(part -> directory.place(new PlaceId(part.place)).stream())
+                .toList();
+        Set<GridId> grids = parts.stream().map(part -> new GridId(part.grid)).collect(Collectors.toSet());
+        return Scope.of(directory.places().stream()
+                .filter(place -> outer.stream().anyMatch(each -> directory.isWithin(place, each))
+                        || directory.gridsOf(place).stream().anyMatch(grid -> grids.contains(grid.id())))
+                .map(Place::id)
+                .collect(Collectors.toSet()));
+    }
+
+    /** Returns the full names of the areas that each staff member may see. Members missing from the map see everything. */
+    public Mono<Map<StaffId, List<String>>> names() {
+        return Mono.zip(
+                        sql.query(
+                                        StaffPart.class,
+                                        "select staff_id, coalesce(place_id, 0) as place, coalesce(grid_id, 0) as grid from staff_scope")
+                                .collectList(),
+                        places.directory())
+                .map(both -> {
+                    Map<StaffId, List<String>> names = new HashMap<>();
+                    both.getT1().forEach(each -> name(each.part, both.getT2())
+                            .ifPresent(name -> names.computeIfAbsent(each.staff, key -> new ArrayList<>())
+                                    .add(name)));
+                    return names;
+                });
+    }
+
+    private static Optional<String> name(Area part, PlaceDirectory directory) {
+        return directory.place(new PlaceId(part.place)).map(Place::fullName).or(() -> directory
+                .grid(new GridId(part.grid))
+                .map(Grid::fullName));
+    }
+
+    /** Returns the names that match neither a place nor a grid. */
+    public Mono<List<String>> unknownNames(List<String> names) {
+        return places.directory().map(directory -> names.stream()
+                .filter(name -> findArea(name, directory).isEmpty())
+                .toList());
+    }
+
+    /**
+     * Replaces a staff member's scope.
+     *
+     * @param names full names of places or grids; empty for the whole community
+     * @return the unknown names; if there are any, nothing was changed
+     */
+    public Mono<List<String>> restrictTo(StaffId staff, List<String> names) {
+        return places.directory().flatMap(directory -> {
+            List<Area> parts = new ArrayList<>();
+            List<String> unknown = new ArrayList<>();
+            names.forEach(name -> findArea(name, directory).ifPresentOrElse(parts::add, () -> unknown.add(name)));
+            return unknown.isEmpty() ? replace(staff, parts).thenReturn(unknown) : Mono.just(unknown);
+        });
+    }
+
+    private static Optional<Area> findArea(String name, PlaceDirectory directory) {
+        Optional<Area> place = directory.places().stream()
+                .filter(each -> each.fullName().equals(name))
+                .findFirst()
+                .map(each -> new Area(each.id().value(), 0));
+        return place.or(() -> directory.grids().stream()
+                .filter(each -> each.fullName().equals(name))
+                .findFirst()
+                .map(each -> new Area(0, each.id().value())));
+    }
+
+    private Mono<Void> replace(StaffId staff, List<Area> parts) {
+        return transaction
+                .transactional(sql.execute("delete from staff_scope where staff_id = $1", staff)
+                        .thenMany(Flux.fromIterable(parts)
+                                .concatMap(part -> sql.execute("""
+                                        insert into staff_scope (staff_id, place_id, grid_id)
+                                        values ($1, nullif($2, 0), nullif($3, 0)) on conflict do nothing""", staff, part.place, part.grid)))
+                        .then())
+                .doFinally(end -> cache.invalidate(staff));
+    }
+}

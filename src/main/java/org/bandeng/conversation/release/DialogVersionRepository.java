@@ -1,0 +1,84 @@
+package org.bandeng.conversation.release;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Map;
+import org.bandeng.community.StaffId;
+import org.bandeng.data.Sql;
+import org.bandeng.data.SqlParameters;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.stereotype.Repository;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Stores every published version of each dialog file, with its publisher and time. */
+@Repository
+@DependsOnDatabaseInitialization
+public class DialogVersionRepository {
+
+    private final Sql sql;
+    private final Clock clock;
+
+    DialogVersionRepository(Sql sql, Clock clock) {
+        this.sql = sql;
+        this.clock = clock;
+    }
+
+    /**
+     * A published version.
+     *
+     * @param staff who published it on a page; empty if it was saved in the folder
+     */
+    public record Version(
+            long id, String file, String revision, String content, Instant at, String staff, String note) {}
+
+    /** Stores a version unless it equals the latest one. Returns 1 if it was stored. */
+    public Mono<Long> storeIfChanged(
+            String file, String revision, String content, @Nullable StaffId staff, String note) {
+        return sql.update(
+                """
+                        insert into dialog_version (file, revision, content, published_at, staff_id, note)
+                        select :file, :revision, :content, :at, nullif(:staff, 0), :note
+                        where not exists (
+                            select from (select revision from dialog_version where file = :file order by id desc limit 1) last
+                            where last.revision = :revision)""",
+                new SqlParameters()
+                        .with("file", file)
+                        .with("revision", revision)
+                        .with("content", content)
+                        .with("at", clock.instant())
+                        .with("staff", staff == null ? 0L : staff.value())
+                        .with("note", note));
+    }
+
+    /** The versions of a file, the latest first. */
+    public Flux<Version> findByFile(String file, int limit) {
+        return sql.query(Version.class, """
+                        select v.*, v.published_at as at, coalesce(s.name, '') as staff from dialog_version v left join staff s on s.id = v.staff_id
+                        where v.file = $1 order by v.id desc limit $2""", file, limit);
+    }
+
+    /** Returns the versions that open conversations may still use, latest first. */
+    Flux<Version> activeSince(Instant since) {
+        return sql.query(Version.class, """
+                        select v.*, v.published_at as at, '' as staff from dialog_version v where v.published_at >= $1
+                        or v.id in (select max(id) from dialog_version where published_at < $1 group by file)
+                        order by v.id desc""", since);
+    }
+
+    /** Returns the latest published text of each file. */
+    Mono<Map<String, String>> latest(Collection<String> files) {
+        return sql.query(Version.class, """
+                        select v.*, v.published_at as at, '' as staff from dialog_version v where v.id in (select max(id) from dialog_version group by file)""")
+                .filter(version -> files.contains(version.file()))
+                .collectMap(Version::file, Version::content);
+    }
+
+    /** The files that were ever published on a page. */
+    public Flux<String> writtenByStaff() {
+        return sql.query(
+                String.class, "select distinct file from dialog_version where staff_id is not null order by file");
+    }
+}

@@ -1,0 +1,44 @@
+package org.bandeng.dialog;
+
+import java.util.List;
+import java.util.Optional;
+import org.bandeng.chinese.SharedCharacters;
+
+/** Matches an answer against the offered candidates. */
+public final class CandidateMatcher {
+
+    private CandidateMatcher() {}
+
+    /** Finds the candidate by its number or by a unique part of its name. */
+    public static Optional<Candidate> match(String words, List<Candidate> offered) {
+        int number = AnswerPatterns.ordinal(words);
+        if (number > 0 && number <= offered.size()) {
+            return Optional.of(offered.get(number - 1));
+        }
+        String plain = AnswerPatterns.normalize(words);
+        List<Candidate> named = offered.stream()
+                .filter(candidate -> plain.length() > 1
+                        && (AnswerPatterns.normalize(candidate.name()).contains(plain)
+                                || plain.equals(candidate.value())))
+                .toList();
+        return one(named)
+                .or(() -> one(offered.stream()
+                        .filter(candidate -> mentions(plain, candidate))
+                        .toList()))
+                .or(() -> SharedCharacters.uniqueMatch(
+                                plain, offered.stream().map(Candidate::name).toList())
+                        .stream()
+                        .mapToObj(offered::get)
+                        .findFirst());
+    }
+
+    /** Whether the text contains the name without its bracketed part: 楼栋议事会吧 matches 楼栋议事会（3号楼2单元）. */
+    private static boolean mentions(String plain, Candidate candidate) {
+        String name = AnswerPatterns.normalize(candidate.name().split("[（(]", 2)[0]);
+        return name.length() > 1 && plain.contains(name);
+    }
+
+    private static Optional<Candidate> one(List<Candidate> named) {
+        return named.size() == 1 ? Optional.of(named.get(0)) : Optional.empty();
+    }
+}

@@ -1,0 +1,178 @@
+package org.bandeng.dialog.check;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.bandeng.dialog.Script;
+import org.bandeng.dialog.Scripts;
+import org.bandeng.dialog.Step;
+import org.bandeng.yaml.Problem;
+
+/**
+ * Verifies compiled scripts: every step is reachable, every conversation can end, every slot is filled before it is read, every
+ * reply fits into a message, and every input gets a reply.
+ */
+public final class ScriptChecker {
+
+    private static final Comparator<Problem> BY_POSITION =
+            Comparator.comparing(Problem::file).thenComparingInt(Problem::line).thenComparingInt(Problem::column);
+
+    private static final Pattern FUNCTION = Pattern.compile("[A-Za-z]\\(");
+
+    private final Scripts scripts;
+    private final Predicate<Script> walked;
+    private final List<Problem> problems = new ArrayList<>();
+    private final List<Problem> notes = new ArrayList<>();
+    private final List<ScriptCheckReport.Explored> explored = new ArrayList<>();
+
+    private ScriptChecker(Scripts scripts, Predicate<Script> walked) {
+        this.scripts = scripts;
+        this.walked = walked;
+    }
+
+    /** Checks all scripts. */
+    public static ScriptCheckReport check(Scripts scripts) {
+        return check(scripts, script -> true);
+    }
+
+    /**
+     * Checks the changed scripts; the others were explored before.
+     *
+     * @param changed the names of the changed scripts; scripts that lead to them are explored too
+     */
+    public static ScriptCheckReport checkChanged(Scripts scripts, Set<String> changed) {
+        Set<String> affected = new HashSet<>(changed);
+        boolean exits = ScriptGraph.EXITS.stream()
+                .flatMap(event -> scripts.forEvent(event).stream())
+                .anyMatch(script -> changed.contains(script.name()));
+        if (exits) {
+            return check(scripts);
+        }
+        while (scripts.all().stream().anyMatch(script -> leadsTo(script, affected) && affected.add(script.name()))) {
+            // Repeat until all scripts that lead indirectly to a changed one are added.
+        }
+        return check(scripts, script -> affected.contains(script.name()));
+    }
+
+    private static boolean leadsTo(Script script, Set<String> affected) {
+        return script.steps().stream()
+                .anyMatch(step -> (step instanceof Step.Call call && affected.contains(call.dialog()))
+                        || (step instanceof Step.GoTo goTo && affected.contains(goTo.dialog())));
+    }
+
+    /** Checks all scripts statically, but explores only the selected ones. */
+    static ScriptCheckReport check(Scripts scripts, Predicate<Script> walked) {
+        ScriptChecker checker = new ScriptChecker(scripts, walked);
+        new ScriptGraph(scripts, checker.problems::add).check();
+        scripts.all().forEach(script -> new DataFlowChecker(script, scripts)
+                .check(checker.problems::add, checker.notes::add));
+        // Exploration would not end if the scripts form a cycle.
+        if (checker.problems.isEmpty()) {
+            checker.explore();
+        }
+        checker.problems.sort(BY_POSITION);
+        checker.notes.sort(BY_POSITION);
+        return new ScriptCheckReport(checker.problems, checker.notes, checker.explored);
+    }
+
+    private void explore() {
+        Scripts longest =
+                new Scripts(scripts.all().stream().map(LongestPrompts::of).toList(), scripts.standardReplies());
+        Map<String, Boolean> whole = new HashMap<>();
+        Set<String> steps = new HashSet<>();
+        Set<String> moves = new HashSet<>();
+        for (Script script : longest.all().stream().filter(walked).toList()) {
+            StateExplorer explorer = new StateExplorer(longest, script, problems::add);
+            try {
+                explored.add(explorer.explore());
+            } catch (RuntimeException e) {
+                problems.add(problem(
+                        script, 0, "this script could not be walked: %s; simplify its conditions".formatted(e)));
+                continue;
+            }
+            whole.put(script.name(), explorer.isComplete());
+            steps.addAll(explorer.steps());
+            moves.addAll(explorer.moves());
+        }
+        for (Script script : scripts.all().stream().filter(walked).toList()) {
+            List<Problem> found = Boolean.TRUE.equals(whole.get(script.name())) ? problems : notes;
+            reportUnreachable(script, steps, moves, found);
+        }
+        explored.stream().filter(each -> !each.whole()).forEach(this::reportIncomplete);
+    }
+
+    private void reportIncomplete(ScriptCheckReport.Explored script) {
+        scripts.named(script.dialog())
+                .ifPresent(each -> notes.add(new Problem(
+                        each.head().file(),
+                        1,
+                        1,
+                        "not explored to the end: after %d states and %d turns there were more; shorter scripts that call each other can be proved"
+                                .formatted(script.states(), script.turns()))));
+    }
+
+    private void reportUnreachable(Script script, Set<String> steps, Set<String> moves, List<Problem> found) {
+        int size = script.steps().size();
+        boolean[] told = new boolean[size + 1];
+        for (int i = 0; i < size; i++) {
+            Step step = script.steps().get(i);
+            if (told[i] || step instanceof Step.Jump) {
+                continue;
+            }
+            if (!steps.contains(script.name() + ":" + i)) {
+                found.add(problem(
+                        script,
+                        i,
+                        "this step is never reached: whatever stands before it ends the script or leaves it"));
+                for (int j = i; j < size && !steps.contains(script.name() + ":" + j); j++) {
+                    told[j] = true;
+                }
+            } else if (step instanceof Step.Branch branch) {
+                checkBothBranches(script, i, branch, moves, told, found);
+            }
+        }
+    }
+
+    private void checkBothBranches(
+            Script script, int at, Step.Branch branch, Set<String> moves, boolean[] told, List<Problem> problemsFound) {
+        // The explorer only tries the literals of a condition, so it cannot predict the result of a function.
+        List<Problem> found = FUNCTION.matcher(branch.condition().source()).find() ? notes : problemsFound;
+        if (!moves.contains(transition(script, at, at + 1))) {
+            found.add(problem(
+                    script,
+                    at,
+                    "this never holds: %s; the steps under it are never reached"
+                            .formatted(branch.condition().source())));
+            mark(told, at + 1, branch.otherwise());
+        } else if (!moves.contains(transition(script, at, branch.otherwise()))
+                && script.steps().get(branch.otherwise() - 1) instanceof Step.Jump jump) {
+            found.add(problem(
+                    script,
+                    at,
+                    "this always holds: %s; the steps under \"otherwise\" are never reached"
+                            .formatted(branch.condition().source())));
+            mark(told, branch.otherwise(), jump.target());
+        }
+    }
+
+    private static void mark(boolean[] told, int from, int to) {
+        for (int i = from; i < to && i < told.length; i++) {
+            told[i] = true;
+        }
+    }
+
+    private static String transition(Script script, int from, int to) {
+        return "%s:%d>%s:%d".formatted(script.name(), from, script.name(), to);
+    }
+
+    private static Problem problem(Script script, int at, String message) {
+        Script.Line line = script.lines().get(at);
+        return new Problem(script.head().file(), line.line(), line.column(), message);
+    }
+}

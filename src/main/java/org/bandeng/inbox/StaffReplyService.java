@@ -1,0 +1,115 @@
+package org.bandeng.inbox;
+
+import java.util.Map;
+import org.bandeng.community.Resident;
+import org.bandeng.community.ResidentId;
+import org.bandeng.community.ResidentRepository;
+import org.bandeng.community.StaffId;
+import org.bandeng.conversation.release.PublishedDialogs;
+import org.bandeng.live.ChangeFeed;
+import org.bandeng.notification.Outbox;
+import org.bandeng.notification.OutgoingMessage;
+import org.bandeng.text.Markup;
+import org.bandeng.ticket.mention.MentionException;
+import org.bandeng.ticket.mention.Mentions;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.reactive.TransactionalOperator;
+import reactor.core.publisher.Mono;
+
+/** Sends staff replies to residents and hands conversations back to the bot. */
+@Service
+public class StaffReplyService {
+
+    /** In characters. With the sender's name in front, a reply still fits WeChat's limit of 2048 bytes per message. */
+    public static final int MAX_LENGTH = 600;
+
+    private final ResidentRepository residents;
+    private final Outbox outbox;
+    private final ChangeFeed live;
+    private final PublishedDialogs dialogs;
+    private final TransactionalOperator transaction;
+
+    StaffReplyService(
+            ResidentRepository residents,
+            Outbox outbox,
+            ChangeFeed live,
+            PublishedDialogs dialogs,
+            TransactionalOperator transaction) {
+        this.residents = residents;
+        this.outbox = outbox;
+        this.live = live;
+        this.dialogs = dialogs;
+        this.transaction = transaction;
+    }
+
+    /**
+     * Sends a text to a resident and hands the conversation from the bot to staff. Fails with a {@link MentionException} if the
+     * text mentions a colleague.
+     *
+     * @param name the sender's name as the resident sees it
+     * @param text 1 to {@link #MAX_LENGTH} characters
+     * @param ticketId the related ticket, or null
+     * @param important whether a failed delivery requires a home visit
+     */
+    public Mono<Void> sendText(
+            ResidentId resident, StaffId staff, String name, String text, @Nullable Long ticketId, boolean important) {
+        if (text.isBlank() || text.length() > MAX_LENGTH) {
+            return Mono.error(new IllegalArgumentException("A reply has 1 to " + MAX_LENGTH + " characters"));
+        }
+        if (Mentions.containsMention(text)) {
+            return Mono.error(new MentionException());
+        }
+        Map<String, String> facts =
+                Map.of("staff.name", name, "text", Markup.strip(text).strip());
+        OutgoingMessage.Options options =
+                new OutgoingMessage.Options("reply", facts, Map.of(), null, ticketId, null, null, important, false);
+        String said = dialogs.notices().render("reply", facts);
+        return runAndRefresh(
+                resident,
+                residents
+                        .handOver(resident)
+                        .then(outbox.put(OutgoingMessage.fromStaff(resident, staff, said, options)))
+                        .then());
+    }
+
+    /**
+     * Sends a picture to a resident. A picture does not count as an answer, so the conversation is not handed over.
+     *
+     * @param picture the stored picture's id
+     */
+    public Mono<Void> sendPicture(ResidentId resident, StaffId staff, long picture, @Nullable Long ticketId) {
+        OutgoingMessage.Options options =
+                new OutgoingMessage.Options("reply", Map.of(), Map.of(), picture, ticketId, null, null, false, false);
+        return runAndRefresh(
+                resident,
+                outbox.put(OutgoingMessage.fromStaff(resident, staff, "", options))
+                        .then());
+    }
+
+    /** Hands the conversation back to the bot. Notifies the resident if it was with staff. */
+    public Mono<Void> handBack(ResidentId resident) {
+        return runAndRefresh(
+                resident,
+                residents
+                        .handBack(resident)
+                        .filter(wasWithStaff -> wasWithStaff)
+                        .flatMap(back -> outbox.put(OutgoingMessage.ofSystem(
+                                resident, "hand-back", dialogs.notices().render("hand-back", Map.of()))))
+                        .then());
+    }
+
+    /** Resends a message whose delivery failed or is unconfirmed. */
+    public Mono<Void> sendAgain(Resident resident, long messageId) {
+        return runAndRefresh(resident.id(), outbox.sendAgain(resident.id(), messageId));
+    }
+
+    private Mono<Void> runAndRefresh(ResidentId resident, Mono<Void> work) {
+        return transaction
+                .transactional(residents
+                        .find(resident)
+                        .filter(known -> !known.isErased())
+                        .flatMap(known -> work))
+                .then(Mono.defer(() -> live.publish(resident)));
+    }
+}

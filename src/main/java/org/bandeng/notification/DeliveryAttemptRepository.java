@@ -1,0 +1,125 @@
+package org.bandeng.notification;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Locale;
+import org.bandeng.community.ResidentId;
+import org.bandeng.data.Sql;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Repository;
+import org.springframework.transaction.reactive.TransactionalOperator;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Stores every delivery attempt and its outcome. */
+@Repository
+public class DeliveryAttemptRepository {
+
+    private static final Duration REPORT_RETRY_DELAY = Duration.ofMillis(500);
+
+    private final Sql sql;
+    private final Outbox outbox;
+    private final MessageQuota messageQuota;
+    private final TransactionalOperator transaction;
+    private final Clock clock;
+
+    DeliveryAttemptRepository(
+            Sql sql, Outbox outbox, MessageQuota messageQuota, TransactionalOperator transaction, Clock clock) {
+        this.sql = sql;
+        this.outbox = outbox;
+        this.messageQuota = messageQuota;
+        this.transaction = transaction;
+        this.clock = clock;
+    }
+
+    /**
+     * A delivery attempt.
+     *
+     * @param outcome the name of a {@link Delivery.Outcome}, or {@code arrived}; null if the attempt is running or the
+     *     application stopped during it
+     */
+    public record Attempt(
+            Channel channel, Instant startedAt, @Nullable String outcome, String problem) {}
+
+    /** Returns the attempts for a resident's message, in order. */
+    public Flux<Attempt> findByMessage(ResidentId resident, long messageId) {
+        return sql.query(Attempt.class, """
+                        select a.channel, a.started_at, a.outcome, a.problem
+                        from delivery_attempt a join delivery d on d.message_id = a.message_id
+                        where a.message_id = $1 and d.resident_id = $2 order by a.id""", messageId, resident);
+    }
+
+    /**
+     * Atomically consumes one message of the route's quota and records the start of an attempt.
+     *
+     * @return the attempt's id; empty if the quota is used up
+     */
+    Mono<Long> begin(PendingMessage message, DeliveryRoute route) {
+        return transaction.transactional(messageQuota
+                .consume(message.resident(), route)
+                .filter(taken -> taken)
+                .flatMap(taken -> outbox.recordRoute(message.messageId(), route).then(insert(message, route))));
+    }
+
+    private Mono<Long> insert(PendingMessage message, DeliveryRoute route) {
+        return sql.queryFirst(
+                Long.class, """
+                        insert into delivery_attempt (message_id, channel, template_id, started_at)
+                        values ($1, $2, $3, $4) returning id""", message.messageId(), route.channel().code(), route.templateId(), clock.instant());
+    }
+
+    Mono<Void> end(long attempt, Delivery.Outcome outcome) {
+        String platformId = outcome instanceof Delivery.Outcome.Sent sent
+                        && !sent.platformId().isEmpty()
+                ? sent.platformId()
+                : null;
+        return sql.execute(
+                """
+                        update delivery_attempt set ended_at = $1, outcome = $2, problem = $3,
+                            platform_id = $4
+                        where id = $5""",
+                clock.instant(),
+                outcome.getClass().getSimpleName().toLowerCase(Locale.ROOT),
+                outcome.problem(),
+                platformId,
+                attempt);
+    }
+
+    /**
+     * Applies WeChat's delivery report for a message that it had accepted.
+     *
+     * @param problem empty if the message arrived
+     * @param refused whether the resident refuses messages with that template
+     */
+    public Mono<Void> applyReport(ResidentId resident, String platformId, String problem, boolean refused) {
+        // The report may arrive before the response to the send call is stored.
+        return storeReport(resident, platformId, problem)
+                .switchIfEmpty(Flux.defer(
+                        () -> Mono.delay(REPORT_RETRY_DELAY).thenMany(storeReport(resident, platformId, problem))))
+                .filter(each -> !problem.isEmpty())
+                .concatMap(each -> outbox.markUndelivered(each.messageId, problem)
+                        .then(createHomeVisitIfImportant(each.messageId))
+                        .then(refused ? messageQuota.recordConsent(resident, each.templateId, false) : Mono.empty()))
+                .then();
+    }
+
+    private Flux<Reported> storeReport(ResidentId resident, String platformId, String problem) {
+        return sql.query(Reported.class, """
+                        update delivery_attempt a set outcome = case when $1 = '' then 'arrived' else 'failed' end,
+                            problem = $1
+                        from delivery d where d.message_id = a.message_id and d.resident_id = $2
+                            and a.platform_id = $3
+                        returning a.message_id, a.template_id""", problem, resident, platformId);
+    }
+
+    private Mono<Void> createHomeVisitIfImportant(long messageId) {
+        return sql.execute("""
+                        insert into doorstep_task (message_id, resident_id, created_at)
+                        select message_id, resident_id, $1 from delivery
+                        where message_id = $2 and important and status = 'held'
+                        on conflict (message_id) do update set done_at = null where doorstep_task.staff_id is null""", clock.instant(), messageId);
+    }
+
+    private record Reported(long messageId, String templateId) {}
+}

@@ -1,0 +1,115 @@
+package org.bandeng.web;
+
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+import org.springframework.http.HttpMethod;
+import org.springframework.http.HttpStatusCode;
+import org.springframework.http.server.PathContainer;
+import org.springframework.stereotype.Component;
+import org.springframework.web.server.ServerWebExchange;
+import org.springframework.web.server.WebFilter;
+import org.springframework.web.server.WebFilterChain;
+import org.springframework.web.util.pattern.PathPattern;
+import org.springframework.web.util.pattern.PathPatternParser;
+import reactor.core.publisher.Mono;
+
+/** Records page views and form submissions in the audit log, based on the request path. */
+@Component
+@Order(Ordered.LOWEST_PRECEDENCE)
+class AuditFilter implements WebFilter {
+
+    private record Rule(HttpMethod method, PathPattern pattern, AuditLog.Action action) {
+        static Rule of(HttpMethod method, String pattern, AuditLog.Action action) {
+            return new Rule(method, PathPatternParser.defaultInstance.parse(pattern), action);
+        }
+    }
+
+    private static final List<Rule> RULES = List.of(
+            Rule.of(HttpMethod.GET, "/inbox/tickets/{subject:[0-9]+}", AuditLog.Action.READ_TICKET),
+            Rule.of(HttpMethod.GET, "/inbox/tickets/{subject:[0-9]+}/panel", AuditLog.Action.READ_TICKET),
+            Rule.of(HttpMethod.GET, "/inbox/residents/{subject}", AuditLog.Action.READ_RESIDENT),
+            Rule.of(HttpMethod.GET, "/inbox/residents/{subject}/thread", AuditLog.Action.READ_RESIDENT),
+            Rule.of(HttpMethod.GET, "/inbox/{subject:residents}", AuditLog.Action.READ_RESIDENT),
+            Rule.of(HttpMethod.GET, "/inbox/media/{subject}", AuditLog.Action.READ_MEDIUM),
+            Rule.of(HttpMethod.GET, "/inbox/{subject:tickets\\.csv|tickets\\.xlsx}", AuditLog.Action.EXPORT),
+            Rule.of(HttpMethod.GET, "/inbox/directory/{subject:.+\\.csv}", AuditLog.Action.EXPORT),
+            Rule.of(HttpMethod.GET, "/inbox/{subject:visits}", AuditLog.Action.READ_CARE),
+            Rule.of(HttpMethod.POST, "/inbox/visits/{*subject}", AuditLog.Action.CARE),
+            Rule.of(HttpMethod.POST, "/inbox/staff/{*subject}", AuditLog.Action.STAFF),
+            Rule.of(HttpMethod.POST, "/inbox/directory/{*subject}", AuditLog.Action.DIRECTORY),
+            Rule.of(HttpMethod.POST, "/inbox/dialogs/{subject}", AuditLog.Action.DIALOGS),
+            Rule.of(HttpMethod.POST, "/inbox/{subject:faq|answers|hours|routing}", AuditLog.Action.DIALOGS),
+            Rule.of(HttpMethod.POST, "/inbox/dialogs/{subject}/unpublish", AuditLog.Action.DIALOGS),
+            Rule.of(HttpMethod.POST, "/inbox/wechat/{*subject}", AuditLog.Action.WECHAT),
+            Rule.of(HttpMethod.POST, "/inbox/qr/{*subject}", AuditLog.Action.WECHAT),
+            Rule.of(HttpMethod.POST, "/inbox/account/{*subject}", AuditLog.Action.ACCOUNT));
+
+    private final AuditLog audit;
+
+    AuditFilter(AuditLog audit) {
+        this.audit = audit;
+    }
+
+    @Override
+    public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
+        AuditedRequest noted = classify(exchange);
+        if (noted == null) {
+            return chain.filter(exchange);
+        }
+        // Record reads before responding: a client that aborts a download may already have most of the file.
+        return noted.action.isReading()
+                ? write(noted, exchange).then(chain.filter(exchange))
+                : chain.filter(exchange).then(Mono.defer(() -> write(noted, exchange)));
+    }
+
+    private record AuditedRequest(AuditLog.Action action, String subject) {}
+
+    private static @Nullable AuditedRequest classify(ServerWebExchange exchange) {
+        PathContainer path = exchange.getRequest().getPath().pathWithinApplication();
+        // The search shows what residents wrote. Its words may be a telephone number, so they are not recorded.
+        if (path.value().matches("/inbox(?:/rows|/queue)?")
+                && exchange.getRequest().getQueryParams().containsKey("text")) {
+            return new AuditedRequest(AuditLog.Action.READ_RESIDENT, "search");
+        }
+        for (Rule rule : RULES) {
+            PathPattern.PathMatchInfo match =
+                    rule.method.equals(exchange.getRequest().getMethod()) ? rule.pattern.matchAndExtract(path) : null;
+            if (match != null) {
+                Map<String, String> variables = match.getUriVariables();
+                return new AuditedRequest(
+                        rule.action, variables.getOrDefault("subject", "").replaceFirst("^/", ""));
+            }
+        }
+        return null;
+    }
+
+    private static String decoded(String query) {
+        try {
+            return URLDecoder.decode(query, StandardCharsets.UTF_8);
+        } catch (IllegalArgumentException e) {
+            return query;
+        }
+    }
+
+    private Mono<Void> write(AuditedRequest noted, ServerWebExchange exchange) {
+        HttpStatusCode status = exchange.getResponse().getStatusCode();
+        if (status != null && status.isError()) {
+            return Mono.empty();
+        }
+        String asked = noted.action == AuditLog.Action.READ_RESIDENT
+                ? ""
+                : Optional.ofNullable(exchange.getRequest().getURI().getRawQuery())
+                        .orElse("");
+        String detail =
+                "%s %s".formatted(AuditLog.detailOf(exchange), decoded(asked)).strip();
+        return StaffUser.current()
+                .flatMap(user ->
+                        audit.record(noted.action, user, noted.subject, detail, LoginManager.addressOf(exchange)));
+    }
+}

@@ -1,0 +1,62 @@
+package org.bandeng.wechat;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import org.bandeng.data.RedisScripts;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.data.redis.core.script.RedisScript;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+/**
+ * Prevents the reuse of signatures from unencrypted calls. The signature does not cover the body, so an eavesdropper could use
+ * it to forge a message. WeChat's own retries have the same body.
+ */
+@Component
+class ReplayGuard {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReplayGuard.class);
+
+    /** WeChat waits five seconds for the whole answer. */
+    private static final Duration TIMEOUT = Duration.ofMillis(500);
+
+    private static final RedisScript<?> REMEMBER = RedisScripts.read("remember-call");
+
+    private final RedisScripts scripts;
+    private final Duration remembered;
+
+    ReplayGuard(RedisScripts scripts, WeChatProperties properties) {
+        this.scripts = scripts;
+        // A timestamp may be as far ahead as behind.
+        this.remembered = properties.maxClockSkew().multipliedBy(2).plusMinutes(1);
+    }
+
+    private static String digest(String body) {
+        try {
+            return HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(body.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("Every Java has SHA-256", e);
+        }
+    }
+
+    /** Returns whether the signature has not been used with another body. Accepts every call while Redis is down. */
+    Mono<Boolean> claimSignature(String signature, String body) {
+        return scripts.runForBoolean(
+                        REMEMBER,
+                        List.of("bandeng:call:" + signature),
+                        List.of(digest(body), String.valueOf(remembered.toMillis())))
+                .timeout(TIMEOUT)
+                .publishOn(Schedulers.parallel())
+                .onErrorResume(problem -> {
+                    LOG.warn("It is not known whether a call came before", problem);
+                    return Mono.just(true);
+                });
+    }
+}

@@ -6,6 +6,7 @@ import org.bandeng.data.DueJob;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Reminds residents of an unanswered question once, and later pauses the dialog. */
@@ -30,14 +31,9 @@ class ReminderJob {
 
     @DueJob
     Mono<Void> remind() {
-        return pendingQuestions
-                .claimDue(BATCH_SIZE, LEASE)
+        return Flux.defer(() -> pendingQuestions.claimDue(BATCH_SIZE, LEASE))
                 .concatMap(this::remind)
-                .then()
-                .onErrorResume(problem -> {
-                    LOG.warn("Nobody could be reminded yet, trying again", problem);
-                    return Mono.empty();
-                });
+                .then();
     }
 
     private Mono<Void> remind(PendingQuestions.Due due) {

@@ -10,8 +10,6 @@ import org.bandeng.data.Sql;
 import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.EngineResult;
 import org.bandeng.dialog.json.DialogJson;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
@@ -22,8 +20,6 @@ import tools.jackson.core.JacksonException;
 /** The recorded turns of conversations, used for testing drafts, for stories and for dialog statistics. */
 @Repository
 public class DialogHistory {
-
-    private static final Logger LOG = LoggerFactory.getLogger(DialogHistory.class);
 
     /** The retention period, twice the period that pages show. */
     public static final Duration RETENTION = Duration.ofDays(60);
@@ -57,12 +53,8 @@ public class DialogHistory {
     /** Deletes turns that are older than the retention period. */
     @Scheduled(fixedDelay = 6 * 60 * 60 * 1_000L, initialDelay = 60_000)
     Mono<Void> deleteExpired() {
-        return sql.execute(
-                        "delete from dialog_turn where at < $1", clock.instant().minus(RETENTION))
-                .onErrorResume(problem -> {
-                    LOG.warn("Old turns could not be forgotten yet, trying again", problem);
-                    return Mono.empty();
-                });
+        return Mono.defer(() -> sql.execute(
+                "delete from dialog_turn where at < $1", clock.instant().minus(RETENTION)));
     }
 
     /**
@@ -70,7 +62,7 @@ public class DialogHistory {
      * together and in order.
      */
     public Flux<Turn> turnsSince(Instant since, int limit) {
-        return sql.query(Row.class, """
+        return sql.stream(Row.class, """
                         select t.* from dialog_turn t join (
                             select resident_id, max(id) as latest from dialog_turn where at >= $1
                             group by resident_id order by latest desc limit $2) r on r.resident_id = t.resident_id

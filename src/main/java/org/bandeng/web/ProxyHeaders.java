@@ -39,6 +39,8 @@ class ProxyHeaders extends ForwardedHeaderTransformer {
                 callers.isEmpty()
                         ? request
                         : request.mutate()
+                                // Spring prefers this header, and a proxy that does not use it passes on the client's.
+                                .headers(headers -> headers.remove("Forwarded"))
                                 .header(FORWARDED_FOR, clientAddress(callers))
                                 .build());
     }

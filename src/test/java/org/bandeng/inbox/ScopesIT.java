@@ -8,9 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.bandeng.community.LinkCodes;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.ScopeRepository;
+import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.live.ChangeFeed;
@@ -25,6 +27,7 @@ import org.jsoup.Jsoup;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.http.HttpMethod;
 import org.springframework.security.crypto.password.PasswordEncoder;
@@ -71,7 +74,7 @@ class ScopesIT {
         }
     }
 
-    private void logsIn(StaffMember.Role role, String... scope) throws Exception {
+    private StaffId logsIn(StaffMember.Role role, String... scope) throws Exception {
         String username = "who" + System.nanoTime();
         StaffRepository accounts = program.bean(StaffRepository.class);
         StaffMember member = accounts.add(
@@ -86,6 +89,22 @@ class ScopesIT {
                 .isEmpty();
         assertThat(clerk.logIn(username, Staff.PASSWORD).headers().firstValue("location"))
                 .contains("/inbox");
+        return member.id();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"HANDLER, 幸福里11号楼, false", "VIEWER, 幸福里3号楼, false", "HANDLER, 幸福里3号楼, true"})
+    void roleAndScopeAlsoApplyInWeChat(StaffMember.Role role, String scope, boolean allowed) throws Exception {
+        TestResident phone = TestResident.of(program);
+        phone.says(
+                "绑定 " + program.bean(LinkCodes.class).issue(logsIn(role, scope)).block());
+
+        phone.says("接单 " + elsewhere);
+
+        assertThat(program.value(
+                        "select count(*) = 1 from ticket t join staff s on s.id = t.assignee_id where s.name = '周明' and t.number = "
+                                + elsewhere))
+                .isEqualTo(allowed);
     }
 
     /** Every page, or every form, that there is; what stands for something in its address is that of building three. */

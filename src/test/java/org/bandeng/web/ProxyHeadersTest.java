@@ -27,11 +27,10 @@ class ProxyHeadersTest {
         MockServerHttpRequest.BaseBuilder<?> request =
                 MockServerHttpRequest.get("/login").remoteAddress(new InetSocketAddress(peer, 5000));
         if (header != null) {
-            request.header("X-Forwarded-For", header);
+            request.header("X-Forwarded-For", header).header("Forwarded", "for=198.51.100.66");
         }
 
-        MockServerWebExchange exchange = MockServerWebExchange.from(
-                (MockServerHttpRequest) ((MockServerHttpRequest.BodyBuilder) request).build());
+        MockServerWebExchange exchange = MockServerWebExchange.from(request.build());
 
         assertThat(LoginManager.addressOf(exchange.mutate()
                         .request(new ProxyHeaders().apply(exchange.getRequest()))

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bandeng.community.LinkCodes;
+import org.bandeng.community.ScopeRepository;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.MessageContext;
@@ -21,6 +22,7 @@ import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRepository;
+import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ticket.routing.Routing;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
@@ -88,14 +90,21 @@ class AssigneeCommandParser {
     private final TicketRepository tickets;
     private final TicketFormatter words;
     private final Clock clock;
+    private final ScopeRepository scopes;
 
     AssigneeCommandParser(
-            StaffRepository staff, LinkCodes linkCodes, TicketRepository tickets, TicketFormatter words, Clock clock) {
+            StaffRepository staff,
+            LinkCodes linkCodes,
+            TicketRepository tickets,
+            TicketFormatter words,
+            Clock clock,
+            ScopeRepository scopes) {
         this.staff = staff;
         this.linkCodes = linkCodes;
         this.tickets = tickets;
         this.words = words;
         this.clock = clock;
+        this.scopes = scopes;
     }
 
     private static void register(String deed, String... words) {
@@ -180,10 +189,10 @@ class AssigneeCommandParser {
     private Mono<Input.Event> forTicketNumber(
             MessageContext context, StaffMember member, String deed, String number, String said) {
         Map<String, String> known = variables(context, deed, said);
-        boolean all = member.role() != StaffMember.Role.STEWARD;
+
         return Mono.justOrEmpty(TicketNumber.parse(number))
                 .flatMap(tickets::byNumber)
-                .filterWhen(ticket -> all ? Mono.just(true) : tickets.wasAssignedTo(ticket, member.id()))
+                .filterWhen(ticket -> mayAccess(member, ticket))
                 .map(ticket -> {
                     known.putAll(words.scriptVariables(ticket, context.release().notices()));
                     if (mustBeAcceptedFirst(ticket, deed)) {
@@ -248,5 +257,14 @@ class AssigneeCommandParser {
 
     private static Input.Event event(Map<String, String> known, List<Candidate> offered) {
         return new Input.Event("work", Input.Words.of(""), known, offered);
+    }
+
+    /** The role and the scope of an account also apply in WeChat. */
+    private Mono<Boolean> mayAccess(StaffMember member, Ticket ticket) {
+        boolean ownOnly = member.role() == StaffMember.Role.STEWARD || member.role() == StaffMember.Role.VIEWER;
+        return scopes.of(member.id())
+                .flatMap(scope -> !ownOnly && new TicketVisibility(member.id(), scope).covers(ticket)
+                        ? Mono.just(true)
+                        : tickets.wasAssignedTo(ticket, member.id()));
     }
 }

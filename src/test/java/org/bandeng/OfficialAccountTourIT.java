@@ -82,6 +82,8 @@ class OfficialAccountTourIT {
             phone.photograph("portal-rated-phone");
             assertThat((Long) phone.script("return document.documentElement.scrollWidth"))
                     .isLessThanOrEqualTo(Browser.PHONE.width);
+            // After a resolution the workbench has opened the next ticket.
+            desk.go(program.address() + "/inbox/tickets/" + number);
             desk.awaitWords("#panel", "师傅又快又好");
             assertThat(phone.complaints()).isEmpty();
             assertThat(desk.complaints()).isEmpty();

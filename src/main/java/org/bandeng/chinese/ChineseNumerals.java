@@ -23,7 +23,8 @@ public final class ChineseNumerals {
                 digit = DIGITS.indexOf(sign);
             }
         }
-        return sum + digit;
+        // 二百五 leaves out its last unit.
+        return sum + (plain.matches(".*百.") ? digit * 10 : digit);
     }
 
     /** Parses Arabic digits or a Chinese numeral. */

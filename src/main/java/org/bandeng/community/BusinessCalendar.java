@@ -225,7 +225,10 @@ public record BusinessCalendar(Map<DayOfWeek, List<Hours>> week, Set<LocalDate> 
             if (days.isEmpty() || hours.isEmpty() || hours.size() < words.length - 1) {
                 return Optional.empty();
             }
-            days.forEach(day -> week.put(day, hours));
+            days.forEach(
+                    day -> week.merge(day, hours, (earlier, later) -> Stream.concat(earlier.stream(), later.stream())
+                            .sorted(Comparator.comparing(Hours::from))
+                            .toList()));
         }
         return Optional.of(new BusinessCalendar(week, Set.of(), Set.of()));
     }

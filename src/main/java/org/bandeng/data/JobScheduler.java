@@ -48,9 +48,7 @@ public class JobScheduler {
                 .hasElement()
                 .repeat()
                 .takeWhile(found -> found)
-                .then()
-                .doOnError(problem -> LOG.warn("The jobs could not be read, trying again", problem))
-                .onErrorComplete();
+                .then();
     }
 
     private Mono<Job> claim() {

@@ -5,8 +5,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.bandeng.dialog.DigressionPolicy.Fact;
+import org.bandeng.dialog.DigressionPolicy.Fit;
 import org.bandeng.dialog.slot.ChoiceSlot;
 import org.bandeng.dialog.slot.PlaceSlot;
 import org.bandeng.dialog.slot.SlotMatch;
@@ -225,49 +228,48 @@ final class DialogStackRunner {
                 return;
             }
         }
-        if (isInterruptingIntent(words)
-                && (match == null || match == SlotMatch.NONE || isWeakAnswer(match))
-                && isReport(script)) {
-            handleInterruptingIntent(words, script, top);
-            return;
-        }
+        answerOrDigress(words, script, top, fitOf(match));
+    }
+
+    private void answerOrDigress(Input.Words words, Script script, DialogFrame top, Fit fit) {
         Optional<Script> other =
-                scriptForIntent(words).filter(Script::isMatter).filter(matter -> isDifferentRequest(matter, script));
-        boolean understood =
-                other.filter(matter -> !matter.head().about().isEmpty()).isPresent();
-        boolean unmatched = isWeakAnswer(match) || match == SlotMatch.NONE && script.isFallback();
-        if (understood && unmatched && isSubjectUnknown(script, top)) {
-            stack.remove(stack.size() - 1);
-            start(other.get(), words.withText((top.opening().text() + " " + words.text()).strip()));
-            return;
-        }
-        boolean byTheWay = BY_THE_WAY.matcher(words.text()).find();
-        if (other.isPresent() && strong && SUBJECT_CHANGE.matcher(words.text()).find()) {
-            queueRequest(words, other.get());
-            return;
-        }
-        if (other.isPresent() && !strong && match != null && isOptional(script, top)) {
-            queued.add(0, words);
-            replaceTop(skipped(script, top));
-            run(null);
-            return;
-        }
-        if (other.isPresent() && !strong && match != null) {
-            if (match == SlotMatch.NONE || byTheWay) {
-                queueRequest(words, other.get());
-                return;
+                scriptForIntent(words).filter(Script::isMatter).filter(request -> isDifferentRequest(request, script));
+        Predicate<Fact> holds = fact -> switch (fact) {
+            case INTERRUPTION -> isInterruptingIntent(words);
+            case OTHER_REQUEST -> other.isPresent();
+            case SPECIFIC_REQUEST ->
+                other.isPresent() && !other.get().head().about().isEmpty();
+            case SUBJECT_CHANGE -> SUBJECT_CHANGE.matcher(words.text()).find();
+            case BY_THE_WAY -> BY_THE_WAY.matcher(words.text()).find();
+            case REPORT -> script.isMatter() || script.isFallback();
+            case FALLBACK -> script.isFallback();
+            case SUBJECT_UNKNOWN -> isSubjectUnknown(script, top);
+            case OPTIONAL -> isOptional(script, top);
+        };
+        switch (DigressionPolicy.decide(fit, holds)) {
+            case ANSWER -> run(words);
+            case INTERRUPT -> handleInterruptingIntent(words, script, top);
+            case QUEUE -> queueRequest(words, other.orElseThrow());
+            case REPLACE -> {
+                stack.remove(stack.size() - 1);
+                start(other.orElseThrow(), words.withText((top.opening().text() + " " + words.text()).strip()));
+            }
+            case SKIP -> {
+                queued.add(0, words);
+                replaceTop(skipped(script, top));
+                run(null);
             }
         }
-        run(words);
     }
 
-    /** Whether the script takes a report. Messages sent during a survey belong to the survey. */
-    private static boolean isReport(Script script) {
-        return script.isMatter() || script.isFallback();
-    }
-
-    private static boolean isWeakAnswer(@Nullable SlotMatch match) {
-        return match instanceof SlotMatch.Filled filled && isWeak(filled);
+    private static Fit fitOf(@Nullable SlotMatch match) {
+        if (match instanceof SlotMatch.Filled filled) {
+            return isWeak(filled) ? Fit.WEAK : Fit.STRONG;
+        }
+        if (match == null) {
+            return Fit.NO_QUESTION;
+        }
+        return match == SlotMatch.NONE ? Fit.NONE : Fit.PARTIAL;
     }
 
     /** Whether the subject of the dialog is still unknown, so that the next message may be about anything. */
@@ -332,9 +334,12 @@ final class DialogStackRunner {
     }
 
     private void queueRequest(Input.Words words, Script other) {
-        if (queued.size() < MAX_QUEUED) {
-            queued.add(words);
+        if (queued.size() >= MAX_QUEUED) {
+            // The bot must not promise a request that it cannot remember. A person reads all of them.
+            giveUp();
+            return;
         }
+        queued.add(words);
         note("另一件事：" + other.name(), "“" + words.text() + "”");
         say(phrase("aside-noted", Map.of("title", other.title(), "words", words.text())));
         run(null);

@@ -1,5 +1,5 @@
 /** Runs a real PostgreSQL and Redis when no URL is configured. They persist their data and listen on free loopback ports. */
-@ApplicationModule(allowedDependencies = {"yaml"})
+@ApplicationModule(allowedDependencies = {"data", "yaml"})
 @NullMarked
 package org.bandeng.embedded;
 

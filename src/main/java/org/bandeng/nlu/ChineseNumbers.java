@@ -3,11 +3,10 @@ package org.bandeng.nlu;
 import java.text.Normalizer;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.bandeng.chinese.ChineseNumerals;
 
 /** Converts numbers in a message to ASCII digits: 3, ３, 三, 十二, 二十一. */
 public final class ChineseNumbers {
-
-    private static final String DIGITS = "零一二三四五六七八九";
 
     /** Matches only numerals in addresses: 三 in 三号楼, but not in 三天了. */
     private static final Pattern NUMERAL = Pattern.compile("([零〇一二两三四五六七八九十百]{1,5})(?=号|栋|幢|座|单元|层|楼|室|期)");
@@ -20,39 +19,17 @@ public final class ChineseNumbers {
     /** Converts the text to half-width lower case and its address numerals to digits. */
     public static String toDigits(String text) {
         String narrow = Normalizer.normalize(text, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
-        return NUMERAL.matcher(narrow).replaceAll(numeral -> String.valueOf(value(numeral.group(1))));
+        return NUMERAL.matcher(narrow).replaceAll(numeral -> String.valueOf(ChineseNumerals.value(numeral.group(1))));
     }
 
     /** Converts the text to half-width and its date and time numerals to digits. */
     public static String timesInDigits(String text) {
         String narrow = Normalizer.normalize(text, Normalizer.Form.NFKC);
-        return TIME.matcher(narrow).replaceAll(numeral -> String.valueOf(value(numeral.group())));
+        return TIME.matcher(narrow).replaceAll(numeral -> String.valueOf(ChineseNumerals.value(numeral.group())));
     }
 
     /** Converts a Chinese numeral to digits. Returns digits unchanged. */
     public static String digits(String number) {
-        return number.matches("[0-9]+") ? number : String.valueOf(value(number));
-    }
-
-    /** The value of a numeral below a thousand; 五零一 is read digit by digit. */
-    static int value(String numeral) {
-        String plain = numeral.replace('两', '二').replace('〇', '零');
-        if (!plain.contains("十") && !plain.contains("百")) {
-            return plain.chars().map(DIGITS::indexOf).reduce(0, (sum, digit) -> sum * 10 + digit);
-        }
-        int sum = 0;
-        int digit = 0;
-        for (char sign : plain.toCharArray()) {
-            if (sign == '百') {
-                sum += Math.max(digit, 1) * 100;
-                digit = 0;
-            } else if (sign == '十') {
-                sum += Math.max(digit, 1) * 10;
-                digit = 0;
-            } else {
-                digit = DIGITS.indexOf(sign);
-            }
-        }
-        return sum + digit;
+        return number.matches("[0-9]+") ? number : String.valueOf(ChineseNumerals.value(number));
     }
 }

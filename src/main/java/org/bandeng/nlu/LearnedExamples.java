@@ -6,8 +6,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
@@ -39,13 +37,6 @@ public record LearnedExamples(List<Example> examples, List<Alias> aliases) {
 
     /** An alternative name for a place. */
     public record Alias(String name, PlaceId place) {}
-
-    /** Returns the example sentences without addresses. */
-    Set<String> sentences() {
-        return examples.stream()
-                .map(example -> PlainText.withoutAddress(example.words()))
-                .collect(Collectors.toUnmodifiableSet());
-    }
 
     /** Adds the learned examples to the scripts' examples, replacing those with the same text. */
     Map<String, List<String>> applyTo(Map<String, List<String>> scripts) {

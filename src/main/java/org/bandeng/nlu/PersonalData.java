@@ -114,6 +114,7 @@ public final class PersonalData {
     public static String remove(String text) {
         List<Found> found = find(text);
         String rest = CLAUSE.matcher(text)
+                .region(0, Math.min(text.length(), MAX_LENGTH))
                 .results()
                 .map(clause -> withoutPeople(clause, found))
                 .collect(Collectors.joining())
@@ -123,14 +124,17 @@ public final class PersonalData {
 
     private static String withoutPeople(MatchResult clause, List<Found> found) {
         List<Found> inside = found.stream()
-                .filter(each -> each.from() >= clause.start() && each.to() <= clause.end())
+                .filter(each -> each.from() < clause.end() && each.to() > clause.start())
                 .toList();
         if (inside.isEmpty()) {
             return clause.group();
         }
         StringBuilder rest = new StringBuilder(clause.group());
         for (int i = inside.size() - 1; i >= 0; i--) {
-            rest.delete(inside.get(i).from() - clause.start(), inside.get(i).to() - clause.start());
+            // A number with blanks spans several clauses.
+            rest.delete(
+                    Math.max(0, inside.get(i).from() - clause.start()),
+                    inside.get(i).to() - clause.start());
         }
         boolean telling =
                 PlainText.withoutAddress(CUES.matcher(rest).replaceAll("")).length() >= MIN_CONTENT_LENGTH;

@@ -67,9 +67,7 @@ class BroadcastJob {
                 .hasElement()
                 .repeat()
                 .takeWhile(found -> found)
-                .then()
-                .doOnError(problem -> LOG.warn("The broadcasts could not be read, trying again", problem))
-                .onErrorComplete();
+                .then();
     }
     /** Claims the first due broadcast until its batch is written or a minute has passed. */
     private Mono<Broadcast> claim() {

@@ -60,11 +60,7 @@ public record OutgoingMessage(
             @Nullable Long eventId,
             @Nullable Long replyTo,
             boolean important,
-            boolean aiMade) {
-
-        /** Plain text without attributes. */
-        static final Options NONE = new Options("", Map.of(), Map.of(), null, null, null, null, false, false);
-    }
+            boolean aiMade) {}
 
     /**
      * Creates a bot reply.

@@ -15,7 +15,8 @@ import org.bandeng.community.Position;
 import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.dialog.Script;
 import org.bandeng.nlu.place.PlaceReading;
-import org.bandeng.open311.Open311Controller.Open311Exception;
+import org.bandeng.open311.web.Open311Controller.Open311Exception;
+import org.bandeng.open311.web.Open311Response;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.NewTicket;
 import org.bandeng.ticket.Ticket;
@@ -30,7 +31,7 @@ import reactor.core.publisher.Mono;
 
 /** Opens tickets for reports from other systems. */
 @Component
-class Open311ReportService {
+public class Open311ReportService {
 
     private static final int MAX_DESCRIPTION_LENGTH = 4000;
     private static final int MAX_NAME_LENGTH = 20;
@@ -75,7 +76,7 @@ class Open311ReportService {
      * @param given the form fields
      * @return the response with the ticket number; fails with {@link Open311Exception} if a field is missing or invalid
      */
-    Mono<Open311Response> create(MultiValueMap<String, String> given) {
+    public Mono<Open311Response> create(MultiValueMap<String, String> given) {
         requireKey(given);
         Script service = service(text(given, "service_code"));
         String description = text(given, "description");

@@ -25,7 +25,7 @@ import org.springframework.stereotype.Component;
  * omit the place and time of day, because neighbours could identify the victim.
  */
 @Component
-class OpenDataMapper {
+public class OpenDataMapper {
 
     private final PublishedDialogs dialogs;
     private final Open311Properties properties;
@@ -38,18 +38,18 @@ class OpenDataMapper {
     }
 
     /** Returns the public categories. */
-    List<Script> services() {
+    public List<Script> services() {
         return dialogs.scripts().all().stream()
                 .filter(Script::isMatter)
                 .filter(script -> !properties.hidden().contains(script.name()))
                 .toList();
     }
 
-    Optional<Script> service(String code) {
+    public Optional<Script> service(String code) {
         return services().stream().filter(script -> script.name().equals(code)).findFirst();
     }
 
-    Map<String, @Nullable Object> row(Script script) {
+    public Map<String, @Nullable Object> row(Script script) {
         Map<String, @Nullable Object> row = new LinkedHashMap<>();
         row.put("service_code", script.name());
         row.put("service_name", script.title());
@@ -61,7 +61,7 @@ class OpenDataMapper {
         return row;
     }
 
-    Map<String, @Nullable Object> row(Ticket ticket, PlaceDirectory directory) {
+    public Map<String, @Nullable Object> row(Ticket ticket, PlaceDirectory directory) {
         ChronoUnit exact = ticket.urgent() ? ChronoUnit.DAYS : ChronoUnit.SECONDS;
         Optional<Place> building = Optional.ofNullable(ticket.place())
                 .filter(place -> !ticket.urgent())

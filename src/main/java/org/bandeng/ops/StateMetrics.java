@@ -6,8 +6,6 @@ import io.micrometer.core.instrument.Tags;
 import java.time.Clock;
 import java.util.List;
 import org.bandeng.data.Sql;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
@@ -15,8 +13,6 @@ import reactor.core.publisher.Mono;
 /** Publishes the number of tickets and notifications in each status, counted once a minute. */
 @Component
 class StateMetrics {
-
-    private static final Logger LOG = LoggerFactory.getLogger(StateMetrics.class);
 
     private final Sql sql;
     private final Clock clock;
@@ -41,20 +37,14 @@ class StateMetrics {
     @Scheduled(fixedDelay = 60_000, initialDelay = 10_000)
     Mono<Void> count() {
         return Mono.defer(() -> rows("select status, count(*) as number from ticket group by status")
-                        .doOnNext(rows -> tickets.register(rows, true))
-                        .then(
-                                rows(
-                                        "select status, count(*) as number from delivery where status <> 'sent' group by status"))
-                        .doOnNext(rows -> notifications.register(rows, true))
-                        .then(rows(
-                                "select 'open' as status, count(*) as number from ticket where outcome is null and due_at < $1",
-                                clock.instant()))
-                        .doOnNext(rows -> overdue.register(rows, true))
-                        .then())
-                .onErrorResume(problem -> {
-                    LOG.warn("Tickets could not be counted for the metrics", problem);
-                    return Mono.empty();
-                });
+                .doOnNext(rows -> tickets.register(rows, true))
+                .then(rows("select status, count(*) as number from delivery where status <> 'sent' group by status"))
+                .doOnNext(rows -> notifications.register(rows, true))
+                .then(rows(
+                        "select 'open' as status, count(*) as number from ticket where outcome is null and due_at < $1",
+                        clock.instant()))
+                .doOnNext(rows -> overdue.register(rows, true))
+                .then());
     }
 
     private record Count(String status, long number) {}

@@ -5,6 +5,7 @@
             "community :: importer",
             "conversation",
             "conversation :: release",
+            "data",
             "embedded",
             "portal",
             "ticket",

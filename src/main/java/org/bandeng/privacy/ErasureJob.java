@@ -57,9 +57,7 @@ class ErasureJob {
                 .concatMap(ticket -> inOwnTransaction(tickets.eraseWords(ticket)
                         .then(notifications.eraseCopies(ticket.id(), ticket.number()))
                         .then(eraseRows(ticket.residentId()))))
-                .then()
-                .doOnError(problem -> LOG.warn("Nobody could be forgotten yet, trying again", problem))
-                .onErrorComplete();
+                .then();
     }
 
     /** Runs one erasure in its own transaction, so that a failure does not block the others. */

@@ -74,11 +74,7 @@ public class RetentionJob {
                         .doOnNext(forgotten -> LOG.info("{} old messages are forgotten", forgotten))
                         .then(Flux.fromIterable(stores)
                                 .concatMap(store -> store.expire(clock.instant().minus(conversations)))
-                                .then())
-                        .onErrorResume(problem -> {
-                            LOG.warn("Old messages could not be forgotten yet, trying again", problem);
-                            return Mono.empty();
-                        });
+                                .then());
     }
 
     private Mono<Integer> deleteBatch() {

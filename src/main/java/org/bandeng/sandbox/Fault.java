@@ -1,7 +1,7 @@
 package org.bandeng.sandbox;
 
 /** A WeChat failure that an operator can switch on to see how the application reacts. */
-enum Fault {
+public enum Fault {
     /** The resident has been inactive for 48 hours: 45015. */
     WINDOW_CLOSED,
     /** The resident's message quota is used up: 45047. */

@@ -11,22 +11,22 @@ import org.springframework.stereotype.Component;
 /** Holds the faults that are switched on. They apply to all phones. */
 @Component
 @Conditional(SandboxMode.class)
-class Faults {
+public class Faults {
 
     /** Longer than any client timeout. */
     static final Duration TIMEOUT_DELAY = Duration.ofSeconds(20);
 
     private final Set<Fault> active = ConcurrentHashMap.newKeySet();
 
-    boolean has(Fault fault) {
+    public boolean has(Fault fault) {
         return active.contains(fault);
     }
 
-    Set<Fault> all() {
+    public Set<Fault> all() {
         return active.isEmpty() ? EnumSet.noneOf(Fault.class) : EnumSet.copyOf(active);
     }
 
-    void set(Set<Fault> faults) {
+    public void set(Set<Fault> faults) {
         active.retainAll(faults);
         active.addAll(faults);
     }

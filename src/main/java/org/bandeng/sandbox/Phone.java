@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Map;
 
 /** One resident's simulated WeChat: the chat with the official account and the account's remaining message quota. Thread-safe. */
-final class Phone {
+public final class Phone {
 
     /** More lines would slow the page, and nobody scrolls that far. */
     private static final int MAX_LINES = 300;
 
     /** The message quota and window that an interaction grants ("客服消息", WeChat docs, since 2023). */
-    enum Interaction {
+    public enum Interaction {
         WROTE(5, Duration.ofDays(2)),
         TAPPED_OR_FOLLOWED(3, Duration.ofMinutes(1));
 
@@ -33,7 +33,7 @@ final class Phone {
      * @param picture the media id of a picture; empty if none
      * @param choices the tappable options, caption by id
      */
-    record Line(long at, String from, String text, String picture, Map<String, String> choices) {}
+    public record Line(long at, String from, String text, String picture, Map<String, String> choices) {}
 
     /** How many messages one interaction still allows. */
     private static final class Allowance {
@@ -58,19 +58,19 @@ final class Phone {
         this.following = following;
     }
 
-    String openId() {
+    public String openId() {
         return openId;
     }
 
-    synchronized List<Line> lines() {
+    public synchronized List<Line> lines() {
         return List.copyOf(lines);
     }
 
-    synchronized boolean isFollowing() {
+    public synchronized boolean isFollowing() {
         return following;
     }
 
-    synchronized void setFollowing(boolean follows) {
+    public synchronized void setFollowing(boolean follows) {
         following = follows;
     }
 
@@ -81,24 +81,24 @@ final class Phone {
         }
     }
 
-    synchronized void renewQuota(Interaction interaction, Instant now) {
+    public synchronized void renewQuota(Interaction interaction, Instant now) {
         allowances.put(interaction, new Allowance(interaction, now));
     }
 
     /** Records the resident's consent to one more message with this template. */
-    synchronized void consent(String templateId) {
+    public synchronized void consent(String templateId) {
         consents.merge(templateId, 1, Integer::sum);
     }
 
     /** Uses up one consent; false if there is none. */
-    synchronized boolean consumeConsent(String templateId) {
+    public synchronized boolean consumeConsent(String templateId) {
         int left = consents.getOrDefault(templateId, 0);
         consents.put(templateId, Math.max(left - 1, 0));
         return left > 0;
     }
 
     /** Uses up one message of the quota. Returns 0 if the message may be sent, otherwise WeChat's errcode. */
-    synchronized int consumeQuota(Instant now) {
+    public synchronized int consumeQuota(Instant now) {
         if (!following) {
             return 43004;
         }

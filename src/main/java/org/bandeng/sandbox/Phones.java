@@ -28,13 +28,13 @@ import tools.jackson.databind.json.JsonMapper;
 /** Holds all simulated phones. Their chats are stored in files and survive restarts. */
 @Component
 @Conditional(SandboxMode.class)
-class Phones {
+public class Phones {
 
     private static final Logger LOG = LoggerFactory.getLogger(Phones.class);
     private static final String OPEN_ID = "oSandbox[A-Za-z0-9_-]{8,40}";
 
     /** Shown in the chat. */
-    static final String UNFOLLOWED = "已取消关注";
+    public static final String UNFOLLOWED = "已取消关注";
 
     private final Path folder;
     private final JsonMapper json;
@@ -49,32 +49,32 @@ class Phones {
     }
 
     /** Returns the phone with this openid, creating it if needed. Returns empty if the openid is not in the sandbox's format. */
-    Optional<Phone> find(String openId) {
+    public Optional<Phone> find(String openId) {
         return openId.matches(OPEN_ID) ? Optional.of(byOpenId.computeIfAbsent(openId, this::load)) : Optional.empty();
     }
 
-    void addResidentMessage(Phone phone, String text, String picture) {
+    public void addResidentMessage(Phone phone, String text, String picture) {
         add(phone, new Phone.Line(now(), "me", text, picture, Map.of()));
     }
 
-    void addAccountText(Phone phone, String text, Map<String, String> choices) {
+    public void addAccountText(Phone phone, String text, Map<String, String> choices) {
         add(phone, new Phone.Line(now(), "account", text, "", choices));
     }
 
-    void addAccountPicture(Phone phone, String picture) {
+    public void addAccountPicture(Phone phone, String picture) {
         add(phone, new Phone.Line(now(), "account", "", picture, Map.of()));
     }
 
-    void addTemplateMessage(Phone phone, String text) {
+    public void addTemplateMessage(Phone phone, String text) {
         add(phone, new Phone.Line(now(), "template", text, "", Map.of()));
     }
 
-    void addSystemNotice(Phone phone, String text) {
+    public void addSystemNotice(Phone phone, String text) {
         add(phone, new Phone.Line(now(), "notice", text, "", Map.of()));
     }
 
     /** Emits a phone's openid whenever its chat gets a new line. */
-    Flux<String> changes() {
+    public Flux<String> changes() {
         return changes.asFlux();
     }
 

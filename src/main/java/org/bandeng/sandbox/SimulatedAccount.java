@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
 /** Holds the simulated official account's menu, QR codes and login codes. */
 @Component
 @Conditional(SandboxMode.class)
-class SimulatedAccount {
+public class SimulatedAccount {
 
     /** The prefix of the URL in the sandbox's QR codes. */
     private static final String QR_URL_PREFIX = "http://weixin.qq.com/q/sandbox-";
@@ -23,11 +23,11 @@ class SimulatedAccount {
     private final AtomicReference<@Nullable JsonNode> menu = new AtomicReference<>();
     private final Map<String, String> openIdByCode = new ConcurrentHashMap<>();
 
-    void menu(JsonNode published) {
+    public void menu(JsonNode published) {
         menu.set(published);
     }
 
-    Optional<JsonNode> menu() {
+    public Optional<JsonNode> menu() {
         return Optional.ofNullable(menu.get());
     }
 
@@ -43,7 +43,7 @@ class SimulatedAccount {
         }
     }
 
-    List<Entry> entries() {
+    public List<Entry> entries() {
         return menu().stream()
                 .flatMap(each -> each.path("button").valueStream())
                 .map(Entry::of)
@@ -51,23 +51,23 @@ class SimulatedAccount {
     }
 
     /** Returns the content of the QR code for a scene. */
-    String codeFor(String scene) {
+    public String codeFor(String scene) {
         return QR_URL_PREFIX + scene;
     }
 
     /** Returns the scene of a QR code, or empty if the code is not this account's. */
-    static Optional<String> sceneOf(String code) {
+    public static Optional<String> sceneOf(String code) {
         return code.startsWith(QR_URL_PREFIX) ? Optional.of(code.substring(QR_URL_PREFIX.length())) : Optional.empty();
     }
 
-    String loginCode(String openId) {
+    public String loginCode(String openId) {
         String code = RandomCodes.hex(16);
         openIdByCode.put(code, openId);
         return code;
     }
 
     /** Consumes a single-use login code. Returns its openid, or empty if the code is unknown or used. */
-    Optional<String> useLoginCode(String code) {
+    public Optional<String> useLoginCode(String code) {
         return Optional.ofNullable(openIdByCode.remove(code));
     }
 }

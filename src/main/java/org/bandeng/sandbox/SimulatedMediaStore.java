@@ -15,12 +15,12 @@ import reactor.core.scheduler.Schedulers;
 /** Simulates WeChat's storage for the media that residents send. */
 @Component
 @Conditional(SandboxMode.class)
-class SimulatedMediaStore {
+public class SimulatedMediaStore {
 
     private static final String MEDIA_ID = "sandbox-[0-9a-f-]{36}";
 
     /** The media id of the voice message that simulated phones send. */
-    static final String VOICE = "sandbox-voice";
+    public static final String VOICE = "sandbox-voice";
 
     private final Path folder;
 
@@ -30,7 +30,7 @@ class SimulatedMediaStore {
     }
 
     /** Stores a picture and returns its media id. */
-    Mono<String> store(byte[] bytes) {
+    public Mono<String> store(byte[] bytes) {
         String mediaId = "sandbox-" + UUID.randomUUID();
         return Mono.fromCallable(() -> {
                     Files.createDirectories(folder);
@@ -41,12 +41,12 @@ class SimulatedMediaStore {
     }
 
     /** Returns the content for a media id, or empty if it is unknown. */
-    Mono<byte[]> find(String mediaId) {
+    public Mono<byte[]> find(String mediaId) {
         return Mono.fromCallable(() -> read(mediaId)).subscribeOn(Schedulers.boundedElastic());
     }
 
     /** Returns whether the file header is that of a video. */
-    static boolean isVideo(byte[] bytes) {
+    public static boolean isVideo(byte[] bytes) {
         return bytes.length > 8 && bytes[4] == 'f' && bytes[5] == 't' && bytes[6] == 'y' && bytes[7] == 'p';
     }
 

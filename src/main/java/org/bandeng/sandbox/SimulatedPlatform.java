@@ -21,7 +21,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Provides what all simulated WeChat APIs share: access tokens, the response format and fault injection. */
 @Component
 @Conditional(SandboxMode.class)
-class SimulatedPlatform {
+public class SimulatedPlatform {
 
     private static final Map<Integer, String> ERRMSG = Map.ofEntries(
             Map.entry(-1, "system error"),
@@ -63,7 +63,7 @@ class SimulatedPlatform {
     }
 
     /** Issues an access token if the app id and secret are correct. */
-    Map<String, Object> issueToken(JsonNode request) {
+    public Map<String, Object> issueToken(JsonNode request) {
         if (faults.has(Fault.ADDRESS_NOT_LISTED)) {
             return response(40164);
         }
@@ -81,11 +81,11 @@ class SimulatedPlatform {
     }
 
     /** Runs an API call unless its token is invalid or an active fault rejects it. */
-    Mono<Map<String, Object>> call(String token, Supplier<Map<String, Object>> work) {
+    public Mono<Map<String, Object>> call(String token, Supplier<Map<String, Object>> work) {
         return callAsync(token, () -> Mono.fromSupplier(work));
     }
 
-    Mono<Map<String, Object>> callAsync(String token, Supplier<Mono<Map<String, Object>>> work) {
+    public Mono<Map<String, Object>> callAsync(String token, Supplier<Mono<Map<String, Object>>> work) {
         if (faults.has(Fault.DOWN)) {
             return Mono.error(new ResponseStatusException(HttpStatus.SERVICE_UNAVAILABLE));
         }
@@ -116,7 +116,7 @@ class SimulatedPlatform {
         return until.isBefore(Instant.now(clock)) ? 42001 : 0;
     }
 
-    JsonNode read(String body) {
+    public JsonNode read(String body) {
         try {
             return json.readTree(body);
         } catch (JacksonException e) {
@@ -124,11 +124,11 @@ class SimulatedPlatform {
         }
     }
 
-    static Map<String, Object> response(int errcode) {
+    public static Map<String, Object> response(int errcode) {
         return response(errcode, Map.of());
     }
 
-    static Map<String, Object> response(int errcode, Map<String, Object> more) {
+    public static Map<String, Object> response(int errcode, Map<String, Object> more) {
         Map<String, Object> answer = new LinkedHashMap<>();
         answer.put("errcode", errcode);
         answer.put("errmsg", ERRMSG.getOrDefault(errcode, "error"));

@@ -24,7 +24,7 @@ import reactor.core.publisher.Mono;
 /** Posts the phones' messages to the webhook as WeChat does: signed and encrypted, with a 5 s timeout and up to three attempts. */
 @Component
 @Conditional(SandboxMode.class)
-class WebhookClient {
+public class WebhookClient {
 
     private static final Logger LOG = LoggerFactory.getLogger(WebhookClient.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -52,17 +52,17 @@ class WebhookClient {
     }
 
     /** Sends a message and shows the reply on the phone. */
-    Mono<Void> sendMessage(Phone phone, String type, Map<String, String> elements) {
+    public Mono<Void> sendMessage(Phone phone, String type, Map<String, String> elements) {
         return deliver(phone, body(phone, type, elements) + "<MsgId>" + lastMsgId.incrementAndGet() + "</MsgId></xml>");
     }
 
     /** Sends an event and shows the reply on the phone. */
-    Mono<Void> sendEvent(Phone phone, Map<String, String> elements) {
+    public Mono<Void> sendEvent(Phone phone, Map<String, String> elements) {
         return deliver(phone, body(phone, "event", elements) + "</xml>");
     }
 
     /** Sends an event with nested XML elements. */
-    Mono<Void> sendEvent(Phone phone, String event, String nested) {
+    public Mono<Void> sendEvent(Phone phone, String event, String nested) {
         return deliver(phone, body(phone, "event", Map.of("Event", event)) + nested + "</xml>");
     }
 

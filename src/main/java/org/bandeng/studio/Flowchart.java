@@ -206,6 +206,7 @@ public record Flowchart(Script script, List<Block> blocks) {
                     .replaceAll(name -> Matcher.quoteReplacement(label(name.group(1))))
                     .replace("||", "或者")
                     .replace("&&", "并且")
+                    .replace("!=", "≠")
                     .replace("!", "不是：");
         }
 

@@ -59,18 +59,14 @@ public class SlaJobs {
     /** Processes the tickets whose reminder or deadline is due. */
     @DueJob
     public Mono<Void> run() {
-        return Mono.defer(() -> tickets.findDue(
-                                ticketService.now(), failed.asMap().keySet(), BATCH_SIZE)
+        return Mono.defer(
+                () -> tickets.findDue(ticketService.now(), failed.asMap().keySet(), BATCH_SIZE)
                         .concatMap(number -> process(number).onErrorResume(problem -> {
                             LOG.warn("What is due for ticket {} could not be done, trying again", number, problem);
                             failed.put(number, true);
                             return Mono.empty();
                         }))
-                        .then())
-                .onErrorResume(problem -> {
-                    LOG.warn("Nobody could be reminded of tickets yet, trying again", problem);
-                    return Mono.empty();
-                });
+                        .then());
     }
 
     private Mono<Ticket> process(TicketNumber number) {

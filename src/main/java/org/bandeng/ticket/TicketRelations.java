@@ -3,7 +3,7 @@ package org.bandeng.ticket;
 import java.util.List;
 import org.bandeng.community.StaffId;
 import org.springframework.stereotype.Service;
-import org.springframework.transaction.reactive.TransactionalOperator;
+import org.springframework.transaction.annotation.Transactional;
 import reactor.core.publisher.Mono;
 
 /** Merges, splits, links, tags and prioritizes tickets. */
@@ -13,17 +13,11 @@ public class TicketRelations {
     private final TicketService ticketService;
     private final TicketStore store;
     private final TicketRepository tickets;
-    private final TransactionalOperator transaction;
 
-    TicketRelations(
-            TicketService ticketService,
-            TicketStore store,
-            TicketRepository tickets,
-            TransactionalOperator transaction) {
+    TicketRelations(TicketService ticketService, TicketStore store, TicketRepository tickets) {
         this.ticketService = ticketService;
         this.store = store;
         this.tickets = tickets;
-        this.transaction = transaction;
     }
 
     /**
@@ -33,9 +27,10 @@ public class TicketRelations {
      * @return the target, or empty if either ticket is unknown; fails like {@link TicketService#change(TicketNumber, int,
      *     TicketCommand)}, and also if the target is not open or is the same ticket
      */
+    @Transactional
     public Mono<Ticket> merge(TicketNumber number, int version, TicketNumber into, StaffId staff) {
         Actor who = Actor.staff(staff);
-        return transaction.transactional(ticketService.lockAndLoad(into).flatMap(other -> {
+        return ticketService.lockAndLoad(into).flatMap(other -> {
             TicketCommand merge = TicketCommand.of(TicketAction.MERGE, who, "→ " + into);
             if (number.equals(into) || !other.allows(TicketAction.JOIN)) {
                 return Mono.error(new IllegalTicketActionException(other, TicketAction.MERGE, who));
@@ -45,7 +40,7 @@ public class TicketRelations {
                             number, version, ticket -> ticketService.apply(ticket.mergedInto(other.id()), merge))
                     .flatMap(merged -> store.copyFollowers(merged, other, ticketService.now())
                             .then(ticketService.change(into, TicketCommand.of(TicketAction.LINK, who, "← " + number))));
-        }));
+        });
     }
 
     /**
@@ -54,10 +49,10 @@ public class TicketRelations {
      * @param matter the data of the second ticket
      * @return the second ticket
      */
+    @Transactional
     public Mono<Ticket> split(TicketNumber number, NewTicket matter, StaffId staff) {
-        return transaction.transactional(ticketService
-                .open(matter, Actor.staff(staff))
-                .flatMap(second -> linkBoth(number, second.number(), staff).thenReturn(second)));
+        return ticketService.open(matter, Actor.staff(staff)).flatMap(second -> linkBoth(number, second.number(), staff)
+                .thenReturn(second));
     }
 
     /**
@@ -65,8 +60,9 @@ public class TicketRelations {
      *
      * @return the first ticket; empty if either is unknown or both are the same
      */
+    @Transactional
     public Mono<Ticket> link(TicketNumber one, TicketNumber other, StaffId staff) {
-        return one.equals(other) ? Mono.empty() : transaction.transactional(linkBoth(one, other, staff));
+        return one.equals(other) ? Mono.empty() : linkBoth(one, other, staff);
     }
 
     private Mono<Ticket> linkBoth(TicketNumber one, TicketNumber other, StaffId staff) {

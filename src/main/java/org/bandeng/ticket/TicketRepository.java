@@ -17,7 +17,7 @@ public class TicketRepository {
 
     /** The columns of a {@link Ticket}. */
     public static final String COLUMNS = """
-            \sid, number, resident_id, summary, words, urgent, version, opened_at, updated_at, category, title, place_id, place_text, status, level,
+            id, number, resident_id, summary, words, urgent, version, opened_at, updated_at, category, title, place_id, place_text, status, level,
             office, assignee_id, remind_at, due_at, resolve_by, outcome, waiting_for as waiting_what, waiting_since, priority, tags, merged_into
             """;
 
@@ -31,25 +31,25 @@ public class TicketRepository {
     }
 
     public Mono<Ticket> byNumber(TicketNumber number) {
-        return sql.queryFirst(Ticket.class, "select" + COLUMNS + "from ticket where number = $1", number);
+        return sql.queryFirst(Ticket.class, "select " + COLUMNS + "from ticket where number = $1", number);
     }
 
     public Mono<Ticket> find(TicketId id) {
-        return sql.queryFirst(Ticket.class, "select" + COLUMNS + "from ticket where id = $1", id);
+        return sql.queryFirst(Ticket.class, "select " + COLUMNS + "from ticket where id = $1", id);
     }
 
     /** The tickets that the resident reported, latest first. */
     public Flux<Ticket> reportedBy(ResidentId resident, int limit) {
         return sql.query(
                 Ticket.class,
-                "select" + COLUMNS + "from ticket where resident_id = $1 order by id desc limit $2",
+                "select " + COLUMNS + "from ticket where resident_id = $1 order by id desc limit $2",
                 resident,
                 limit);
     }
 
     /** The tickets that the resident reported or follows, latest first. */
     public Flux<Ticket> reportedOrFollowedBy(ResidentId resident, int limit) {
-        return sql.query(Ticket.class, "select" + COLUMNS + """
+        return sql.query(Ticket.class, "select " + COLUMNS + """
                         from ticket where resident_id = $1
                           or id in (select ticket_id from ticket_follower where resident_id = $1)
                         order by id desc limit $2""", resident, limit);
@@ -59,13 +59,13 @@ public class TicketRepository {
     public Flux<Ticket> assignedTo(StaffId staff) {
         return sql.query(
                 Ticket.class,
-                "select" + COLUMNS + "from ticket where assignee_id = $1 and open order by due_at, id",
+                "select " + COLUMNS + "from ticket where assignee_id = $1 and open order by due_at, id",
                 staff);
     }
 
     /** Returns up to nine of a staff member's own tickets that they acted on since the given time, latest first. */
     public Flux<Ticket> workedOn(StaffId staff, Instant since) {
-        return sql.query(Ticket.class, "select" + COLUMNS + """
+        return sql.query(Ticket.class, "select " + COLUMNS + """
                         from ticket where assignee_id = $1 and status in ('accepted', 'in_progress', 'waiting', 'resolved')
                           and id in (select ticket_id from ticket_event where staff_id = $1 and at >= $2)
                         order by updated_at desc, id desc limit 9""", staff, since);
@@ -109,7 +109,7 @@ public class TicketRepository {
      * are more than {@code limit}.
      */
     public Flux<Ticket> ofIssue(long issue, Instant since, int limit) {
-        return sql.query(Ticket.class, "select * from (select" + COLUMNS + """
+        return sql.query(Ticket.class, "select * from (select " + COLUMNS + """
                         from ticket where issue_id = $1 and opened_at > $2 and status <> 'withdrawn' order by id desc limit $3) latest
                         order by id""", issue, since, limit);
     }
@@ -152,7 +152,7 @@ public class TicketRepository {
 
     /** Returns linked tickets, merged duplicates and the merge target, oldest first. */
     public Flux<Ticket> relatedTo(Ticket ticket) {
-        return sql.query(Ticket.class, "select" + COLUMNS + """
+        return sql.query(Ticket.class, "select " + COLUMNS + """
                         from ticket where id in (
                             select other_id from ticket_link where ticket_id = $1
                             union select ticket_id from ticket_link where other_id = $1
@@ -182,6 +182,6 @@ public class TicketRepository {
 
     /** The reporter of a ticket and the neighbours who follow it. */
     public Flux<ResidentId> reportersOf(Ticket ticket) {
-        return followersOf(ticket.id()).startWith(ticket.resident());
+        return followersOf(ticket.id()).startWith(ticket.resident()).distinct();
     }
 }

@@ -52,7 +52,7 @@ class TicketStore {
                                     status, level, office, remind_at, due_at, resolve_by, version, opened_at, updated_at)
                                 values (:number, :resident, :category, :title, :summary, :words, :place, :placeText, :urgent, 'opened',
                                     :level, :office, :remind, :due, :resolve, 1, :now, :now)
-                                returning""" + COLUMNS,
+                                returning\s""" + COLUMNS,
                         new SqlParameters()
                                 .with("number", TicketNumber.ofSerial(serial))
                                 .with("resident", ticket.resident())

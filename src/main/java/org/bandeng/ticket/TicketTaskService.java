@@ -8,7 +8,7 @@ import org.bandeng.data.SqlParameters;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Service;
-import org.springframework.transaction.reactive.TransactionalOperator;
+import org.springframework.transaction.annotation.Transactional;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -21,13 +21,11 @@ public class TicketTaskService implements TicketListener {
 
     private final Sql sql;
     private final ObjectProvider<TicketService> ticketService;
-    private final TransactionalOperator transaction;
 
     /** @param ticketService resolved lazily, because that service depends on this listener */
-    TicketTaskService(Sql sql, ObjectProvider<TicketService> ticketService, TransactionalOperator transaction) {
+    TicketTaskService(Sql sql, ObjectProvider<TicketService> ticketService) {
         this.sql = sql;
         this.ticketService = ticketService;
-        this.transaction = transaction;
     }
 
     /** The tasks of a ticket, oldest first. */
@@ -41,9 +39,10 @@ public class TicketTaskService implements TicketListener {
      * @param office the responsible office
      * @return the ticket; fails with {@link IllegalTicketActionException} if it is not open
      */
+    @Transactional
     public Mono<Ticket> add(
             TicketNumber number, String title, String office, @Nullable StaffId assignee, StaffId staff) {
-        return transaction.transactional(ticketService
+        return ticketService
                 .getObject()
                 .change(number, TicketCommand.of(TicketAction.ADD_TASK, Actor.staff(staff), office + "：" + title))
                 .flatMap(ticket -> insert(
@@ -56,7 +55,7 @@ public class TicketTaskService implements TicketListener {
                                 ticket.assignment().resolveBy() == null
                                         ? ticket.updatedAt()
                                         : ticket.assignment().resolveBy())
-                        .thenReturn(ticket)));
+                        .thenReturn(ticket));
     }
 
     /**
@@ -64,9 +63,9 @@ public class TicketTaskService implements TicketListener {
      *
      * @return the ticket; empty if it has no such open task or the staff member is excluded from it
      */
+    @Transactional
     public Mono<Ticket> finish(TicketNumber number, long task, String result, StaffId staff) {
-        return transaction.transactional(sql.queryFirst(
-                        TicketTask.class, """
+        return sql.queryFirst(TicketTask.class, """
                         update ticket_task t set done_at = $1, done_by = $2, result = $3 from ticket k
                         where k.id = t.ticket_id and k.number = $4 and t.id = $5 and t.done_at is null
                           and t.not_by is distinct from $2
@@ -75,7 +74,7 @@ public class TicketTaskService implements TicketListener {
                         ? TicketCommand.of(TicketAction.CALL_BACK, Actor.staff(staff), result)
                                 .inPrivate()
                         : TicketCommand.of(TicketAction.FINISH_TASK, Actor.staff(staff), done.title() + "：" + result))
-                .flatMap(command -> ticketService.getObject().change(number, command)));
+                .flatMap(command -> ticketService.getObject().change(number, command));
     }
 
     /**

@@ -202,10 +202,6 @@ public class AuditLog {
     @Scheduled(fixedDelay = 6, initialDelay = 1, timeUnit = java.util.concurrent.TimeUnit.HOURS)
     Mono<Void> deleteExpired() {
         return Mono.defer(() -> sql.execute(
-                        "delete from audit_entry where at < $1", clock.instant().minus(kept)))
-                .onErrorResume(problem -> {
-                    LOG.warn("Old entries of the audit log could not be deleted", problem);
-                    return Mono.empty();
-                });
+                "delete from audit_entry where at < $1", clock.instant().minus(kept)));
     }
 }

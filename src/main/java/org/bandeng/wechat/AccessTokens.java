@@ -8,8 +8,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
 import org.springframework.data.redis.core.script.DefaultRedisScript;
 import org.springframework.data.redis.core.script.RedisScript;
@@ -27,8 +25,6 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @Component
 class AccessTokens {
-
-    private static final Logger LOG = LoggerFactory.getLogger(AccessTokens.class);
 
     static final String PATH = "/cgi-bin/stable_token";
 
@@ -85,11 +81,7 @@ class AccessTokens {
         return cachedToken()
                 .filter(token -> token.until.isBefore(Instant.now(clock).plus(RENEW_BEFORE_END)))
                 .flatMap(ending -> fetchOnce(ending.token))
-                .then()
-                .onErrorResume(problem -> {
-                    LOG.warn("The access token could not be renewed yet", problem);
-                    return Mono.empty();
-                });
+                .then();
     }
 
     private boolean isValid(CachedToken shared) {

@@ -38,21 +38,6 @@ sealed interface ServiceMessage {
         }
     }
 
-    /** A single article. WeChat has allowed only one since 2018. */
-    record News(String title, String description, String url, String picUrl) implements ServiceMessage {
-        @Override
-        public String msgtype() {
-            return "news";
-        }
-
-        @Override
-        public Map<String, Object> object() {
-            return Map.of(
-                    "articles",
-                    List.of(Map.of("title", title, "description", description, "url", url, "picurl", picUrl)));
-        }
-    }
-
     /** Answers to tap; a tap comes back as text with {@code bizmsgmenuid}. */
     record Menu(String head, Map<String, String> choices, String tail) implements ServiceMessage {
         @Override

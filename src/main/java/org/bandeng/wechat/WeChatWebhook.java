@@ -200,7 +200,7 @@ class WeChatWebhook implements HttpHandlerDecoratorFactory {
 
     private String renderReply(Call call, Plaintext clear, WebhookMessageHandler.Answered answered) {
         String xml = PassiveReply.to(answered.incoming(), Instant.now(clock))
-                .write(new PassiveReply.Text(answered.reply().text()));
+                .write(answered.reply().text());
         if (clear.key == null) {
             return xml;
         }

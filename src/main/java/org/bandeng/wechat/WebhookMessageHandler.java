@@ -107,14 +107,8 @@ class WebhookMessageHandler {
     /** Processes calls that a crashed instance acknowledged with "success" but did not finish. Their replies are pushed. */
     @Scheduled(fixedDelay = 15_000, initialDelay = 5_000)
     Mono<Void> recoverAbandoned() {
-        return Mono.defer(() -> deferredMessages
-                        .claimAbandoned()
-                        .concatMap(this::reprocess)
-                        .then())
-                .onErrorResume(problem -> {
-                    LOG.warn("Late messages could not be looked after, trying again", problem);
-                    return Mono.empty();
-                });
+        return Mono.defer(() ->
+                deferredMessages.claimAbandoned().concatMap(this::reprocess).then());
     }
 
     private Mono<Void> reprocess(DeferredMessages.DeferredCall left) {

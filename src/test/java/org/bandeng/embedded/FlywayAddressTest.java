@@ -39,4 +39,15 @@ class FlywayAddressTest {
 
         assertThat(FlywayAddress.from(environment)).isEmpty();
     }
+
+    @Test
+    void keepsTheSchemaAndTheCertificateCheck() {
+        MockEnvironment environment = new MockEnvironment()
+                .withProperty(
+                        "spring.r2dbc.url", "r2dbc:postgresql://db/bandeng?sslMode=VERIFY_FULL&maxSize=9&schema=east");
+
+        assertThat(FlywayAddress.from(environment))
+                .containsEntry(
+                        "spring.flyway.url", "jdbc:postgresql://db/bandeng?currentSchema=east&sslmode=verify-full");
+    }
 }

@@ -66,7 +66,10 @@ class DeskWorkIT {
         assertThat(lists("from=2020-01-01&until=2020-12-31", number)).isFalse();
         assertThat(lists("mark=5", number)).isFalse();
         assertThat(lists("view=unassigned", number)).isFalse();
-        assertThat(lists("order=due&view=open&person=" + wangFang.id().value(), number))
+        assertThat(lists(
+                        "order=due&view=open&text=" + number + "&person="
+                                + wangFang.id().value(),
+                        number))
                 .isTrue();
         auntLi.says("人工");
         assertThat(lists("view=to-answer", number)).as("she waits for a person").isTrue();

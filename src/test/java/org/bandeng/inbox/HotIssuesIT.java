@@ -85,6 +85,20 @@ class HotIssuesIT {
         assertThat(same(here)).doesNotContain(there.toString());
     }
 
+    @Test
+    void reportsWithoutAPlaceAreGroupedWithEachOther() {
+        TicketNumber one = register("7号楼1单元", "物业费账目从来不公开", "property-mgmt");
+        TicketNumber other = register("8号楼2单元", "物业费账目从来不公开", "property-mgmt");
+        await().atMost(SOON)
+                .until(() -> !issueOf(one).isEmpty() && !issueOf(other).isEmpty());
+
+        program.rows("update ticket set place_id = null, issue_id = null where number in (%s, %s) returning id"
+                .formatted(one, other));
+
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(issueOf(one)).isNotEmpty().isEqualTo(issueOf(other)));
+    }
+
     private TicketNumber register(String place, String words, String category) {
         TestResident resident = TestResident.of(program);
         resident.says("你好");

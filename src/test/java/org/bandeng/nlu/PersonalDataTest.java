@@ -48,4 +48,10 @@ class PersonalDataTest {
     void aNewLineEndsAWordLikeAnythingElse() {
         assertThat(PersonalData.find("找保安\n我家门坏了")).isEmpty();
     }
+
+    @Test
+    void removesANumberWithBlanksAndWhatWasNotSearched() {
+        assertThat(PersonalData.remove("楼道灯坏了，电话138 1234 5678")).isEqualTo("楼道灯坏了，");
+        assertThat(PersonalData.remove("楼道灯坏了，".repeat(100) + "13812345678")).doesNotContain("138");
+    }
 }

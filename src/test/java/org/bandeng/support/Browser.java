@@ -213,6 +213,8 @@ public final class Browser implements AutoCloseable {
         return driver.manage().logs().get(LogType.BROWSER).getAll().stream()
                 .filter(entry -> entry.getLevel().intValue() >= java.util.logging.Level.WARNING.intValue())
                 .map(LogEntry::getMessage)
+                // Before the first click the inbox expects this refusal, and shows a button for the sound.
+                .filter(message -> !message.contains("The AudioContext was not allowed to start"))
                 .toList();
     }
 

@@ -12,7 +12,7 @@ class PassiveReplyTest {
 
     @Test
     void goesBackToWhoWrote() {
-        MessageXml reply = MessageXml.read(REPLY.write(new PassiveReply.Text("收到")));
+        MessageXml reply = MessageXml.read(REPLY.write("收到"));
 
         assertThat(reply.get("ToUserName")).isEqualTo("o1");
         assertThat(reply.get("FromUserName")).isEqualTo("gh_1");
@@ -25,7 +25,7 @@ class PassiveReplyTest {
     void noTextBreaksOutOfItsElement() {
         String words = "]]></Content><MsgType>news</MsgType>\u0001";
 
-        assertThat(MessageXml.read(REPLY.write(new PassiveReply.Text(words))).get("Content"))
+        assertThat(MessageXml.read(REPLY.write(words)).get("Content"))
                 .isEqualTo("]]></Content><MsgType>news</MsgType>");
     }
 

@@ -148,6 +148,7 @@ class WeChatVectorsTest {
         JsonNode outbound = read("outbound.json");
         return outbound.path("passiveReplies")
                 .valueStream()
+                .filter(each -> text(each.path("input"), "type").equals("text"))
                 .map(each -> DynamicTest.dynamicTest(text(each, "id"), () -> {
                     JsonNode input = each.path("input");
                     String xml = new PassiveReply(
@@ -155,7 +156,7 @@ class WeChatVectorsTest {
                                     text(input, "fromUser"),
                                     Instant.ofEpochSecond(
                                             input.path("createTime").asLong()))
-                            .write(content(input));
+                            .write(text(input, "content"));
                     assertThat(sorted(xml)).isEqualTo(sorted(text(each, "xml")));
                 }));
     }
@@ -170,33 +171,6 @@ class WeChatVectorsTest {
                 .toList();
     }
 
-    private static PassiveReply.Content content(JsonNode input) {
-        return switch (text(input, "type")) {
-            case "text" -> new PassiveReply.Text(text(input, "content"));
-            case "image" -> new PassiveReply.Image(text(input, "mediaId"));
-            case "voice" -> new PassiveReply.Voice(text(input, "mediaId"));
-            case "video" ->
-                new PassiveReply.Video(text(input, "mediaId"), text(input, "title"), text(input, "description"));
-            case "music" ->
-                new PassiveReply.Music(
-                        text(input, "title"),
-                        text(input, "description"),
-                        text(input, "musicUrl"),
-                        text(input, "hqMusicUrl"),
-                        text(input, "thumbMediaId"));
-            case "news" ->
-                new PassiveReply.News(input.path("articles")
-                        .valueStream()
-                        .map(each -> new PassiveReply.Article(
-                                text(each, "title"),
-                                text(each, "description"),
-                                text(each, "picUrl"),
-                                text(each, "url")))
-                        .toList());
-            default -> new PassiveReply.TransferCustomerService(text(input, "kfAccount"));
-        };
-    }
-
     @TestFactory
     Stream<DynamicTest> awkwardReplies() {
         return read("outbound.json")
@@ -207,7 +181,7 @@ class WeChatVectorsTest {
                     String words = text(input, "content");
                     MessageXml xml = MessageXml.read(
                             new PassiveReply(text(input, "toUser"), text(input, "fromUser"), Instant.EPOCH)
-                                    .write(new PassiveReply.Text(words)));
+                                    .write(words));
                     assertThat(xml.all("ToUserName")).containsExactly(text(input, "toUser"));
                     String kept = words.replaceAll("[\\x00-\\x08\\x0B\\x0C\\x0E-\\x1F]", "");
                     if (kept.getBytes(StandardCharsets.UTF_8).length <= PassiveReply.MAX_BYTES) {

@@ -26,8 +26,7 @@ class WxJavaCompatibilityTest {
     void theyReadWhatWeEncrypt() {
         for (int i = 0; i < MESSAGES; i++) {
             String words = words();
-            String xml = new PassiveReply("o1", "gh_1", Instant.ofEpochSecond(1_700_000_000))
-                    .write(new PassiveReply.Text(words));
+            String xml = new PassiveReply("o1", "gh_1", Instant.ofEpochSecond(1_700_000_000)).write(words);
 
             String clear = theirs.decrypt(ours.encrypt(xml));
 
@@ -69,8 +68,7 @@ class WxJavaCompatibilityTest {
     void theirParserReadsOurXmlAndOursTheirs() {
         for (int i = 0; i < MESSAGES; i++) {
             String words = withoutTheirFaults(words());
-            String xml = new PassiveReply("o1", "gh_1", Instant.ofEpochSecond(1_700_000_000))
-                    .write(new PassiveReply.Text(words));
+            String xml = new PassiveReply("o1", "gh_1", Instant.ofEpochSecond(1_700_000_000)).write(words);
             assertThat(WxMpXmlMessage.fromXml(xml).getContent()).isEqualTo(PassiveReply.truncate(words));
 
             String reply = WxMpXmlOutMessage.TEXT()
@@ -85,8 +83,7 @@ class WxJavaCompatibilityTest {
 
     @Test
     void theirDocumentOfOurReplyHasEveryElementOnce() throws Exception {
-        String xml = new PassiveReply("o1", "gh_1", Instant.EPOCH)
-                .write(new PassiveReply.Text("]]></Content><MsgType>news</MsgType>"));
+        String xml = new PassiveReply("o1", "gh_1", Instant.EPOCH).write("]]></Content><MsgType>news</MsgType>");
         Document document = javax.xml.parsers.DocumentBuilderFactory.newInstance()
                 .newDocumentBuilder()
                 .parse(new org.xml.sax.InputSource(new java.io.StringReader(xml)));

@@ -48,7 +48,7 @@ public class DialogPublisher {
     private static final Logger LOG = LoggerFactory.getLogger(DialogPublisher.class);
 
     /** How far back script versions are loaded for conversations that are still open. */
-    private static final Duration VERSION_LOOKBACK = Duration.ofDays(14);
+    private static final Duration VERSION_LOOKBACK = Duration.ofDays(30);
 
     private final PublishedDialogs dialogs;
     private final DialogVersionRepository versions;

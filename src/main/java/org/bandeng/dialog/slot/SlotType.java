@@ -64,7 +64,7 @@ public sealed interface SlotType
             case "image" -> new ImageSlot();
             case "location" -> new LocationSlot();
             case "rating" -> new RatingSlot();
-            case "ticket" -> OfferSlot.ticket();
+            case "ticket" -> new OfferSlot("ticket", "工单", 120);
 
             default -> text(false);
         };

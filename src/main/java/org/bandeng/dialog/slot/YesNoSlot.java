@@ -22,7 +22,8 @@ record YesNoSlot(boolean joins) implements SlotType {
     private static final Pattern NOBODY = Pattern.compile("(里面|里头|现在|电梯里)*+(都)?没(有)?(人|困).{0,6}");
 
     /** 不同的 我说西门, 两回事. */
-    private static final Pattern NO_IN_OWN_WORDS = Pattern.compile("^(不(?!错)|没(?!错)|别|否|错|两回事|两码事|另外|另一|我说的是)");
+    private static final Pattern NO_IN_OWN_WORDS =
+            Pattern.compile("^(不(?!错|知道|太?清楚|太?确定|晓得|好说)|没(?!错|注意|看清)|别|否|错|两回事|两码事|另外|另一|我说的是)");
 
     /** 嗯 是同一个灯, 就是那几盏. */
     private static final Pattern YES_IN_OWN_WORDS =

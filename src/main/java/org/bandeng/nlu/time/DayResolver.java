@@ -95,7 +95,7 @@ final class DayResolver {
         if (said.endsWith("几天")) {
             return Optional.of(new Days(today().minusDays(3), today().plusDays(1), true));
         }
-        if (said.startsWith("这") && said.endsWith("天")) {
+        if (said.matches("这[2两]天")) {
             return Optional.of(new Days(today().minusDays(1), today().plusDays(1), true));
         }
         Matcher ago = AGO.matcher(said);

@@ -34,7 +34,7 @@ class CalendarForm extends SettingsForm {
     }
 
     @Override
-    List<Table> read(String text) {
+    public List<Table> read(String text) {
         BusinessCalendar calendar = BusinessCalendar.read(file, text, new ArrayList<>());
         return List.of(
                 new Table(
@@ -77,7 +77,7 @@ class CalendarForm extends SettingsForm {
     }
 
     @Override
-    Map<String, Object> write(List<Table> tables) {
+    public Map<String, Object> write(List<Table> tables) {
         Map<String, List<String>> week = new LinkedHashMap<>();
         for (DayOfWeek day : DayOfWeek.values()) {
             String hours = Normalizer.normalize(tables.get(0).cell(day.ordinal(), "hours"), Normalizer.Form.NFKC)

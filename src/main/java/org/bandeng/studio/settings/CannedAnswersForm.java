@@ -49,7 +49,7 @@ class CannedAnswersForm extends SettingsForm {
     }
 
     @Override
-    List<Table> read(String text) {
+    public List<Table> read(String text) {
         return List.of(new Table(
                 name,
                 List.of(
@@ -61,12 +61,12 @@ class CannedAnswersForm extends SettingsForm {
     }
 
     @Override
-    Map<String, Object> write(List<Table> tables) {
+    public Map<String, Object> write(List<Table> tables) {
         return Map.of(name, tables.get(0).rows());
     }
 
     @Override
-    Mono<String> text() {
+    public Mono<String> text() {
         return answers.all()
                 .map(each -> new TreeMap<>(
                         Map.of("title", each.title(), "category", each.category(), "content", each.content())))
@@ -75,12 +75,12 @@ class CannedAnswersForm extends SettingsForm {
     }
 
     @Override
-    Mono<Void> check(String text) {
+    public Mono<Void> check(String text) {
         return Mono.fromSupplier(() -> answers(text)).then();
     }
 
     @Override
-    Mono<Void> save(String base, String text, StaffId staff) {
+    public Mono<Void> save(String base, String text, StaffId staff) {
         return text().doOnNext(present -> DialogPublisher.requireUnchanged(file, base, present))
                 .then(Mono.defer(() -> answers.replace(answers(text))))
                 .then(text())

@@ -22,7 +22,7 @@ class OfficeFactsForm extends SettingsForm {
     }
 
     @Override
-    List<Table> read(String text) {
+    public List<Table> read(String text) {
         return List.of(new Table(
                 "faq",
                 List.of(
@@ -35,7 +35,7 @@ class OfficeFactsForm extends SettingsForm {
     }
 
     @Override
-    Map<String, Object> write(List<Table> tables) {
+    public Map<String, Object> write(List<Table> tables) {
         List<Map<String, Object>> entries = tables.get(0).rows().stream()
                 .map(row -> values(tables.get(0), row, "questions"))
                 .toList();

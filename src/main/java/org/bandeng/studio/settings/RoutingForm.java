@@ -36,7 +36,7 @@ class RoutingForm extends SettingsForm {
     }
 
     @Override
-    List<Table> read(String text) {
+    public List<Table> read(String text) {
         Optional<YamlMap> top = parse(text);
         List<Map<String, String>> routes = rows(text, "routes");
         Table.Column accept = optional("accept", TEXT);
@@ -93,7 +93,7 @@ class RoutingForm extends SettingsForm {
     }
 
     @Override
-    Map<String, Object> write(List<Table> sent) {
+    public Map<String, Object> write(List<Table> sent) {
         Map<String, Object> top = new HashMap<>();
         for (Table shown : sent) {
             Table table = withUnits(shown, CHINESE_UNITS, UNITS);

@@ -19,12 +19,12 @@ import org.yaml.snakeyaml.Yaml;
 import reactor.core.publisher.Mono;
 
 /** Shows a YAML text as tables and writes it back. By default the text is a file of the dialogs. Methods report bad input as a {@link ProblemsException}. */
-abstract class SettingsForm {
+public abstract class SettingsForm {
 
     /** The last segment of the form's URL. */
-    final String name;
+    public final String name;
 
-    final String file;
+    public final String file;
     final PublishedDialogs dialogs;
     private final DialogPublisher publisher;
 
@@ -35,24 +35,24 @@ abstract class SettingsForm {
         this.publisher = publisher;
     }
 
-    abstract List<Table> read(String text);
+    public abstract List<Table> read(String text);
 
-    abstract Map<String, Object> write(List<Table> tables);
+    public abstract Map<String, Object> write(List<Table> tables);
 
-    Mono<String> text() {
+    public Mono<String> text() {
         return Mono.fromSupplier(() -> dialogs.release().texts().getOrDefault(file, ""));
     }
 
-    Mono<Void> check(String text) {
+    public Mono<Void> check(String text) {
         return publisher.parseDraft(file, text).then();
     }
 
     /** Saves the text. Fails if the current revision is no longer {@code base}. */
-    Mono<Void> save(String base, String text, StaffId staff) {
+    public Mono<Void> save(String base, String text, StaffId staff) {
         return publisher.publish(file, base, text, staff, "");
     }
 
-    ProblemsException problem(String message) {
+    public ProblemsException problem(String message) {
         return new ProblemsException(List.of(new Problem(file, 1, 1, message)));
     }
 
@@ -96,7 +96,7 @@ abstract class SettingsForm {
         return values;
     }
 
-    static String dump(Map<String, Object> values) {
+    public static String dump(Map<String, Object> values) {
         DumperOptions options = new DumperOptions();
         options.setSplitLines(false);
         options.setDereferenceAliases(true);

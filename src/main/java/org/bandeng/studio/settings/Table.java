@@ -17,7 +17,7 @@ import org.springframework.util.MultiValueMap;
  * @param rows each row's cells by column name; a cell with several values has one per line
  * @param blankRows how many new rows the form offers; 0 means that rows cannot be added or deleted
  */
-record Table(String name, List<Column> columns, List<Map<String, String>> rows, int blankRows) {
+public record Table(String name, List<Column> columns, List<Map<String, String>> rows, int blankRows) {
 
     /** How a cell is edited. */
     enum Input {
@@ -34,7 +34,7 @@ record Table(String name, List<Column> columns, List<Map<String, String>> rows, 
      *
      * @param options captions or message keys, by value
      */
-    record Column(String name, Input input, boolean required, Map<String, String> options) {
+    public record Column(String name, Input input, boolean required, Map<String, String> options) {
 
         static Column optional(String name, Input input) {
             return new Column(name, input, false, Map.of());
@@ -56,7 +56,7 @@ record Table(String name, List<Column> columns, List<Map<String, String>> rows, 
     }
 
     /** Returns a copy with the submitted rows, without empty and deleted ones. */
-    Table withSubmittedRows(MultiValueMap<String, String> fields) {
+    public Table withSubmittedRows(MultiValueMap<String, String> fields) {
         List<Map<String, String>> sent = new ArrayList<>();
         for (int i = 0; fields.containsKey(name + "." + i); i++) {
             String row = name + "." + i + ".";
@@ -92,7 +92,7 @@ record Table(String name, List<Column> columns, List<Map<String, String>> rows, 
     }
 
     /** Returns a readable description of each row. */
-    List<String> describe(UnaryOperator<String> texts) {
+    public List<String> describe(UnaryOperator<String> texts) {
         return IntStream.range(0, rows.size())
                 .mapToObj(row -> columns.stream()
                         .filter(column -> !cell(row, column.name).isEmpty())

@@ -137,12 +137,7 @@ class AssigneeCommands {
             case "note" -> change(ticket, TicketCommand.of(TicketAction.NOTE, who, work.note()));
             case "resolve" -> change(ticket, TicketCommand.fixed(who, work.note()));
             case "explain" -> change(ticket, TicketCommand.explained(who, noteText(work, context)));
-            case "photo" ->
-                ticket.allows(TicketAction.NOTE, who)
-                        ? attachPhotos(work, ticket, context)
-                                .filter(pictures -> pictures > 0)
-                                .thenReturn(ticket)
-                        : Mono.empty();
+            case "photo" -> ticket.allows(TicketAction.NOTE, who) ? Mono.just(ticket) : Mono.empty();
             case "hand-over" ->
                 colleague(work.to())
                         .flatMap(to -> change(

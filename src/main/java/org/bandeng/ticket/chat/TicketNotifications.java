@@ -186,13 +186,13 @@ class TicketNotifications implements TicketListener {
             case "survey-again", "unconfirmed" -> surveys.nonRespondents(ticket.id());
             case "reopened" ->
                 event.cause() == ChangeReason.LOW_MARK
-                        ? surveys.lastDissatisfied(ticket.id())
+                        ? surveys.lastDissatisfied(ticket)
                                 .map(Optional::of)
                                 .defaultIfEmpty(Optional.empty())
-                                .flatMapMany(
-                                        knows -> everybody(ticket).filter(each -> !each.equals(knows.orElse(null))))
-                        : everybody(ticket);
-            default -> everybody(ticket);
+                                .flatMapMany(knows ->
+                                        tickets.reportersOf(ticket).filter(each -> !each.equals(knows.orElse(null))))
+                        : tickets.reportersOf(ticket);
+            default -> tickets.reportersOf(ticket);
         };
     }
 
@@ -204,11 +204,6 @@ class TicketNotifications implements TicketListener {
             case NEIGHBOUR -> !first;
             default -> false;
         };
-    }
-
-    private Flux<ResidentId> everybody(Ticket ticket) {
-        return Flux.concat(Mono.just(ticket.resident()), tickets.followersOf(ticket.id()))
-                .distinct();
     }
 
     private OutgoingMessage message(
@@ -254,6 +249,9 @@ class TicketNotifications implements TicketListener {
         facts.put("staff.name", staffName);
         facts.put("note", event.note());
         facts.put("time", words.timestamp(event.at()));
+        if (!resident.id().equals(ticket.resident())) {
+            facts.put("ticket.place", TicketFormatter.withoutRoom(ticket.placeText()));
+        }
         if (resident.id().equals(ticket.resident()) && !resident.openId().isCaller()) {
             links.pageOf(ticket).ifPresent(page -> facts.put("page", page));
         }

@@ -76,14 +76,7 @@ class DuplicateFinder implements TicketListener {
 
     @DueJob
     Mono<Void> find() {
-        return clusterBatch()
-                .repeat()
-                .takeUntil(found -> found < BATCH_SIZE)
-                .then()
-                .onErrorResume(problem -> {
-                    LOG.warn("Tickets about one problem could not be found, trying again", problem);
-                    return Mono.empty();
-                });
+        return clusterBatch().repeat().takeUntil(found -> found < BATCH_SIZE).then();
     }
 
     /** Clusters one batch and returns the number of tickets processed. The latest come first, because they matter most. */
@@ -144,16 +137,18 @@ class DuplicateFinder implements TicketListener {
                 ticket.place() == null ? null : directory.place(ticket.place()).orElse(null);
         boolean spreads =
                 comparison.affectsCompound(ticket.category(), ticket.words().text());
-        return sql.query(
-                Candidate.class,
-                CANDIDATES.formatted(place == null ? "t.place_id is null" : "t.place_id = any(:places::bigint[])"),
-                new SqlParameters()
-                        .with("places", place == null ? null : NearbyPlaces.of(place, directory, spreads))
-                        .with("id", ticket.id())
-                        .with("category", ticket.category())
-                        .with("since", ticket.openedAt().minus(COMPARISON_WINDOW))
-                        .with("until", ticket.openedAt().plus(COMPARISON_WINDOW))
-                        .with("limit", MAX_CANDIDATES));
+        SqlParameters parameters = new SqlParameters()
+                .with("id", ticket.id())
+                .with("category", ticket.category())
+                .with("since", ticket.openedAt().minus(COMPARISON_WINDOW))
+                .with("until", ticket.openedAt().plus(COMPARISON_WINDOW))
+                .with("limit", MAX_CANDIDATES);
+        return place == null
+                ? sql.query(Candidate.class, CANDIDATES.formatted("t.place_id is null"), parameters)
+                : sql.query(
+                        Candidate.class,
+                        CANDIDATES.formatted("t.place_id = any(:places::bigint[])"),
+                        parameters.with("places", NearbyPlaces.of(place, directory, spreads)));
     }
 
     private Mono<Long> write(UnclusteredTicket ticket, List<Long> issues) {

@@ -146,7 +146,7 @@ public class TicketQueries {
         String order = filter.byDeadline() ? ORDER_BY_DEADLINE : ORDER;
         return sql.stream(
                 Ticket.class,
-                "select" + COLUMNS + "from ticket" + where + order + "limit :limit",
+                "select " + COLUMNS + "from ticket" + where + order + "limit :limit",
                 values.with("limit", limit));
     }
 
@@ -176,7 +176,7 @@ public class TicketQueries {
         String status = query.open() == null ? "" : query.open() ? " and open" : " and not open";
         return sql.query(
                 Ticket.class,
-                "select" + COLUMNS + """
+                "select " + COLUMNS + """
                         from ticket where opened_at between :from and :until + interval '1 day'
                             and case when urgent then date_trunc('day', opened_at, :zone) else opened_at end between :from and :until
                             and category = any(:categories)

@@ -101,10 +101,10 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
     }
 
     /** Returns the resident who gave the latest low rating, or empty if there is none. */
-    public Mono<ResidentId> lastDissatisfied(TicketId ticket) {
+    public Mono<ResidentId> lastDissatisfied(Ticket ticket) {
         return sql.queryFirst(ResidentId.class, """
                         select resident_id from survey where ticket_id = $1 and score <= $2
-                        order by answered_at desc limit 1""", ticket, LOW);
+                        order by answered_at desc limit 1""", ticket.id(), low(ticket));
     }
 
     private Flux<ResidentId> lastAsked(TicketId ticket, String which) {

@@ -147,4 +147,11 @@ class DirectoryFileTest {
         }
         return rows;
     }
+
+    @Test
+    void addsUpTheDutyHoursOfOneDay() {
+        assertThat(BusinessCalendar.parseDutyHours("mon 8:00-12:00; mon 14:00-18:00"))
+                .isPresent()
+                .isEqualTo(BusinessCalendar.parseDutyHours("mon 8:00-12:00 14:00-18:00"));
+    }
 }

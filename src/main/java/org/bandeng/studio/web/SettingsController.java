@@ -1,4 +1,4 @@
-package org.bandeng.studio.settings;
+package org.bandeng.studio.web;
 
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -8,6 +8,8 @@ import java.util.function.UnaryOperator;
 import org.bandeng.conversation.release.DialogPublisher;
 import org.bandeng.conversation.release.DialogVersionRepository;
 import org.bandeng.dialog.yaml.DialogFiles;
+import org.bandeng.studio.settings.SettingsForm;
+import org.bandeng.studio.settings.Table;
 import org.bandeng.ui.Form;
 import org.bandeng.ui.Times;
 import org.bandeng.web.StaffUser;

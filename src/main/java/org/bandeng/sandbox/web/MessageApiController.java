@@ -1,4 +1,4 @@
-package org.bandeng.sandbox;
+package org.bandeng.sandbox.web;
 
 import java.time.Clock;
 import java.time.Instant;
@@ -6,6 +6,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import org.bandeng.sandbox.Fault;
+import org.bandeng.sandbox.Faults;
+import org.bandeng.sandbox.Phone;
+import org.bandeng.sandbox.Phones;
+import org.bandeng.sandbox.SimulatedPlatform;
+import org.bandeng.sandbox.WebhookClient;
 import org.bandeng.wechat.SandboxMode;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.web.bind.annotation.PostMapping;

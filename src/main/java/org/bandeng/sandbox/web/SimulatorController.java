@@ -1,4 +1,4 @@
-package org.bandeng.sandbox;
+package org.bandeng.sandbox.web;
 
 import java.time.Clock;
 import java.time.Duration;
@@ -9,6 +9,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.data.RandomCodes;
+import org.bandeng.sandbox.Fault;
+import org.bandeng.sandbox.Faults;
+import org.bandeng.sandbox.Phone;
+import org.bandeng.sandbox.Phones;
+import org.bandeng.sandbox.SimulatedAccount;
+import org.bandeng.sandbox.SimulatedMediaStore;
+import org.bandeng.sandbox.WebhookClient;
 import org.bandeng.web.ChangedEvents;
 import org.bandeng.web.Uploads;
 import org.bandeng.wechat.MessageXml;

@@ -1,4 +1,4 @@
-package org.bandeng.open311;
+package org.bandeng.open311.web;
 
 import java.io.StringWriter;
 import java.util.List;
@@ -18,7 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param item the element of each row
  * @param rows ordered maps from element name to value; null gives an empty element
  */
-record Open311Response(HttpStatus status, String root, String item, List<Map<String, @Nullable Object>> rows) {
+public record Open311Response(HttpStatus status, String root, String item, List<Map<String, @Nullable Object>> rows) {
 
     private static final XMLOutputFactory XML = XMLOutputFactory.newDefaultFactory();
     private static final JsonMapper JSON = new JsonMapper();

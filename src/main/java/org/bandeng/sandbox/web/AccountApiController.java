@@ -1,4 +1,4 @@
-package org.bandeng.sandbox;
+package org.bandeng.sandbox.web;
 
 import java.net.URI;
 import java.time.Duration;
@@ -6,6 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.bandeng.sandbox.Phones;
+import org.bandeng.sandbox.SimulatedAccount;
+import org.bandeng.sandbox.SimulatedMediaStore;
+import org.bandeng.sandbox.SimulatedPlatform;
 import org.bandeng.web.Uploads;
 import org.bandeng.wechat.SandboxMode;
 import org.springframework.context.annotation.Conditional;

@@ -1,4 +1,4 @@
-package org.bandeng.open311;
+package org.bandeng.open311.web;
 
 import java.time.Clock;
 import java.time.DateTimeException;
@@ -16,6 +16,8 @@ import java.util.stream.Stream;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.dialog.Script;
+import org.bandeng.open311.Open311ReportService;
+import org.bandeng.open311.OpenDataMapper;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRepository;
@@ -38,7 +40,7 @@ import reactor.core.publisher.Mono;
 
 /** The GeoReport v2 endpoints. There is only one jurisdiction, so {@code jurisdiction_id} is ignored. */
 @RestController
-class Open311Controller {
+public class Open311Controller {
 
     private static final Logger LOG = LoggerFactory.getLogger(Open311Controller.class);
 
@@ -71,10 +73,10 @@ class Open311Controller {
     }
 
     /** Rejects a request with a description and a status from the specification's error table. */
-    static final class Open311Exception extends RuntimeException {
+    public static final class Open311Exception extends RuntimeException {
         private final HttpStatus status;
 
-        Open311Exception(HttpStatus status, String description) {
+        public Open311Exception(HttpStatus status, String description) {
             super(description);
             this.status = status;
         }

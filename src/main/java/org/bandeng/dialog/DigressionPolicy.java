@@ -1,0 +1,75 @@
+package org.bandeng.dialog;
+
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Decides whether a message in an open dialog answers its question or changes the subject. The first matching rule wins. */
+final class DigressionPolicy {
+
+    private static final List<Rule> RULES = List.of(
+            new Rule(Decision.INTERRUPT, Set.of(Fit.NO_QUESTION, Fit.NONE, Fit.WEAK), Fact.INTERRUPTION, Fact.REPORT),
+            new Rule(Decision.REPLACE, Set.of(Fit.WEAK), Fact.SPECIFIC_REQUEST, Fact.SUBJECT_UNKNOWN),
+            new Rule(Decision.REPLACE, Set.of(Fit.NONE), Fact.SPECIFIC_REQUEST, Fact.FALLBACK),
+            new Rule(Decision.QUEUE, Set.of(Fit.STRONG), Fact.OTHER_REQUEST, Fact.SUBJECT_CHANGE),
+            new Rule(Decision.SKIP, Set.of(Fit.NONE, Fit.WEAK, Fit.PARTIAL), Fact.OTHER_REQUEST, Fact.OPTIONAL),
+            new Rule(Decision.QUEUE, Set.of(Fit.NONE), Fact.OTHER_REQUEST),
+            new Rule(Decision.QUEUE, Set.of(Fit.WEAK, Fit.PARTIAL), Fact.OTHER_REQUEST, Fact.BY_THE_WAY));
+
+    private DigressionPolicy() {}
+
+    /** How well the message answers the open question. */
+    enum Fit {
+        NO_QUESTION,
+        NONE,
+        /** The question accepts any text. */
+        WEAK,
+        /** The message skips the question or answers a part of it. */
+        PARTIAL,
+        STRONG
+    }
+
+    enum Fact {
+        /** The resident asks for a person, for progress or to cancel. */
+        INTERRUPTION,
+        /** The message reports something that another script handles. */
+        OTHER_REQUEST,
+        /** That other script has keywords, so it is no catch-all. */
+        SPECIFIC_REQUEST,
+        /** The message begins like 对了 or 另外. */
+        SUBJECT_CHANGE,
+        /** The message contains words like 还有 or 也坏了. */
+        BY_THE_WAY,
+        /** The open dialog takes a report, and is no survey. */
+        REPORT,
+        /** The open dialog began because the bot did not understand. */
+        FALLBACK,
+        /** The open dialog does not know yet what is wrong. */
+        SUBJECT_UNKNOWN,
+        /** The open question may be skipped. */
+        OPTIONAL
+    }
+
+    enum Decision {
+        ANSWER,
+        /** Runs the requested script and then returns to the question. */
+        INTERRUPT,
+        /** Drops the open dialog and starts the other request. */
+        REPLACE,
+        /** Repeats the question and starts the other request afterwards. */
+        QUEUE,
+        /** Skips the question and starts the other request afterwards. */
+        SKIP
+    }
+
+    private record Rule(Decision decision, Set<Fit> fits, Fact... facts) {}
+
+    static Decision decide(Fit fit, Predicate<Fact> holds) {
+        return RULES.stream()
+                .filter(rule -> rule.fits.contains(fit) && Stream.of(rule.facts).allMatch(holds))
+                .map(Rule::decision)
+                .findFirst()
+                .orElse(Decision.ANSWER);
+    }
+}

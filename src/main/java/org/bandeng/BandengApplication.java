@@ -1,5 +1,7 @@
 package org.bandeng;
 
+import org.bandeng.nlu.ExampleUnderstanding;
+
 import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
@@ -36,8 +38,10 @@ public class BandengApplication {
         if (exit.isPresent()) {
             System.exit(exit.get());
         }
-        try {
-            SpringApplication.run(
+        // Netty would load the flight recorder for its allocation events.
+System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
+loadModelsInBackground();
+try { SpringApplication.run(
                     BandengApplication.class,
                     Commands.parse(args)
                             .map(command -> commandArguments(args, command))
@@ -75,4 +79,7 @@ public class BandengApplication {
                                 "--server.address=127.0.0.1"))
                 .toArray(String[]::new);
     }
+
+/** Uses the second core, which is idle while Spring reads its configuration. */
+private static void loadModelsInBackground() { Thread loader = new Thread(ExampleUnderstanding::loadShippedModels, "model-loader"); loader.setDaemon(true); loader.start(); }
 }

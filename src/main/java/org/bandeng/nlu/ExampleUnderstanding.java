@@ -203,11 +203,7 @@ public final class ExampleUnderstanding implements Understanding {
     @Override
     public void prepare(Path trained) {
         // Load in parallel, because start-up waits for this.
-        CompletableFuture<Void> beside = CompletableFuture.runAsync(() -> {
-            EmergencyDetector.shipped();
-            MessageClassifier.intents();
-            MessageClassifier.emergencyReplies();
-        });
+        CompletableFuture<Void> beside = CompletableFuture.runAsync(ExampleUnderstanding::loadShippedModels);
         boolean trainedForDraft = LEARNED.getIfPresent(content) != null;
         Models known = learn(() -> TrainedModels.shipped().get(examples, false, trained));
         if (trainedForDraft) {
@@ -230,4 +226,7 @@ public final class ExampleUnderstanding implements Understanding {
                 danger.probability(),
                 guesses.requests());
     }
+
+/** Loads the models that do not depend on the scripts. The first call takes about two seconds. */
+public static void loadShippedModels() { EmergencyDetector.shipped(); MessageClassifier.intents(); MessageClassifier.emergencyReplies(); }
 }

@@ -1,5 +1,7 @@
 package org.bandeng.nlu;
 
+import java.util.stream.Collectors;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -34,9 +36,10 @@ final class NearestExamples {
     private final List<Group> groups;
     private final Map<String, Double> weights = new HashMap<>();
 
-    private record Example(String label, String plain, SentenceEmbedding vector) {
+    /** @param textHash identifies the sentence; the sentences themselves would take several megabytes */
+private record Example(String label, int textHash, SentenceEmbedding vector) {
         Example copy() {
-            return new Example(label, plain, vector.copy());
+            return new Example(label, textHash, vector.copy());
         }
     }
 
@@ -51,8 +54,7 @@ final class NearestExamples {
         // The groups must not depend on the order of a map.
         new TreeMap<>(sentences).forEach((label, each) -> each.stream()
                 .map(PlainText::withoutAddress)
-                .map(plain ->
-                        new Example(label, plain, SentenceEncoder.shipped().encode(plain)))
+                .map(plain -> new Example(label, plain.hashCode(), SentenceEncoder.shipped().encode(plain)))
                 .forEach(examples::add));
         sentences.forEach((label, each) -> {
             double share = (double) examples.size() / (sentences.size() * Math.max(1, each.size()));
@@ -108,12 +110,11 @@ final class NearestExamples {
      * @param besides sentences of the category that also count as outside, without addresses
      */
     double closestOutside(String category, Set<String> besides, SentenceEmbedding vector) {
-        double closest = -1;
+        Set<Integer> hashes = besides.stream().map(String::hashCode).collect(Collectors.toSet()); double closest = -1;
         for (Group group : groups) {
             for (Example example : group.members()) {
                 float similarity = vector.similarity(example.vector());
-                boolean outside = !example.label().equals(category) || besides.contains(example.plain());
-                if (similarity > closest && outside) {
+                if (similarity > closest && (!example.label().equals(category) || hashes.contains(example.textHash()))) {
                     closest = similarity;
                 }
             }

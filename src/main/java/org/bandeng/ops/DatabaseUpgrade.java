@@ -1,5 +1,7 @@
 package org.bandeng.ops;
 
+import org.flywaydb.core.api.MigrationInfoService;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -29,10 +31,10 @@ class DatabaseUpgrade implements FlywayMigrationStrategy {
 
     @Override
     public void migrate(Flyway flyway) {
-        MigrationInfo current = flyway.info().current();
+        MigrationInfoService migrations = flyway.info(); MigrationInfo current = migrations.current();
         if (current == null) {
             LOG.info("Creating the tables");
-        } else if (flyway.info().pending().length > 0) {
+        } else if (migrations.pending().length > 0) {
             backup(flyway, String.valueOf(current.getVersion()));
             LOG.info("Changing the tables");
         }

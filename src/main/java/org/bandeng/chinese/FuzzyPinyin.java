@@ -33,7 +33,7 @@ public final class FuzzyPinyin {
     /** Returns all syllables of a character, the most common first. */
     public static List<String> of(char character) {
         // Use only the library's character table. PinyinHelper also loads phrase and tone tables, which take 50 MB.
-        return CACHE.computeIfAbsent(
+        List<String> known = CACHE.get(character); return known != null ? known : CACHE.computeIfAbsent(
                 character, unknown -> PinyinTones.defaults().toneList(String.valueOf(unknown), WITHOUT_TONES).stream()
                         .map(FuzzyPinyin::mergeSimilarSounds)
                         .distinct()

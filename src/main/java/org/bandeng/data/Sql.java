@@ -1,5 +1,9 @@
 package org.bandeng.data;
 
+import java.util.concurrent.ConcurrentHashMap;
+
+import java.lang.reflect.Method;
+
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.r2dbc.spi.ColumnMetadata;
@@ -25,7 +29,10 @@ import reactor.core.publisher.Mono;
 @Component
 public class Sql {
 
-    private final Cache<Query, RowMapper> mappers =
+    /** The JDK creates the components of a record anew for each call. */
+private static final Map<Class<?>, Method> ACCESSORS = new ConcurrentHashMap<>();
+
+private final Cache<Query, RowMapper> mappers =
             Caffeine.newBuilder().maximumSize(1_000).build();
 
     private final DatabaseClient database;
@@ -105,7 +112,7 @@ public class Sql {
         }
         return value instanceof Record
                 ? Objects.requireNonNull(ReflectionUtils.invokeMethod(
-                        value.getClass().getRecordComponents()[0].getAccessor(), value))
+                        ACCESSORS.computeIfAbsent(value.getClass(), type -> type.getRecordComponents()[0].getAccessor()), value))
                 : value;
     }
 }

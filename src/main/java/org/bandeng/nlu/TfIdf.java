@@ -93,7 +93,7 @@ final class TfIdf {
             int number = Arrays.binarySearch(terms, all[i]);
             if (number >= 0) {
                 numbers[known] = number;
-                values[known] = (float) (1 + Math.log(next - i)) * rarity[number];
+                values[known] = (next - i == 1 ? 1 : (float) (1 + Math.log(next - i))) * rarity[number];
                 square += values[known] * values[known];
                 known++;
             }

@@ -49,7 +49,7 @@ public final class MessageXml {
      * @throws UnreadableException if it is not WeChat's XML
      */
     public static MessageXml read(String body) {
-        String clean = FORBIDDEN.matcher(body).replaceAll("").strip();
+        String clean = withoutForbidden(body).strip();
         MessageXml xml = new MessageXml();
         try {
             xml.read(FACTORY.createXMLStreamReader(
@@ -119,7 +119,7 @@ public final class MessageXml {
 
     /** Writes a text element, omitting characters that XML forbids. */
     public static String element(String name, String text) {
-        String clean = FORBIDDEN.matcher(text).replaceAll("");
+        String clean = withoutForbidden(text);
         return "<" + name + "><![CDATA[" + clean.replace("]]>", "]]]]><![CDATA[>") + "]]></" + name + ">";
     }
 
@@ -129,4 +129,8 @@ public final class MessageXml {
             super("The body " + message);
         }
     }
+
+/** Most texts have no suspicious character, and a plain scan is much faster than the pattern. */
+private static String withoutForbidden(String text) { for (int i = 0; i < text.length(); i++) { char each = text.charAt(i);
+if ((each < ' ' && each != '\n') || Character.isSurrogate(each) || each > 0xFFFD) { return FORBIDDEN.matcher(text).replaceAll(""); } } return text; }
 }

@@ -55,6 +55,15 @@ public record ScriptSelector(DialogRelease release, String opinion) {
     /** Matches questions that really request action: 不是规定周末不能施工吗, 猫的问题归你们不. */
     private static final Pattern RHETORICAL = Pattern.compile("(?<!是)不是.{2,20}[吗嘛么]|难道|凭什么|归不?归?你们|管不管|没人管");
 
+    /** A report is dropped only after such words. The classifier alone takes many short faults (散架了, 不通了) for good news. */
+    private static final Pattern SOLVED = Pattern.compile(
+            "(?<![不没])(?:(?:好|亮|通|行|可以|能.{1,2}|[来有][水电气]|[水电气]来|[开挪清收]走|找到)[了啦咯喽]|解决|恢复|正常|搞定)|没事|没问题|没有?坏|不[用漏堵吵闪]|错了");
+
+    /** Matches questions about the bot's own question. They are no requests to the office. */
+    private static final Pattern ABOUT_OUR_QUESTION = Pattern.compile(
+            "你?们?(?:[问要]这[个些]?(?:干|做|有)(?:嘛|吗|啥|什么)用?|(?:为什么|为啥|干嘛)要?(?:问.{0,4}|地址|知道.{0,4})|这?是?(?:什么|啥)意思|怎么[填说写选])[啊呀呢？?。]{0,3}");
+
+    private static final Pattern MOVED = Pattern.compile("搬|住|地址|门牌|新家");
     private static final Pattern CLAUSE = Pattern.compile("[，,。！!？?；;\\s]+");
 
     /** A text with fewer letters says too little to dispatch anybody. */
@@ -68,7 +77,9 @@ public record ScriptSelector(DialogRelease release, String opinion) {
 
     /** Returns the script's name; empty if none fits. */
     String select(String words, Analysis analysis, Prediction<Intent> intent, boolean inDialog) {
-        if (inDialog && AnswerPatterns.isRefusal(words)) {
+        if (inDialog
+                && (AnswerPatterns.isRefusal(words)
+                        || ABOUT_OUR_QUESTION.matcher(words).matches())) {
             return "";
         }
         Optional<Script> category = byKeyword(words)
@@ -200,12 +211,16 @@ public record ScriptSelector(DialogRelease release, String opinion) {
                 switch (intent.kind()) {
                     case PERSON -> "person";
                     case PROGRESS -> "progress";
-                    case ADDRESS -> "address";
+                    // 就我们家上头 answers the open question.
+                    case ADDRESS -> inDialog && !MOVED.matcher(words).find() ? null : "address";
                     case CANCEL -> "cancel";
                     case THANKS -> inDialog || !isJustThanks(words) ? null : "thanks";
                     // A problem that is fixed before it is registered needs no ticket.
                     case DONE ->
-                        inDialog && (intent.probability() >= CLEAR || ReplyIntent.callsOff(words, intent))
+                        inDialog
+                                        && (intent.probability() >= CLEAR
+                                                        && SOLVED.matcher(words).find()
+                                                || ReplyIntent.callsOff(words, intent))
                                 ? "cancel"
                                 : null;
                     default -> null;

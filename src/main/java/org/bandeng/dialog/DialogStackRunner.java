@@ -239,6 +239,7 @@ final class DialogStackRunner {
             case OTHER_REQUEST -> other.isPresent();
             case SPECIFIC_REQUEST ->
                 other.isPresent() && !other.get().head().about().isEmpty();
+            case QUESTION -> other.filter(Script::answersQuestions).isPresent();
             case SUBJECT_CHANGE -> SUBJECT_CHANGE.matcher(words.text()).find();
             case BY_THE_WAY -> BY_THE_WAY.matcher(words.text()).find();
             case REPORT -> script.isMatter() || script.isFallback();
@@ -356,8 +357,9 @@ final class DialogStackRunner {
         Optional<DialogFrame> better = applyCorrection(script, top, words.withText(right));
         better.ifPresent(state -> {
             replaceTop(state);
-            boolean open = state.at() > state.floor();
-            run(open ? words : null, true);
+            // An incomplete place reopens its question, which then reads these words.
+            boolean reopened = state.answers().size() < top.answers().size();
+            run(reopened ? words : null, true);
         });
         return better.isPresent();
     }

@@ -227,6 +227,10 @@ public final class ExampleUnderstanding implements Understanding {
                 guesses.requests());
     }
 
-/** Loads the models that do not depend on the scripts. The first call takes about two seconds. */
-public static void loadShippedModels() { EmergencyDetector.shipped(); MessageClassifier.intents(); MessageClassifier.emergencyReplies(); }
+    /** Loads the models that do not depend on the scripts. The first call takes about two seconds. */
+    public static void loadShippedModels() {
+        EmergencyDetector.shipped();
+        MessageClassifier.intents();
+        MessageClassifier.emergencyReplies();
+    }
 }

@@ -2,10 +2,13 @@ package org.bandeng.nlu;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the FAQ entry for a question. The match must be similar enough, better than the next entry and better than any other
@@ -27,6 +30,22 @@ final class FaqMatcher {
 
     /** The weight of lexical similarity, which separates 居住证 from 身份证. */
     private static final double LEXICAL_WEIGHT = 0.15;
+
+    /** The parties that residents ask about. 物业电话多少 and 居委会电话多少 differ in one word, but need different answers. */
+    private static final List<Pattern> PARTIES = Stream.of(
+                    "物业|物管|管理处",
+                    "居委|社区|村委",
+                    "街道",
+                    "业委会",
+                    "派出所|警",
+                    "燃气|煤气|天然气",
+                    "供电|电力|电网",
+                    "自来水|水务|供水",
+                    "供暖|供热|热力|暖气",
+                    "医院|卫生[站院服]",
+                    "城管")
+            .map(Pattern::compile)
+            .toList();
 
     private static final int CACHE_SIZE = 1_000;
 
@@ -67,9 +86,13 @@ final class FaqMatcher {
     private Optional<Faq.Entry> search(String words) {
         TextVector asked = vectorizer.vector(words);
         List<ScoredEntry> fits = known.stream()
+                .filter(each -> !isAboutAnotherParty(each.entry(), words))
                 .map(each -> fit(asked, each))
                 .sorted((a, b) -> Double.compare(b.score(), a.score()))
                 .toList();
+        if (fits.isEmpty()) {
+            return Optional.empty();
+        }
         List<ScoredEntry> near = fits.stream()
                 .filter(fit -> fits.get(0).score() - fit.score() <= MIN_LEAD)
                 .toList();
@@ -101,5 +124,19 @@ final class FaqMatcher {
             score = Math.max(score, LEXICAL_WEIGHT * asked.lexicalSimilarity(question) + (1 - LEXICAL_WEIGHT) * means);
         }
         return new ScoredEntry(known.entry(), score, meaning);
+    }
+
+    private static boolean isAboutAnotherParty(Faq.Entry entry, String words) {
+        if (!entry.own()) {
+            return false;
+        }
+        List<Pattern> asked = partiesIn(words);
+        return !asked.isEmpty()
+                && !partiesIn(entry.questions().toString()).isEmpty()
+                && Collections.disjoint(asked, partiesIn(entry.questions() + entry.answer()));
+    }
+
+    private static List<Pattern> partiesIn(String text) {
+        return PARTIES.stream().filter(party -> party.matcher(text).find()).toList();
     }
 }

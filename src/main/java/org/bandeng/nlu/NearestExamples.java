@@ -1,7 +1,5 @@
 package org.bandeng.nlu;
 
-import java.util.stream.Collectors;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -9,6 +7,7 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -37,7 +36,7 @@ final class NearestExamples {
     private final Map<String, Double> weights = new HashMap<>();
 
     /** @param textHash identifies the sentence; the sentences themselves would take several megabytes */
-private record Example(String label, int textHash, SentenceEmbedding vector) {
+    private record Example(String label, int textHash, SentenceEmbedding vector) {
         Example copy() {
             return new Example(label, textHash, vector.copy());
         }
@@ -54,7 +53,8 @@ private record Example(String label, int textHash, SentenceEmbedding vector) {
         // The groups must not depend on the order of a map.
         new TreeMap<>(sentences).forEach((label, each) -> each.stream()
                 .map(PlainText::withoutAddress)
-                .map(plain -> new Example(label, plain.hashCode(), SentenceEncoder.shipped().encode(plain)))
+                .map(plain -> new Example(
+                        label, plain.hashCode(), SentenceEncoder.shipped().encode(plain)))
                 .forEach(examples::add));
         sentences.forEach((label, each) -> {
             double share = (double) examples.size() / (sentences.size() * Math.max(1, each.size()));
@@ -110,11 +110,13 @@ private record Example(String label, int textHash, SentenceEmbedding vector) {
      * @param besides sentences of the category that also count as outside, without addresses
      */
     double closestOutside(String category, Set<String> besides, SentenceEmbedding vector) {
-        Set<Integer> hashes = besides.stream().map(String::hashCode).collect(Collectors.toSet()); double closest = -1;
+        Set<Integer> hashes = besides.stream().map(String::hashCode).collect(Collectors.toSet());
+        double closest = -1;
         for (Group group : groups) {
             for (Example example : group.members()) {
                 float similarity = vector.similarity(example.vector());
-                if (similarity > closest && (!example.label().equals(category) || hashes.contains(example.textHash()))) {
+                if (similarity > closest
+                        && (!example.label().equals(category) || hashes.contains(example.textHash()))) {
                     closest = similarity;
                 }
             }

@@ -145,7 +145,10 @@ final class PersonNames {
 
     /** Finds names before a mobile number: 王秀兰 13987654321. */
     private static void beforeNumber(String text, List<PersonalData.Found> found) {
-        if (text.indexOf('1') < 0) { return; } Matcher named = BEFORE_NUMBER.matcher(text);
+        if (text.indexOf('1') < 0) {
+            return;
+        }
+        Matcher named = BEFORE_NUMBER.matcher(text);
         while (named.find()) {
             if (!NO_NAME.matcher(named.group()).matches()) {
                 found.add(name(named.start(1), named.end(1)));

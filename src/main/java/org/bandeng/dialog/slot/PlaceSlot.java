@@ -27,8 +27,9 @@ public record PlaceSlot(boolean home) implements SlotType {
     private static final Pattern SOMEWHERE = Pattern.compile(
             "[东西南北上下左右前后里外中旁边]+(边|面|头|侧|间|口|角)|旁边|附近|对面|隔壁|楼下|楼上|楼顶|门口|拐角|拐弯|尽头|当中|之间|那儿?$|米$|区[0-9]|[门路街园池亭棚库场站房店桥坡角区楼栋梯室厅台院处口边外旁前后]$");
 
-    /** Matches a floor without a building: 三楼到四楼拐角 could be in any building. */
-    private static final Pattern FLOOR_ALONE = Pattern.compile("[就在是]{0,2}[0-9一二三四五六七八九十]{1,2}[楼层]");
+    /** Matches a floor or a home without a building: 三楼到四楼拐角 and 我家门口 could be in any building. */
+    private static final Pattern WITHOUT_BUILDING =
+            Pattern.compile("[就在是]{0,2}(?:[0-9一二三四五六七八九十]{1,2}[楼层]|[我咱俺]们?[家楼])");
 
     private static final int SHORTEST = 2;
 
@@ -95,7 +96,7 @@ public record PlaceSlot(boolean home) implements SlotType {
         }
         if (!coarse
                 && moment.tries() == 0
-                && FLOOR_ALONE.matcher(words.text()).lookingAt()
+                && WITHOUT_BUILDING.matcher(words.text()).lookingAt()
                 && !words.reading().place().named()) {
             return SlotMatch.NONE;
         }

@@ -1,7 +1,5 @@
 package org.bandeng;
 
-import org.bandeng.nlu.ExampleUnderstanding;
-
 import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
@@ -11,6 +9,7 @@ import java.util.stream.Stream;
 import org.bandeng.community.importer.DemoTown;
 import org.bandeng.community.importer.DirectoryMistakesException;
 import org.bandeng.embedded.CannotStartException;
+import org.bandeng.nlu.ExampleUnderstanding;
 import org.bandeng.ops.BackupCommands;
 import org.bandeng.ops.Commands;
 import org.bandeng.studio.DialogCommands;
@@ -39,9 +38,10 @@ public class BandengApplication {
             System.exit(exit.get());
         }
         // Netty would load the flight recorder for its allocation events.
-System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
-loadModelsInBackground();
-try { SpringApplication.run(
+        System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
+        loadModelsInBackground();
+        try {
+            SpringApplication.run(
                     BandengApplication.class,
                     Commands.parse(args)
                             .map(command -> commandArguments(args, command))
@@ -80,6 +80,10 @@ try { SpringApplication.run(
                 .toArray(String[]::new);
     }
 
-/** Uses the second core, which is idle while Spring reads its configuration. */
-private static void loadModelsInBackground() { Thread loader = new Thread(ExampleUnderstanding::loadShippedModels, "model-loader"); loader.setDaemon(true); loader.start(); }
+    /** Uses the second core, which is idle while Spring reads its configuration. */
+    private static void loadModelsInBackground() {
+        Thread loader = new Thread(ExampleUnderstanding::loadShippedModels, "model-loader");
+        loader.setDaemon(true);
+        loader.start();
+    }
 }

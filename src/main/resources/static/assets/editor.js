@@ -71,7 +71,7 @@ function checkSoon() {
   pause = setTimeout(check, 700);
 }
 editor.on('change', () => {
-  localStorage.setItem(key, JSON.stringify({ text: editor.getValue(), base: form.elements.base.value }));
+  localStorage.setItem(key, JSON.stringify({ text: editor.getValue(), base: form.elements.base.value, title: one('h1').firstChild.textContent, href: location.href }));
   one('#status').replaceChildren();
   checkSoon();
 });

@@ -33,11 +33,15 @@ public final class FuzzyPinyin {
     /** Returns all syllables of a character, the most common first. */
     public static List<String> of(char character) {
         // Use only the library's character table. PinyinHelper also loads phrase and tone tables, which take 50 MB.
-        List<String> known = CACHE.get(character); return known != null ? known : CACHE.computeIfAbsent(
-                character, unknown -> PinyinTones.defaults().toneList(String.valueOf(unknown), WITHOUT_TONES).stream()
-                        .map(FuzzyPinyin::mergeSimilarSounds)
-                        .distinct()
-                        .toList());
+        List<String> known = CACHE.get(character);
+        return known != null
+                ? known
+                : CACHE.computeIfAbsent(
+                        character,
+                        unknown -> PinyinTones.defaults().toneList(String.valueOf(unknown), WITHOUT_TONES).stream()
+                                .map(FuzzyPinyin::mergeSimilarSounds)
+                                .distinct()
+                                .toList());
     }
 
     /** Spells words in pinyin, without tones and blanks. Other characters stay. */

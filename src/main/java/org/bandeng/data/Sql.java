@@ -1,19 +1,17 @@
 package org.bandeng.data;
 
-import java.util.concurrent.ConcurrentHashMap;
-
-import java.lang.reflect.Method;
-
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.r2dbc.spi.ColumnMetadata;
 import io.r2dbc.spi.Parameters;
 import io.r2dbc.spi.RowMetadata;
+import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.r2dbc.core.DatabaseClient;
@@ -30,9 +28,9 @@ import reactor.core.publisher.Mono;
 public class Sql {
 
     /** The JDK creates the components of a record anew for each call. */
-private static final Map<Class<?>, Method> ACCESSORS = new ConcurrentHashMap<>();
+    private static final Map<Class<?>, Method> ACCESSORS = new ConcurrentHashMap<>();
 
-private final Cache<Query, RowMapper> mappers =
+    private final Cache<Query, RowMapper> mappers =
             Caffeine.newBuilder().maximumSize(1_000).build();
 
     private final DatabaseClient database;
@@ -112,7 +110,9 @@ private final Cache<Query, RowMapper> mappers =
         }
         return value instanceof Record
                 ? Objects.requireNonNull(ReflectionUtils.invokeMethod(
-                        ACCESSORS.computeIfAbsent(value.getClass(), type -> type.getRecordComponents()[0].getAccessor()), value))
+                        ACCESSORS.computeIfAbsent(
+                                value.getClass(), type -> type.getRecordComponents()[0].getAccessor()),
+                        value))
                 : value;
     }
 }

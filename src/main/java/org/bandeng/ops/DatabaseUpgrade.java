@@ -1,7 +1,5 @@
 package org.bandeng.ops;
 
-import org.flywaydb.core.api.MigrationInfoService;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -9,6 +7,7 @@ import java.sql.SQLException;
 import org.bandeng.embedded.CannotStartException;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.MigrationInfo;
+import org.flywaydb.core.api.MigrationInfoService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.flyway.autoconfigure.FlywayMigrationStrategy;
@@ -31,7 +30,8 @@ class DatabaseUpgrade implements FlywayMigrationStrategy {
 
     @Override
     public void migrate(Flyway flyway) {
-        MigrationInfoService migrations = flyway.info(); MigrationInfo current = migrations.current();
+        MigrationInfoService migrations = flyway.info();
+        MigrationInfo current = migrations.current();
         if (current == null) {
             LOG.info("Creating the tables");
         } else if (migrations.pending().length > 0) {

@@ -130,7 +130,14 @@ public final class MessageXml {
         }
     }
 
-/** Most texts have no suspicious character, and a plain scan is much faster than the pattern. */
-private static String withoutForbidden(String text) { for (int i = 0; i < text.length(); i++) { char each = text.charAt(i);
-if ((each < ' ' && each != '\n') || Character.isSurrogate(each) || each > 0xFFFD) { return FORBIDDEN.matcher(text).replaceAll(""); } } return text; }
+    /** Most texts have no suspicious character, and a plain scan is much faster than the pattern. */
+    private static String withoutForbidden(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char each = text.charAt(i);
+            if ((each < ' ' && each != '\n') || Character.isSurrogate(each) || each > 0xFFFD) {
+                return FORBIDDEN.matcher(text).replaceAll("");
+            }
+        }
+        return text;
+    }
 }

@@ -188,6 +188,7 @@ class DialogsTourIT {
             desk.type("#said", "东门的快递柜有点毛病\n");
             await("the draft is learned").atMost(SOON.multipliedBy(2)).until(() -> desk.text("#turns")
                     .contains("是什么情况"));
+            assertThat(desk.text("#turns")).doesNotContain("不是这份脚本");
             desk.type("#said", "裂了\n");
             assertThat(desk.awaitWords("#turns", "登记好了")).contains("ticket: open", "有破损");
             desk.press("存成用例");
@@ -196,6 +197,15 @@ class DialogsTourIT {
             assertThat(program.rows("select 1 from ticket where category = 'kuaidigui'"))
                     .isEmpty();
             desk.photograph("editor-desktop");
+            desk.press("从头再来");
+            desk.type("#said", "3号楼2单元的快递柜有点毛病\n");
+            desk.type("#said", "不是3号楼，是5号楼\n");
+            desk.type("#said", "1单元\n");
+            desk.type("#said", "裂了\n");
+            desk.awaitWords("#turns .undo", "5号楼1单元");
+            desk.press("从头再来");
+            desk.type("#said", "楼道灯坏了\n");
+            desk.awaitWords("#turns", "不是这份脚本");
             desk.press("发布");
             desk.awaitWords("main", "已发布");
 
@@ -206,7 +216,7 @@ class DialogsTourIT {
             phone.says("2");
             phone.awaitWords("#chat", "登记好了");
             desk.go(program.address() + "/inbox/dialogs/kuaidigui.yaml");
-            desk.awaitWords("#questions", "fault 1 1 0 0 0");
+            desk.awaitWords("#questions", "fault 1 1 0 0 0 0");
             desk.fill("#misses select", "kuaidigui fault damaged");
             desk.press("教给机器人");
             desk.awaitWords("main", "学会了");

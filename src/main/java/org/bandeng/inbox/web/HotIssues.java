@@ -20,6 +20,10 @@ import reactor.core.publisher.Mono;
 class HotIssues {
 
     private static final int MAX_ISSUES = 50;
+
+    /** The issues of one building may rank far below those of the whole district. */
+    private static final int MAX_CANDIDATES = 1_000;
+
     private static final int EXCERPT_LENGTH = 60;
     private static final double FULL = 100.0;
 
@@ -44,8 +48,9 @@ class HotIssues {
 
     /** Returns the top issues whose tickets are all visible to the user. */
     Mono<List<IssueView>> of(TicketVisibility visibility) {
-        return issues.hottest(MAX_ISSUES)
+        return issues.hottest(MAX_CANDIDATES)
                 .filter(issue -> issue.tickets().stream().allMatch(visibility::covers))
+                .take(MAX_ISSUES)
                 .collectList()
                 .zipWith(places.directory(), this::toViews);
     }

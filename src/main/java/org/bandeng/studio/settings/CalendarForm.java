@@ -98,10 +98,10 @@ class CalendarForm extends SettingsForm {
 
     private Stream<LocalDate> days(Map<String, String> row) {
         try {
-            LocalDate from = LocalDate.parse(row.getOrDefault("from", ""));
+            LocalDate from = parseDay(row.getOrDefault("from", ""));
             LocalDate until = Optional.ofNullable(row.get("until"))
                     .filter(day -> !day.isEmpty())
-                    .map(LocalDate::parse)
+                    .map(CalendarForm::parseDay)
                     .orElse(from);
             if (until.isBefore(from) || until.isAfter(from.plusDays(30))) {
                 throw problem("the span from %s must end within the 30 days after it".formatted(from));
@@ -110,5 +110,11 @@ class CalendarForm extends SettingsForm {
         } catch (DateTimeParseException e) {
             throw problem("\"%s\" is no day; write it like 2026-12-20".formatted(e.getParsedString()));
         }
+    }
+
+    /** Reads 2027-01-01, 2027/1/1 and 2027年1月1日. */
+    private static LocalDate parseDay(String typed) {
+        return LocalDate.parse(
+                typed.replaceAll("[年月/.]", "-").replaceAll("[日号 ]", "").replaceAll("-(?=[0-9]\\b)", "-0"));
     }
 }

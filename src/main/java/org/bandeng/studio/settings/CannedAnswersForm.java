@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.bandeng.community.StaffId;
 import org.bandeng.conversation.release.DialogPublisher;
 import org.bandeng.conversation.release.DialogVersionRepository;
@@ -34,6 +35,7 @@ class CannedAnswersForm extends SettingsForm {
     private static final Pattern PLACEHOLDER_PATTERN = Pattern.compile("[{｛][^{}｛｝]*[}｝]");
     private static final List<String> PLACEHOLDERS =
             List.of("{ticket.number}", "{ticket.title}", "{ticket.place}", "{ticket.office}", "{due}", "{staff.name}");
+    private static final List<String> CHINESE_PLACEHOLDERS = List.of("{编号}", "{类别}", "{地点}", "{单位}", "{期限}", "{名字}");
 
     private final CannedAnswerRepository answers;
     private final DialogVersionRepository versions;
@@ -112,10 +114,18 @@ class CannedAnswersForm extends SettingsForm {
                             .findFirst()
                             .ifPresent(blank -> {
                                 throw problem("an answer cannot speak of \"%s\"; did you mean \"%s\"?"
-                                        .formatted(blank, ClosestName.to(blank, PLACEHOLDERS)));
+                                        .formatted(blank, suggestionFor(blank)));
                             });
                     return new CannedAnswerRepository.CannedAnswer(0, title, row.getOrDefault("category", ""), content);
                 })
                 .toList();
+    }
+
+    private static String suggestionFor(String unknown) {
+        String closest = ClosestName.to(
+                unknown,
+                Stream.concat(PLACEHOLDERS.stream(), CHINESE_PLACEHOLDERS.stream())
+                        .toList());
+        return PLACEHOLDERS.contains(closest) ? closest : PLACEHOLDERS.get(CHINESE_PLACEHOLDERS.indexOf(closest));
     }
 }

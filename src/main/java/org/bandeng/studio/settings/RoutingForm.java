@@ -10,10 +10,13 @@ import static org.bandeng.studio.settings.Table.Input.TEXT;
 
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -22,6 +25,7 @@ import org.bandeng.conversation.release.DialogPublisher;
 import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.yaml.YamlMap;
 import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
 
 /** The form for ticket routing rules and the deadlines of each level. */
 @Component
@@ -162,5 +166,38 @@ class RoutingForm extends SettingsForm {
         Map<String, String> more = new HashMap<>(row);
         more.put(column, value);
         return more;
+    }
+
+    /** Also refuses a newly ticked category that an earlier rule takes. Whoever ticks it expects an effect. */
+    @Override
+    public Mono<Void> check(String text) {
+        return super.check(text)
+                .then(text())
+                .doOnNext(present -> {
+                    Set<String> taken = new HashSet<>();
+                    for (Map<String, String> route : rows(text, "routes")) {
+                        List<String> wanted =
+                                route.getOrDefault("for", "").lines().toList();
+                        wanted.stream()
+                                .filter(taken::contains)
+                                .filter(category -> !wasTicked(present, category, route))
+                                .findFirst()
+                                .ifPresent(category -> {
+                                    throw problem("a rule above already takes \"%s\"; untick it in one of the two rules"
+                                            .formatted(categories().get(category)));
+                                });
+                        if (Stream.of("places", "urgent", "hours").noneMatch(route::containsKey)) {
+                            taken.addAll(wanted);
+                        }
+                    }
+                })
+                .then();
+    }
+
+    /** Returns whether a rule of the text sends a category to the level of the given rule. */
+    private boolean wasTicked(String text, String category, Map<String, String> rule) {
+        return rows(text, "routes").stream()
+                .filter(each -> Objects.equals(each.get("level"), rule.get("level")))
+                .anyMatch(each -> each.getOrDefault("for", "").lines().anyMatch(category::equals));
     }
 }

@@ -104,7 +104,8 @@ class EditorController {
     @PostMapping("/simulate")
     Mono<String> simulate(@PathVariable String file, @ModelAttribute Draft draft, Model model) {
         return drafts.simulate(file, draft.text, draft.messages())
-                .doOnNext(turns -> model.addAttribute("turns", turns))
+                .doOnNext(turns ->
+                        model.addAttribute("turns", turns).addAttribute("isScript", DialogFiles.isScript(file)))
                 .thenReturn("studio/parts :: turns");
     }
 
@@ -156,11 +157,20 @@ class EditorController {
     }
 
     @PostMapping("/unpublish")
-    Mono<String> unpublish(@PathVariable String file) {
+    Mono<String> unpublish(@PathVariable String file, Model model) {
         if (!DialogFiles.isScript(file) || ShippedDialogs.contains(file)) {
             throw new ResponseStatusException(HttpStatus.FORBIDDEN);
         }
-        return publisher.unpublish(file).thenReturn("redirect:/inbox/dialogs/" + file + "?said=unpublished");
+        return publisher
+                .unpublish(file)
+                .thenReturn("redirect:/inbox/dialogs/" + file + "?said=unpublished")
+                .onErrorResume(ProblemsException.class, used -> {
+                    if (used.problems().stream().allMatch(each -> each.file().endsWith("routing.yaml"))) {
+                        model.addAttribute("routed", true);
+                        return Mono.just(REPORT);
+                    }
+                    return Mono.error(used);
+                });
     }
 
     @ExceptionHandler

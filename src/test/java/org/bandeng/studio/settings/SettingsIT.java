@@ -66,13 +66,7 @@ class SettingsIT extends TownStories {
         BusinessCalendar before = release().calendar();
         Document preview = send(
                 page("/inbox/hours"),
-                Map.of(
-                        "week.6.hours",
-                        "9：00到11：00",
-                        "holidays.7.from",
-                        "2030-12-31",
-                        "holidays.7.until",
-                        "2031-01-02"));
+                Map.of("week.6.hours", "9：00到11：00", "holidays.7.from", "2030-12-31", "holidays.7.until", "2031年1月2日"));
         assertThat(preview.select("#changes ins").eachText())
                 .hasSize(2)
                 .first()
@@ -99,10 +93,18 @@ class SettingsIT extends TownStories {
     }
 
     @Test
+    void aTickThatAnEarlierRuleOverridesIsRefused() throws Exception {
+        assertThat(send(page("/inbox/routing"), Map.of("routes.3.for", "greening\npraise"))
+                        .text())
+                .contains("“绿化”在两条规则里都勾了");
+    }
+
+    @Test
     void aTelephoneNumberIsToldUntilItIsNoLongerTrue() throws Exception {
         Document saved = save(send(
                 page("/inbox/faq"), Map.of("faq.0.questions", "物业电话是多少\n物业前台电话", "faq.0.answer", "物业前台 0731-5550123")));
         assertThat(TestResident.of(program).says("物业前台的电话是多少")).contains("0731-5550123", "本社区");
+        assertThat(TestResident.of(program).says("居委会电话是多少")).doesNotContain("5550123");
         save(send(saved, Map.of("faq.0.until", "2020-01-01")));
         assertThat(TestResident.of(program).says("物业前台的电话是多少"))
                 .doesNotContain("5550123")

@@ -115,13 +115,16 @@ public class PlaceRepository {
 
     /** Returns all places as file rows, without values inherited from enclosing places. */
     public Mono<List<DirectoryFile.Row>> exportRows() {
-        return load().zipWith(loadStoredPlaces().collectMap(StoredPlace::id)).map(both -> both.getT1().places().stream()
-                .filter(place -> both.getT2().containsKey(place.id().value()))
-                .map(place -> row(
-                        place,
-                        both.getT1(),
-                        Objects.requireNonNull(both.getT2().get(place.id().value()))))
-                .toList());
+        return load().zipWith(
+                        loadStoredPlaces().collectMap(StoredPlace::id),
+                        (directory, stored) -> directory.places().stream()
+                                .filter(place -> stored.containsKey(place.id().value()))
+                                .map(place -> row(
+                                        place,
+                                        directory,
+                                        Objects.requireNonNull(
+                                                stored.get(place.id().value()))))
+                                .toList());
     }
 
     private static DirectoryFile.Row row(Place place, PlaceDirectory directory, StoredPlace own) {

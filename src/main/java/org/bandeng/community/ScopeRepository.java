@@ -39,8 +39,11 @@ public class ScopeRepository {
     }
 
     private Mono<Scope> load(StaffId staff) {
-        return Mono.zip(loadAreas(staff).collectList(), places.directory())
-                .map(both -> both.getT1().isEmpty() ? Scope.EVERYWHERE : scope(both.getT1(), both.getT2()));
+        return loadAreas(staff)
+                .collectList()
+                .zipWith(
+                        places.directory(),
+                        (areas, directory) -> areas.isEmpty() ? Scope.EVERYWHERE : scope(areas, directory));
     }
 
     /** A place id or a grid id; the other is 0. */
@@ -69,15 +72,13 @@ public class ScopeRepository {
 
     /** Returns the full names of the areas that each staff member may see. Members missing from the map see everything. */
     public Mono<Map<StaffId, List<String>>> names() {
-        return Mono.zip(
-                        sql.query(
-                                        StaffPart.class,
-                                        "select staff_id, coalesce(place_id, 0) as place, coalesce(grid_id, 0) as grid from staff_scope")
-                                .collectList(),
-                        places.directory())
-                .map(both -> {
+        return sql.query(
+                        StaffPart.class,
+                        "select staff_id, coalesce(place_id, 0) as place, coalesce(grid_id, 0) as grid from staff_scope")
+                .collectList()
+                .zipWith(places.directory(), (areas, directory) -> {
                     Map<StaffId, List<String>> names = new HashMap<>();
-                    both.getT1().forEach(each -> name(each.part, both.getT2())
+                    areas.forEach(each -> name(each.part, directory)
                             .ifPresent(name -> names.computeIfAbsent(each.staff, key -> new ArrayList<>())
                                     .add(name)));
                     return names;

@@ -83,12 +83,12 @@ class TurnRepository {
             + OUTCOME
             + "select received.id as message, coalesce(replied.id, 0) as reply from received left join replied on reply_to = received.id";
 
-    /** Selects the senders and reserves an id for each message. */
+    /** Selects the senders and reserves an id for each message. The subquery hides the size of the batch, so PostgreSQL can reuse its plan. */
     private static final String LOOK_UP =
             """
             select %s, nextval(pg_get_serial_sequence('message', 'id')) as message_id, null::bigint as media, %s
             from resident sender
-            where open_id = any($1) and erased_at is null and with_staff_since is null
+            where open_id = any(array(select unnest($1::text[]))) and erased_at is null and with_staff_since is null
               and not exists (select 1 from delivery where resident_id = sender.id and %s)""".formatted(ResidentRepository.COLUMNS, InboundMessageWriter.SUBJECTS, Outbox.HELD);
 
     private final Sql sql;

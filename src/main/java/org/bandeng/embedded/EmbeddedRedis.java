@@ -171,7 +171,9 @@ final class EmbeddedRedis implements AutoCloseable {
                 .start();
         Instant end = Instant.now().plus(START_TIMEOUT);
         try {
-            launcher.waitFor();
+            if (launcher.waitFor() != 0) {
+                return false;
+            }
             while (Instant.now().isBefore(end)) {
                 String answer = sendAuth(port, password);
                 if (answer.startsWith("+OK")) {

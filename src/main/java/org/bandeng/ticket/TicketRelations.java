@@ -67,10 +67,10 @@ public class TicketRelations {
 
     private Mono<Ticket> linkBoth(TicketNumber one, TicketNumber other, StaffId staff) {
         Actor who = Actor.staff(staff);
-        return Mono.zip(tickets.byNumber(one), tickets.byNumber(other))
-                .flatMap(both -> store.link(both.getT1().id(), both.getT2().id(), ticketService.now())
+        return tickets.byNumber(one).flatMap(first -> tickets.byNumber(other)
+                .flatMap(second -> store.link(first.id(), second.id(), ticketService.now())
                         .then(ticketService.change(other, TicketCommand.of(TicketAction.LINK, who, "— " + one)))
-                        .then(ticketService.change(one, TicketCommand.of(TicketAction.LINK, who, "— " + other))));
+                        .then(ticketService.change(one, TicketCommand.of(TicketAction.LINK, who, "— " + other)))));
     }
 
     /**

@@ -316,21 +316,19 @@ public class TicketService {
 
     /** Returns the command for a stalled ticket: ask the next candidate, else escalate, else report it as overdue. */
     Mono<TicketCommand> escalateOrReassign(Ticket ticket, ChangeReason changeReason) {
-        return Mono.zip(loadAssignmentPolicy(), store.assigneesAtCurrentLevel(ticket))
-                .map(both -> {
-                    AssignmentPolicy assignmentPolicy = both.getT1();
-                    // An accepted ticket is escalated, not offered to the next candidate.
-                    Optional<Assignment> next = ticket.status() == TicketStatus.DISPATCHED
-                            ? assignmentPolicy.next(ticket, both.getT2())
-                            : Optional.empty();
-                    return next.map(assignment -> escalateOrReassign(TicketAction.DISPATCH, assignment))
-                            .or(() -> assignmentPolicy
-                                    .above(ticket)
-                                    .map(assignment -> escalateOrReassign(TicketAction.ESCALATE, assignment)))
-                            .orElseGet(() ->
-                                    escalateOrReassign(TicketAction.OVERDUE, assignmentPolicy.restartDeadlines(ticket)))
-                            .because(changeReason);
-                });
+        return loadAssignmentPolicy().zipWith(store.assigneesAtCurrentLevel(ticket), (assignmentPolicy, asked) -> {
+            // An accepted ticket is escalated, not offered to the next candidate.
+            Optional<Assignment> next = ticket.status() == TicketStatus.DISPATCHED
+                    ? assignmentPolicy.next(ticket, asked)
+                    : Optional.empty();
+            return next.map(assignment -> escalateOrReassign(TicketAction.DISPATCH, assignment))
+                    .or(() -> assignmentPolicy
+                            .above(ticket)
+                            .map(assignment -> escalateOrReassign(TicketAction.ESCALATE, assignment)))
+                    .orElseGet(
+                            () -> escalateOrReassign(TicketAction.OVERDUE, assignmentPolicy.restartDeadlines(ticket)))
+                    .because(changeReason);
+        });
     }
 
     private static TicketCommand escalateOrReassign(TicketAction action, Assignment assignment) {
@@ -425,13 +423,15 @@ public class TicketService {
     }
 
     Mono<AssignmentPolicy> loadAssignmentPolicy() {
-        return Mono.zip(places.directory(), areaRoles.assignments())
-                .map(all -> new AssignmentPolicy(
-                        new Deadlines(rules.routing(), rules.calendar(), clock.getZone()),
-                        all.getT1(),
-                        all.getT2(),
-                        community.office(),
-                        now()));
+        return places.directory()
+                .zipWith(
+                        areaRoles.assignments(),
+                        (directory, assignments) -> new AssignmentPolicy(
+                                new Deadlines(rules.routing(), rules.calendar(), clock.getZone()),
+                                directory,
+                                assignments,
+                                community.office(),
+                                now()));
     }
 
     Mono<Ticket> openPlanned(NewTicket ticket, Actor actor, StaffId assignee, Instant due) {

@@ -56,9 +56,7 @@ class SessionRevocationFilter implements WebFilter {
             return chain.filter(exchange);
         }
         return StaffUser.current()
-                .flatMap(user -> isAuthStateCurrent(user)
-                        .zipWith(isWithinLifetime(exchange))
-                        .map(both -> both.getT1() && both.getT2()))
+                .flatMap(user -> isAuthStateCurrent(user).zipWith(isWithinLifetime(exchange), Boolean::logicalAnd))
                 .defaultIfEmpty(true)
                 .flatMap(stands -> stands ? chain.filter(exchange) : toLogin(exchange));
     }

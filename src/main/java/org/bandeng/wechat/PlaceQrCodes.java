@@ -48,10 +48,10 @@ public class PlaceQrCodes {
      * @return the number of created codes
      */
     public Mono<Long> createMissing() {
-        return Mono.zip(places.directory(), all()).flatMap(both -> Flux.fromIterable(placesIn(both.getT1()))
-                .filter(place -> !both.getT2().containsKey(place.id()))
+        return places.directory().flatMap(directory -> all().flatMap(urls -> Flux.fromIterable(placesIn(directory))
+                .filter(place -> !urls.containsKey(place.id()))
                 .concatMap(this::create)
-                .count());
+                .count()));
     }
 
     private Mono<PlaceId> create(Place place) {

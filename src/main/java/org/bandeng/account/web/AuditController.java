@@ -1,6 +1,5 @@
 package org.bandeng.account.web;
 
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -51,27 +50,28 @@ class AuditController {
             @RequestParam(defaultValue = "0") long before,
             Locale language,
             Model model) {
-        return Mono.zip(
-                        audit.latest(person, AuditLog.action(action), before, ROWS)
-                                .collectList(),
-                        staff.all().collectMap(StaffMember::id, StaffMember::name, java.util.LinkedHashMap::new))
-                .map(both -> {
-                    List<AuditLog.Entry> entries = both.getT1();
-                    model.addAttribute("user", user);
-                    model.addAttribute("people", both.getT2());
-                    model.addAttribute("actions", AuditLog.Action.values());
-                    model.addAttribute("person", person);
-                    model.addAttribute("action", action);
-                    model.addAttribute(
-                            "rows",
-                            entries.stream()
-                                    .map(entry -> row(entry, both.getT2(), language))
-                                    .toList());
-                    model.addAttribute(
-                            "next",
-                            entries.size() < ROWS ? 0 : entries.get(ROWS - 1).id());
-                    return "inbox/audit";
-                });
+        return audit.latest(person, AuditLog.action(action), before, ROWS)
+                .collectList()
+                .zipWith(
+                        staff.all().collectMap(StaffMember::id, StaffMember::name, java.util.LinkedHashMap::new),
+                        (entries, people) -> {
+                            model.addAttribute("user", user);
+                            model.addAttribute("people", people);
+                            model.addAttribute("actions", AuditLog.Action.values());
+                            model.addAttribute("person", person);
+                            model.addAttribute("action", action);
+                            model.addAttribute(
+                                    "rows",
+                                    entries.stream()
+                                            .map(entry -> row(entry, people, language))
+                                            .toList());
+                            model.addAttribute(
+                                    "next",
+                                    entries.size() < ROWS
+                                            ? 0
+                                            : entries.get(ROWS - 1).id());
+                            return "inbox/audit";
+                        });
     }
 
     private Row row(AuditLog.Entry entry, Map<StaffId, String> names, Locale language) {

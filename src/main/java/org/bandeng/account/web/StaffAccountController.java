@@ -148,9 +148,8 @@ class StaffAccountController {
         if (staff.equals(user.id())) {
             return refuse("self", exchange);
         }
-        return Mono.zip(account(id), scopes.names())
-                .flatMap(before ->
-                        change(before.getT1(), before.getT2().getOrDefault(staff, List.of()), form, exchange));
+        return account(id).flatMap(member -> scopes.names()
+                .flatMap(areas -> change(member, areas.getOrDefault(staff, List.of()), form, exchange)));
     }
 
     private Mono<String> change(StaffMember member, List<String> partsBefore, Rights form, ServerWebExchange exchange) {

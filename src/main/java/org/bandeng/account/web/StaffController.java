@@ -167,11 +167,11 @@ class StaffController {
     /** Issues a WeChat link code and shows it once. */
     @PostMapping("/inbox/staff/{id}/invitation")
     Mono<String> invite(@AuthenticationPrincipal StaffUser user, @PathVariable long id, Model model) {
-        return Mono.zip(staff.find(new StaffId(id)), linkCodes.issue(new StaffId(id)))
-                .doOnNext(both -> {
-                    model.addAttribute("invited", both.getT1().name());
-                    model.addAttribute("code", both.getT2());
-                })
+        return staff.find(new StaffId(id))
+                .flatMap(member -> linkCodes.issue(new StaffId(id)).doOnNext(code -> {
+                    model.addAttribute("invited", member.name());
+                    model.addAttribute("code", code);
+                }))
                 .then(fill(user, "", model))
                 .thenReturn(VIEW);
     }

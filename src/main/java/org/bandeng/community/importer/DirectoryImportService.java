@@ -264,16 +264,15 @@ public class DirectoryImportService {
 
     /** Exports all places and people as CSV files for editing in a spreadsheet. */
     public Mono<List<NamedFile>> export() {
-        return Mono.zip(places.exportRows(), areaRoles.exportRows().collectList())
-                .map(both -> {
-                    List<String> columns = new ArrayList<>(DirectoryFile.COLUMNS);
-                    columns.addAll(List.of(DirectoryFile.POSITION, DirectoryFile.GRID));
-                    List<String> peopleColumns = new ArrayList<>(PeopleFile.COLUMNS);
-                    peopleColumns.add(PeopleFile.CODE);
-                    return List.of(
-                            file("places.csv", columns, both.getT1(), row -> escapeFormulas(row.cells())),
-                            file("people.csv", peopleColumns, both.getT2(), row -> escapeFormulas(row.cells())));
-                });
+        return places.exportRows().zipWith(areaRoles.exportRows().collectList(), (placeRows, peopleRows) -> {
+            List<String> columns = new ArrayList<>(DirectoryFile.COLUMNS);
+            columns.addAll(List.of(DirectoryFile.POSITION, DirectoryFile.GRID));
+            List<String> peopleColumns = new ArrayList<>(PeopleFile.COLUMNS);
+            peopleColumns.add(PeopleFile.CODE);
+            return List.of(
+                    file("places.csv", columns, placeRows, row -> escapeFormulas(row.cells())),
+                    file("people.csv", peopleColumns, peopleRows, row -> escapeFormulas(row.cells())));
+        });
     }
 
     /** Escapes cells that a spreadsheet would treat as formulas. {@link CsvFile} unescapes them. */
@@ -294,15 +293,13 @@ public class DirectoryImportService {
 
     /** Returns all rows as CSV lines, keyed by place or area role. */
     private Mono<Map<String, String>> snapshot() {
-        return Mono.zip(places.exportRows(), areaRoles.exportRows().collectList())
-                .map(both -> {
-                    Map<String, String> rows = new LinkedHashMap<>();
-                    both.getT1().forEach(row -> rows.put("place " + String.join("/", row.path()), line(row.cells())));
-                    both.getT2()
-                            .forEach(row -> rows.put(
-                                    "post %s %s %s".formatted(row.code(), row.role(), row.scope()), line(row.cells())));
-                    return rows;
-                });
+        return places.exportRows().zipWith(areaRoles.exportRows().collectList(), (placeRows, peopleRows) -> {
+            Map<String, String> rows = new LinkedHashMap<>();
+            placeRows.forEach(row -> rows.put("place " + String.join("/", row.path()), line(row.cells())));
+            peopleRows.forEach(
+                    row -> rows.put("post %s %s %s".formatted(row.code(), row.role(), row.scope()), line(row.cells())));
+            return rows;
+        });
     }
 
     private static List<Change> differences(Map<String, String> before, Map<String, String> after) {

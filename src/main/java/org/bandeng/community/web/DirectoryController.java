@@ -72,15 +72,15 @@ class DirectoryController {
     }
 
     private Mono<Void> fill(StaffUser user, Model model) {
-        return Mono.defer(() -> Mono.zip(places.directory(), areaRoles.assignments()))
-                .doOnNext(both -> {
-                    List<StaffMember> people = both.getT2().roles().stream()
+        return Mono.defer(places::directory)
+                .flatMap(directory -> areaRoles.assignments().doOnNext(assignments -> {
+                    List<StaffMember> people = assignments.roles().stream()
                             .map(AreaRole::holder)
                             .distinct()
                             .toList();
-                    List<Place> orphans = unitsWithoutSteward(both.getT1(), both.getT2());
+                    List<Place> orphans = unitsWithoutSteward(directory, assignments);
                     model.addAttribute("user", user);
-                    model.addAttribute("counts", counts(both.getT1()));
+                    model.addAttribute("counts", counts(directory));
                     model.addAttribute("people", people.size());
                     model.addAttribute(
                             "bound",
@@ -91,7 +91,7 @@ class DirectoryController {
                     model.addAttribute(
                             "orphans", orphans.stream().limit(MAX_ROWS).toList());
                     model.addAttribute("orphanCount", orphans.size());
-                })
+                }))
                 .then();
     }
 

@@ -138,17 +138,13 @@ public class ConversationController {
                 staff.withAccounts()
                         .filter(member -> !member.id().equals(user.id()) && member.role() != StaffMember.Role.VIEWER)
                         .map(StaffMember::name));
-        return Mono.zip(resident(id), access.visibilityOf(user))
-                .flatMap(both -> Mono.zip(
-                        populateModel(user, both.getT1(), null, model),
-                        tickets.reportedBy(both.getT1().id(), TICKETS)
-                                .filter(both.getT2()::covers)
-                                .collectList()))
-                .map(both -> {
-                    model.addAttribute("user", user);
-                    model.addAttribute("tickets", both.getT2());
-                    return "inbox/resident";
-                });
+        model.addAttribute("user", user);
+        model.addAttribute("tickets", access.visibilityOf(user).flatMapMany(visibility -> tickets.reportedBy(
+                        new ResidentId(id), TICKETS)
+                .filter(visibility::covers)));
+        return resident(id)
+                .flatMap(resident -> populateModel(user, resident, null, model))
+                .thenReturn("inbox/resident");
     }
 
     /** Renders the conversation fragment that updates live on the resident's page and on ticket pages. */

@@ -74,9 +74,10 @@ class SimulatorTraceController {
 
     @GetMapping("/simulator/mind")
     Mono<String> trace(@CookieValue(name = COOKIE, defaultValue = "") String openId, Model model) {
-        return Mono.zip(dialogHistory.lastConversationOf(openId).collectList(), places.directory())
-                .map(both -> {
-                    List<DialogHistory.Turn> turns = both.getT1();
+        return dialogHistory
+                .lastConversationOf(openId)
+                .collectList()
+                .zipWith(places.directory(), (turns, directory) -> {
                     DialogHistory.Turn last = turns.isEmpty() ? null : turns.get(turns.size() - 1);
                     ConversationState state = last == null ? ConversationState.EMPTY : last.state();
                     List<FrameView> stack = new ArrayList<>();
@@ -95,7 +96,7 @@ class SimulatorTraceController {
                             last == null
                                     ? List.of()
                                     : List.of(json.readValue(last.trace(), EngineResult.Note[].class)));
-                    model.addAttribute("meanings", last == null ? List.of() : meanings(last, both.getT2()));
+                    model.addAttribute("meanings", last == null ? List.of() : meanings(last, directory));
                     model.addAttribute("turns", turns.size());
                     return "studio/mind";
                 });
@@ -159,9 +160,13 @@ class SimulatorTraceController {
     /** Downloads the simulated phone's conversation as a story, to be saved beside its script. */
     @GetMapping("/simulator/story")
     Mono<ResponseEntity<byte[]>> story(@CookieValue(name = COOKIE, defaultValue = "") String openId) {
-        return Mono.zip(dialogHistory.lastConversationOf(openId).collectList(), places.directory())
-                .filter(both -> !both.getT1().isEmpty())
-                .map(both -> StoryRecorder.record(both.getT1(), dialogs.release(), both.getT2()))
+        return dialogHistory
+                .lastConversationOf(openId)
+                .collectList()
+                .filter(turns -> !turns.isEmpty())
+                .zipWith(
+                        places.directory(),
+                        (turns, directory) -> StoryRecorder.record(turns, dialogs.release(), directory))
                 .map(recorded -> ResponseEntity.ok()
                         .contentType(new MediaType("application", "yaml", StandardCharsets.UTF_8))
                         .header(

@@ -57,13 +57,12 @@ class MentionNotifications implements TicketListener {
         boolean calls =
                 event.action() == TicketAction.NOTE && event.isPrivate() && Mentions.containsMention(event.note());
         return calls
-                ? Mono.zip(
-                                ticketViewers.viewersOf(ticket).collectList(),
-                                Mono.justOrEmpty(event.actor().staff())
-                                        .flatMap(staff::find)
-                                        .map(StaffMember::name)
-                                        .defaultIfEmpty(""))
-                        .flatMap(both -> notifyMentioned(both.getT1(), both.getT2(), ticket, event))
+                ? ticketViewers.viewersOf(ticket).collectList().flatMap(viewers -> Mono.justOrEmpty(
+                                event.actor().staff())
+                        .flatMap(staff::find)
+                        .map(StaffMember::name)
+                        .defaultIfEmpty("")
+                        .flatMap(author -> notifyMentioned(viewers, author, ticket, event)))
                 : Mono.empty();
     }
 

@@ -154,13 +154,12 @@ class TicketNotifications implements TicketListener {
                                 : event.actor().staff())
                 .flatMap(who -> name(who, ticket))
                 .defaultIfEmpty(ticket.office())
-                .zipWith(weChatOf(event.actor().staff()))
-                .flatMapMany(both -> reporters(ticket, event, notice)
-                        .filter(resident -> !isOwnAction(event, resident)
-                                && !resident.equals(both.getT2().orElse(null)))
+                .flatMapMany(name -> weChatOf(event.actor().staff()).flatMapMany(actor -> reporters(
+                                ticket, event, notice)
+                        .filter(resident -> !isOwnAction(event, resident) && !resident.equals(actor.orElse(null)))
                         .flatMap(residents::find)
                         .filter(resident -> !resident.isErased() && shouldNotify(resident, notice))
-                        .concatMap(resident -> outbox.put(message(ticket, event, notice, both.getT1(), resident))))
+                        .concatMap(resident -> outbox.put(message(ticket, event, notice, name, resident)))))
                 .then();
     }
 

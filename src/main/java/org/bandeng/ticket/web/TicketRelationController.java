@@ -107,9 +107,11 @@ class TicketRelationController {
 
     /** Returns whether both tickets have the same category and place. If not, the user must confirm the merge. */
     private Mono<Boolean> isAlike(TicketNumber one, TicketNumber other) {
-        return Mono.zip(tickets.byNumber(one), tickets.byNumber(other))
-                .map(both -> both.getT1().category().equals(both.getT2().category())
-                        && Objects.equals(both.getT1().place(), both.getT2().place()))
+        return tickets.byNumber(one)
+                .zipWith(
+                        tickets.byNumber(other),
+                        (first, second) -> first.category().equals(second.category())
+                                && Objects.equals(first.place(), second.place()))
                 .defaultIfEmpty(true);
     }
 

@@ -62,9 +62,9 @@ class QrCodeController {
     @GetMapping("/inbox/qr")
     Mono<String> page(
             @AuthenticationPrincipal StaffUser user, @RequestParam(defaultValue = "") String said, Model model) {
-        return Mono.zip(places.directory(), codes.all()).map(both -> {
-            List<Compound> compounds = both.getT1().ofKind(Place.Kind.COMPOUND).stream()
-                    .map(compound -> compound(compound, both.getT1(), both.getT2()))
+        return places.directory().zipWith(codes.all(), (directory, urls) -> {
+            List<Compound> compounds = directory.ofKind(Place.Kind.COMPOUND).stream()
+                    .map(compound -> compound(compound, directory, urls))
                     .toList();
             model.addAttribute("user", user);
             model.addAttribute("said", said);
@@ -105,16 +105,14 @@ class QrCodeController {
             @RequestParam(defaultValue = "0") long within,
             @RequestParam(defaultValue = "a4") String size,
             Model model) {
-        return Mono.zip(places.directory(), codes.all()).map(both -> {
-            Place outer = both.getT1().place(new PlaceId(within)).orElse(null);
+        return places.directory().zipWith(codes.all(), (directory, urls) -> {
+            Place outer = directory.place(new PlaceId(within)).orElse(null);
             model.addAttribute(
                     "posters",
-                    PlaceQrCodes.placesIn(both.getT1()).stream()
-                            .filter(place -> outer == null || both.getT1().isWithin(place, outer))
-                            .filter(place -> both.getT2().containsKey(place.id()))
-                            .map(place -> new Poster(
-                                    place,
-                                    QrPicture.of(String.valueOf(both.getT2().get(place.id())))))
+                    PlaceQrCodes.placesIn(directory).stream()
+                            .filter(place -> outer == null || directory.isWithin(place, outer))
+                            .filter(place -> urls.containsKey(place.id()))
+                            .map(place -> new Poster(place, QrPicture.of(String.valueOf(urls.get(place.id())))))
                             .toList());
             model.addAttribute("size", SIZES.contains(size) ? size : "a4");
             model.addAttribute("community", community.name());

@@ -81,7 +81,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void theEngineAsksNoClockAndNoChance() {
+    void theEngineUsesNoClockOrRandomNumbers() {
         noClasses()
                 .that()
                 .resideInAnyPackage("org.bandeng.dialog", "org.bandeng.dialog.slot")

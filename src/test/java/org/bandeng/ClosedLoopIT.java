@@ -83,13 +83,13 @@ class ClosedLoopIT {
         mondayMorning();
         auntLi = TestResident.of(program);
         uncleWang = TestResident.of(program);
-        // Whoever has not written for two days can only be told by templates.
+        // After two days without a message, a user can be notified only by template.
         stewardChen.says("我的任务");
         stewardSun.says("我的任务");
     }
 
     @Test
-    void theBotClaimsACallOnlyIfItCanArrive() {
+    void theBotSaysItAlertedStaffOnlyIfTheyAreReachable() {
         TestResident fitterQian = bound("钱师傅");
         assertThat(auntLi.says("12号楼2单元着火了")).contains("已经发消息叫");
 
@@ -112,7 +112,7 @@ class ClosedLoopIT {
         return person;
     }
 
-    /** Noise is a matter of the stairwell: 小事不出楼栋. */
+    /** Reports noise, which is dispatched to the building's steward (小事不出楼栋). */
     private TicketNumber noise() {
         return auntLi.reports("3号楼2单元楼上半夜装修太吵了");
     }
@@ -153,7 +153,7 @@ class ClosedLoopIT {
     }
 
     @Test
-    void whatNobodyAcceptsGoesToTheNextInLineAndThenClimbsLevelByLevel() {
+    void anUnacceptedTicketIsReassignedAndThenEscalatedLevelByLevel() {
         TicketNumber number = noise();
         weChat.awaitPush(stewardChen.openId(), "派给您一单，编号 " + number);
 
@@ -190,7 +190,7 @@ class ClosedLoopIT {
     }
 
     @Test
-    void whoCannotDoItGivesItBackOrToSomebodyElseWithAReason() {
+    void aStewardDeclinesOrReassignsATicketWithAReason() {
         TicketNumber number = noise();
         JsonNode offer = weChat.awaitPush(stewardChen.openId(), "派给您一单，编号 " + number);
 
@@ -214,7 +214,7 @@ class ClosedLoopIT {
     }
 
     @Test
-    void silenceIsNotSatisfactionButALateWordCounts() {
+    void anUnratedTicketClosesAsUnconfirmedAndALateRatingCounts() {
         TicketNumber number = resolved();
 
         goOnUntil(number, Duration.ofHours(25), "remind system");
@@ -228,7 +228,7 @@ class ClosedLoopIT {
     }
 
     @Test
-    void whatIsNotFixedComesBackOneLevelUp() {
+    void aLowRatingReopensTheTicketOneLevelHigher() {
         TicketNumber number = resolved();
 
         assertThat(auntLi.says("不满意")).contains("重新打开", "往上报了一级");
@@ -242,7 +242,7 @@ class ClosedLoopIT {
     }
 
     @Test
-    void whatCannotBeDoneIsExplainedAndNeverCountsAsFixed() {
+    void aTicketThatCannotBeFixedClosesAsExplained() {
         TicketNumber number = noise();
         weChat.awaitPush(stewardChen.openId(), "派给您一单，编号 " + number);
         stewardChen.says("接单 " + number);
@@ -255,7 +255,7 @@ class ClosedLoopIT {
     }
 
     @Test
-    void everyReporterIsToldAndHasTheirOwnSay() {
+    void everyReporterIsNotifiedAndRatesSeparately() {
         TicketNumber number = auntLi.reports("3号楼2单元501门口的楼道灯坏了");
         assertThat(uncleWang.says("3号楼2单元楼道灯不亮")).contains("您的邻居已经报过了");
         assertThat(uncleWang.says("是的")).contains("有进展我也告诉您");
@@ -279,7 +279,7 @@ class ClosedLoopIT {
     }
 
     @Test
-    void fourWeeksLaterItIsAskedWhetherItIsStillFixed() {
+    void aResidentReopensATicketAtTheFourWeekFollowUp() {
         TicketNumber number = resolved();
         assertThat(auntLi.says("5")).contains("5 分");
         auntLi.says("没有");
@@ -292,7 +292,7 @@ class ClosedLoopIT {
     }
 
     @Test
-    void whatWaitsForTheResidentGoesOnByItselfInTheEnd() {
+    void aTicketOnHoldResumesWhenTheHoldExpires() {
         TicketNumber number = noise();
         wangFang.does(TicketAction.ACCEPT, number, "");
         wangFang.waits(number, clock.instant().plus(Duration.ofDays(2)));
@@ -317,14 +317,14 @@ class ClosedLoopIT {
     }
 
     @Test
-    void whoHasNotAcceptedIsToldToDoSoFirst() {
+    void aStewardMustAcceptATicketBeforeResolvingIt() {
         TicketNumber number = noise();
 
         assertThat(stewardChen.says("办结 " + number + " 说好了")).contains("先回复“接单 " + number + "”");
     }
 
     @Test
-    void aPictureSentWhileSomethingIsAskedBelongsToTheTicketInQuestion() {
+    void aPictureSentWhileResolvingIsAddedToTheResolvedTicket() {
         TicketNumber patrol = stewardChen.reports("3号楼1单元楼道灯坏了");
         TicketNumber number = noise();
         stewardChen.says("接单 " + number);
@@ -344,7 +344,7 @@ class ClosedLoopIT {
     }
 
     @Test
-    void aWordAboutWhatWasMergedGoesToTheOneThatGoesOn() {
+    void aCommentOnAMergedTicketGoesToTheTargetTicket() {
         TicketNumber first = noise();
         TicketNumber second = wangFang.registersFor(auntLi.openId(), "noise", "3号楼2单元", "半夜敲墙");
         program.bean(TicketRelations.class)
@@ -363,7 +363,7 @@ class ClosedLoopIT {
     }
 
     @Test
-    void whatNobodyInParticularHasIsToldToTheDeskInWeChat() {
+    void staffAreNotifiedOfAnUnassignedTicketInWeChat() {
         TestResident wangFangsPhone = bound("王芳");
         TicketNumber number = noise();
 
@@ -384,7 +384,7 @@ class ClosedLoopIT {
     }
 
     @Test
-    void whatIsTakenUpAgainDoesNotGoToWhoWouldNotDoIt() {
+    void aReopenedTicketSkipsTheStewardWhoDeclinedIt() {
         TicketNumber number = noise();
         stewardChen.says("退回 " + number + " 我在外地");
         weChat.awaitPush(stewardSun.openId(), "派给您一单，编号 " + number);
@@ -399,7 +399,7 @@ class ClosedLoopIT {
     }
 
     @Test
-    void twoInstancesLetATicketClimbOnce() {
+    void twoInstancesEscalateATicketOnlyOnce() {
         TicketNumber number = noise();
         try (TestProgram other =
                 TestProgram.start(House.temporary(), List.of(MutableClock.Time.class), together(program))) {
@@ -440,7 +440,7 @@ class ClosedLoopIT {
         throw new AssertionError(caption + " is not in " + menu);
     }
 
-    /** Time goes on, and what it brings about comes about. */
+    /** Advances the clock and waits until the given event is the ticket's latest. */
     private void goOnUntil(TicketNumber number, Duration time, String last) {
         int before = history(number).size();
         clock.goOn(time);
@@ -450,7 +450,7 @@ class ClosedLoopIT {
         });
     }
 
-    /** What a resident was told by a notice, whichever way it goes. */
+    /** Returns the text of a notification about the ticket, on any channel. */
     private String told(TicketNumber number, String notice) {
         return String.valueOf(program.value(
                 "select m.content from message m join ticket t on t.id = m.ticket_id where m.notice = '%s' and t.number = %s"
@@ -471,7 +471,7 @@ class ClosedLoopIT {
     }
 
     @Test
-    void whatMustBeShownIsNotResolvedWithoutAPicture() {
+    void aTicketThatRequiresAPhotoIsNotResolvedWithoutOne() {
         TicketNumber number = auntLi.reports("3号楼2单元楼道里堆满了垃圾");
         assertThat(wangFang.resolves(number, "清走了"))
                 .as("nobody has accepted it")
@@ -484,7 +484,7 @@ class ClosedLoopIT {
     }
 
     @Test
-    void whoIsGivenATicketSeesWhatTheResidentPhotographed() {
+    void theAssigneeReceivesTheResidentsPhoto() {
         TicketNumber number = noise();
         JsonNode offer = weChat.awaitPush(stewardChen.openId(), "派给您一单，编号 " + number);
         assertThat(auntLi.sendsPicture("media-of-the-noise")).contains("已加到编号 " + number);
@@ -499,7 +499,7 @@ class ClosedLoopIT {
     }
 
     @Test
-    void whatIsPassedUpByHandIsNotCalledLate() {
+    void aManualEscalationIsNotReportedAsAMissedDeadline() {
         TicketNumber number = noise();
         wangFang.does(TicketAction.ESCALATE, number, "要和物业一起上门");
 
@@ -508,7 +508,7 @@ class ClosedLoopIT {
     }
 
     @Test
-    void aWordOfTheResidentEndsTheWaiting() {
+    void aResidentsMessageResumesATicketOnHold() {
         TicketNumber number = noise();
         wangFang.does(TicketAction.ACCEPT, number, "");
         wangFang.waits(number, clock.instant().plus(Duration.ofDays(2)));
@@ -528,7 +528,7 @@ class ClosedLoopIT {
     }
 
     @Test
-    void whoIsForgottenIsForgottenByTheStewardToo() {
+    void erasureAlsoRemovesTheResidentsTextFromStewardNotifications() {
         TicketNumber number = noise();
         JsonNode offer = weChat.awaitPush(stewardChen.openId(), "派给您一单，编号 " + number);
         auntLi.sendsPicture("media-of-somebody-who-leaves");

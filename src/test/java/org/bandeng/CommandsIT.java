@@ -24,7 +24,7 @@ class CommandsIT {
     }
 
     @Test
-    void theMenuIsPublishedInRealCharacters() {
+    void theMenuIsPublishedWithoutUnicodeEscapes() {
         PackagedProgram menu = run("menu", "publish");
 
         assertThat(menu.ended()).as(menu.console()).isZero();
@@ -38,7 +38,7 @@ class CommandsIT {
     }
 
     @Test
-    void whatWentWrongIsSaidAndTheExitSaysSo() {
+    void aFailedCommandPrintsTheErrorAndExitsWithOne() {
         weChat.answers("/cgi-bin/menu/create", 40054, "invalid sub button url domain");
 
         PackagedProgram menu = run("menu", "publish");

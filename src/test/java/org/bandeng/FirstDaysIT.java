@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.WebElement;
 
-/** What an administrator does before anybody comes, and what a steward does in the yard, with nothing but a phone. */
+/** An administrator sets up the program, and a steward resolves the first ticket on a phone. */
 class FirstDaysIT {
 
     private static final String PLACES = """
@@ -37,7 +37,7 @@ class FirstDaysIT {
 
     @BeforeAll
     static void start() throws Exception {
-        // With a directory of its own the sandbox brings no made-up town.
+        // The sandbox loads no demo data when a directory file is configured.
         Path begun = Files.writeString(House.temporary().resolve("begun.csv"), "小区,楼,单元,地点,别名,责任单位\n桂花苑,,,,,桂花苑物业\n");
         program = TestProgram.start(
                 House.temporary(), "--bandeng.community.name=桂花苑社区", "--bandeng.community.import=" + begun);

@@ -28,21 +28,21 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * No text stops the program, however it is made. Java's patterns can take a time that grows without limit, and stack for each repetition;
- * an overflow of the stack in the middle of a message would leave its transaction open.
+ * Checks all regular expressions against hostile input. Java's patterns can backtrack excessively and use stack for
+ * each repetition. A stack overflow while a message is processed would leave its transaction open.
  */
 class HostileTextTest {
 
-    /** What is read of a message. */
+    /** The maximum number of characters that are read from a message. */
     private static final int LONGEST = 1_000;
 
-    /** A pattern that is searched for begins anew at each character: what grows too fast shows in a part of the text, too. */
+    /** Text length for {@code find()}. It restarts at each character, so a shorter text reveals a slow pattern. */
     private static final int SEARCHED = 300;
 
-    /** An honest pattern looks at each character as often as there are characters, at most some times over. */
+    /** A pattern may read at most this factor times the squared text length in characters. */
     private static final long PATIENCE = 20;
 
-    /** A quarter of what a thread has by default: the rest is for its callers. */
+    /** A quarter of the default stack size. The rest is reserved for callers. */
     private static final long STACK = 256 * 1024;
 
     private static final Pattern INLINE =
@@ -51,7 +51,7 @@ class HostileTextTest {
     private static final Pattern PIECE = Pattern.compile("[^\\\\|()\\[\\]{}*+?^$.]{1,8}");
 
     @Test
-    void everyPatternReadsTheLongestTextInTime() throws Exception {
+    void everyRegexHandlesHostileTextWithinTimeAndStackLimits() throws Exception {
         Map<String, Pattern> patterns = new TreeMap<>();
         for (JavaClass each : new ClassFileImporter()
                 .withImportOption(new ImportOption.DoNotIncludeTests())
@@ -76,7 +76,7 @@ class HostileTextTest {
                 pattern.matcher(new Watched(text)).matches();
                 Matcher matcher = pattern.matcher(new Watched(text.substring(LONGEST - SEARCHED)));
                 while (matcher.find()) {
-                    // A text that is found often is read as a whole, too.
+                    // Finds all matches, so that the whole text is scanned.
                 }
             } catch (StackOverflowError | TooSlowException e) {
                 failed.put(
@@ -86,7 +86,7 @@ class HostileTextTest {
         }
     }
 
-    /** What the pattern itself speaks of, again and again, with an end that it does not expect. */
+    /** Builds texts that repeat the pattern's literals and end with an unexpected character. */
     private static List<String> hostileTo(Pattern pattern) {
         Set<String> pieces = new LinkedHashSet<>(List.of(" ", "1", "一", "a", "，", "都"));
         PIECE.matcher(pattern.pattern()).results().forEach(piece -> {
@@ -103,7 +103,7 @@ class HostileTextTest {
 
     private static final class TooSlowException extends RuntimeException {}
 
-    /** A text that counts how often it is looked at. */
+    /** A text that counts character reads and throws when there are too many. */
     private static final class Watched implements CharSequence {
         private final String text;
         private long looks;
@@ -186,7 +186,7 @@ class HostileTextTest {
                 try {
                     patterns.put(source.getFileName() + " " + pattern, Pattern.compile(pattern));
                 } catch (PatternSyntaxException replacement) {
-                    // Matcher.replaceAll has no pattern but what comes in its place.
+                    // The argument of Matcher.replaceAll is a replacement, not a pattern.
                 }
             });
         }

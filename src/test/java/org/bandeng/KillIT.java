@@ -21,7 +21,7 @@ import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketNumber;
 import org.junit.jupiter.api.Test;
 
-/** The packaged program, killed hard: whatever a resident was told is still true afterwards. */
+/** Kills the packaged program and checks that everything it confirmed to residents was stored. */
 class KillIT {
 
     private static final int LATE_TICKETS = 160;
@@ -34,11 +34,11 @@ class KillIT {
     private final Set<String> thanked = ConcurrentHashMap.newKeySet();
 
     /**
-     * Residents report all the time, and every half second four tickets climb because nobody took them. Each turn of a resident and of a
-     * timer is one transaction: what it says was done was done once, and what it did not is done by the next program.
+     * Residents report continuously, and four unaccepted tickets escalate every half second. Each message and each
+     * timer action is one transaction: committed work is not repeated, and the rest is done after the restart.
      */
     @Test
-    void itLosesNothingAndDoesNothingTwice() {
+    void aKilledProgramLosesNothingAndRepeatsNothing() {
         weChat.works();
         List<TestResident> waiting = ticketsThatBecomeLate();
 
@@ -109,7 +109,7 @@ class KillIT {
                 }
             }
         } catch (UncheckedIOException | AssertionError killed) {
-            // The last of them was told nothing.
+            // The program was killed before it replied to this resident.
         }
     }
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.WebElement;
 
-/** The official account in the sandbox: door codes, the menu, residents' pages, and what happens when WeChat is closed. */
+/** The official account in the sandbox: QR codes, the menu, residents' pages, and a closed messaging window. */
 class OfficialAccountTourIT {
 
     private static TestProgram program;
@@ -171,7 +171,7 @@ class OfficialAccountTourIT {
         }
     }
 
-    /** Once a program. */
+    /** Creates the QR codes unless an earlier test has created them. */
     private static void makeCodes(Browser desk) {
         desk.awaitWords("main", "幸福里");
         if (desk.text("main").contains("生成还没有的")) {

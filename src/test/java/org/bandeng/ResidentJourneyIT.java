@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** From a resident's first word to the mark that they give, over the real stores and the platform's own words. */
+/** Follows a resident from the first message to the rating, with real stores and WeChat's message formats. */
 class ResidentJourneyIT {
 
     private final TestProgram program = House.program();
@@ -30,7 +30,7 @@ class ResidentJourneyIT {
     }
 
     @Test
-    void whoTakesADangerBackIsNotBlamedAndTheStaffAreTold() {
+    void aRetractedEmergencyIsNotedAndItsTicketStaysOpen() {
         TestResident uncleWang = TestResident.of(program);
         TicketNumber number = TestResident.numberIn(uncleWang.says("着火了"));
 
@@ -47,7 +47,7 @@ class ResidentJourneyIT {
     }
 
     @Test
-    void whoeverAcceptsATicketReadsWhatWasPutRightBefore() {
+    void aResidentsAdditionsChangeTheSummaryOnlyBeforeAcceptance() {
         TestResident uncleZhou = TestResident.of(program);
         TicketNumber number = uncleZhou.reports("8号楼3单元5楼门口堆了好多纸箱子");
 
@@ -65,7 +65,7 @@ class ResidentJourneyIT {
     }
 
     @Test
-    void whatIsAskedNextIsAboutTheSame() {
+    void aFollowUpQuestionKeepsTheFaqSubject() {
         TestResident xiaoLin = TestResident.of(program);
         assertThat(xiaoLin.says("居住证怎么办")).contains("居住登记满半年");
 
@@ -133,7 +133,7 @@ class ResidentJourneyIT {
     }
 
     @Test
-    void aLowMarkReopensTheTicketAndCallsAPerson() {
+    void aLowRatingReopensTheTicketAndHandsOverToStaff() {
         TicketNumber number = reportAndResolve();
 
         assertThat(auntLi.says("不满意")).contains("对不起", "重新打开", "哪里没办好");
@@ -147,7 +147,7 @@ class ResidentJourneyIT {
     }
 
     @Test
-    void aMarkInWordsDaysLaterStillFindsItsTicket() {
+    void aRatingInWordsFindsItsTicketAfterAnotherMessage() {
         TicketNumber number = reportAndResolve();
 
         assertThat(auntLi.says("查进度")).contains("等您评价");
@@ -157,7 +157,7 @@ class ResidentJourneyIT {
     }
 
     @Test
-    void aMarkInTheMiddleOfAnotherReportThrowsNobodyOutOfIt() {
+    void aReportDialogResumesAfterARating() {
         TicketNumber number = reportAndResolve();
         assertThat(auntLi.says("充电桩坏了")).contains("在什么位置");
 
@@ -167,7 +167,7 @@ class ResidentJourneyIT {
     }
 
     @Test
-    void whoAsksForAPersonWaitsForOneAndCanComeBack() {
+    void aResidentAsksForStaffAndReturnsToTheBot() {
         assertThat(auntLi.says("人工")).contains("转给工作人员");
         assertThat(auntLi.says("我想问问物业费")).contains("工作人员都能看到");
         assertThat(auntLi.says("在吗")).as("comfort is not repeated").isEmpty();
@@ -176,7 +176,7 @@ class ResidentJourneyIT {
     }
 
     @Test
-    void whatIsNotUnderstoodIsRegisteredAllTheSame() {
+    void anUnrecognizedReportStillOpensATicket() {
         assertThat(auntLi.says("asdf qwer")).contains("具体是什么情况");
         assertThat(auntLi.says("zxcv")).contains("登记好了");
         assertThat(program.rows(
@@ -187,7 +187,7 @@ class ResidentJourneyIT {
     }
 
     @Test
-    void courtesiesAreUnderstoodAlsoWhileTheBotWondersWhatWasMeant() {
+    void thanksAreUnderstoodWhileTheBotAsksForClarification() {
         assertThat(auntLi.says("那个东西")).contains("具体是什么情况");
         assertThat(auntLi.says("谢谢啊")).isEqualTo("不客气，有事随时找我。");
         assertThat(auntLi.says("修了没？")).contains("还没有登记过事情");
@@ -221,7 +221,7 @@ class ResidentJourneyIT {
                 .toList();
     }
 
-    /** Answers of the bot that WeChat has not taken. */
+    /** Returns the bot's replies that were not delivered as passive replies. */
     private List<Map<String, Object>> answersNotDelivered() {
         return program.rows("select d.* from delivery d join resident r on r.id = d.resident_id where r.open_id = '%s'"
                         .formatted(auntLi.openId())

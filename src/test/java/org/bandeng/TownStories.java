@@ -35,7 +35,7 @@ import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-/** One town for stories that take weeks: a convenor, a steward, a fitter, WeChat, and days that pass when the story says so. */
+/** Base class for scenarios that span weeks. Provides a convenor, a steward, a fitter, a fake WeChat and a manual clock. */
 public abstract class TownStories {
 
     private static final int MOST_FORMS = 5;
@@ -88,7 +88,7 @@ public abstract class TownStories {
         clerk.logIn("admin", Staff.PASSWORD);
         Stream.of(stewardChen, fitterZhao, convenor).forEach(colleague -> colleague.says("取消"));
     }
-    /** The next story begins in a quiet town. */
+    /** Closes everything that is still open, so that it does not affect the next test. */
     @AfterEach
     void theStoryEnds() {
         program.rows("update topic set status = 'dropped', chair_id = null, updated_at = '2000-01-01'");
@@ -155,7 +155,7 @@ public abstract class TownStories {
     protected static String publicText(String topic) throws Exception {
         return shown(new Clerk(program), topic.replace("/inbox", "/r")).text();
     }
-    /** A browser in the resident's WeChat. */
+    /** Returns an HTTP session that is logged in as the resident through WeChat OAuth. */
     protected static Clerk phoneOf(TestResident resident) throws Exception {
         Clerk phone = new Clerk(program);
         weChat.on(WireMock.get(WireMock.urlPathEqualTo("/sns/oauth2/access_token"))

@@ -12,13 +12,13 @@ import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketStatus;
 import org.junit.jupiter.api.Test;
 
-/** The cases of the founding documents with a date: service days, coats, the duty list, works, and the volunteers who help. */
+/** Activities from the founding documents: service days, collections, duty lists, construction and volunteers. */
 class ActivityStoriesIT extends TownStories {
 
     private static final String ACTIVITIES = "/inbox/activities";
 
     @Test
-    void theServiceDayHasSlotsAndComesAgain() throws Exception {
+    void theServiceDayHasSlotsAndRepeatsMonthly() throws Exception {
         TestResident auntLi = livingAt("7号楼1单元101");
         TestResident zhou = livingAt("7号楼1单元102");
         LocalDate day = today().plusDays(5);

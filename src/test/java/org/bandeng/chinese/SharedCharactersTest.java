@@ -6,14 +6,14 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Who picks one of their own reports repeats a word of it. */
+/** A resident selects one of their reports by repeating a word from it. */
 class SharedCharactersTest {
 
     private static final List<String> REPORTS = List.of("我家信报箱的锁也坏了", "楼道灯灭了", "东门口车位被占");
 
     @ParameterizedTest
     @CsvSource({"信箱的那个, 0", "灯那件, 1", "占车位的, 2", "那个, -1", "灯和锁, -1", "电梯的, -1"})
-    void whichIsMeant(String words, int index) {
+    void selectsTheOnlyReportThatSharesCharacters(String words, int index) {
         assertThat(SharedCharacters.uniqueMatch(words, REPORTS).orElse(-1)).isEqualTo(index);
     }
 }

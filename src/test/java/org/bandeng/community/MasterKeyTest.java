@@ -19,7 +19,7 @@ class MasterKeyTest {
     private Path data;
 
     @Test
-    void isMadeOnceAndKeptWhereNobodyElseReadsIt() throws IOException {
+    void theKeyIsGeneratedOnceAndReadableOnlyByItsOwner() throws IOException {
         String encrypted = new MasterKey("", "", data).encrypt(KEY);
 
         assertThat(new MasterKey("", "", data).decrypt(encrypted)).isEqualTo(KEY);

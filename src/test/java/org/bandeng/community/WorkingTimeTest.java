@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** By when an office must have done something that it may take so many hours for. */
+/** Tests deadlines that are measured in working hours. */
 class WorkingTimeTest {
 
     private static final WorkingTime NINE_TO_FIVE = of("mon-fri: [9:00-17:00]", "");
@@ -36,7 +36,7 @@ class WorkingTimeTest {
         "2026-11-21T12:00, PT0S, 2026-11-23T09:00",
         "2026-11-25T09:00, PT8H, 2026-11-25T17:00"
     })
-    void officesFromNineToFive(LocalDateTime from, Duration working, LocalDateTime deadline) {
+    void aDeadlineCountsOnlyOfficeHours(LocalDateTime from, Duration working, LocalDateTime deadline) {
         assertThat(NINE_TO_FIVE.deadline(from, working)).isEqualTo(deadline);
     }
 
@@ -52,7 +52,7 @@ class WorkingTimeTest {
         "2026-11-25T12:30, PT30M, 2026-11-25T14:30",
         "2026-11-25T17:00, PT1H, 2026-11-26T09:30",
     })
-    void nobodyWorksAtLunch(LocalDateTime from, Duration working, LocalDateTime deadline) {
+    void aDeadlineSkipsTheLunchBreak(LocalDateTime from, Duration working, LocalDateTime deadline) {
         assertThat(WITH_LUNCH.deadline(from, working)).isEqualTo(deadline);
     }
 
@@ -112,7 +112,7 @@ class WorkingTimeTest {
         "2025-01-27, 2025-02-05",
         "2025-09-30, 2025-10-09"
     })
-    void theMakeUpDaysOfThePastYears(LocalDate from, LocalDate ends) {
+    void deadlinesFollowTheHolidaysAndMakeUpDaysOfPastYears(LocalDate from, LocalDate ends) {
         assertThat(PAST_YEARS.deadline(from.atTime(16, 30), Duration.ofHours(1)))
                 .isEqualTo(ends.atTime(9, 30));
     }
@@ -124,7 +124,7 @@ class WorkingTimeTest {
     }
 
     @Test
-    void whoNeverShutsCountsLikeTheClock() {
+    void anAlwaysOpenCalendarCountsEveryHour() {
         WorkingTime always = new WorkingTime(BusinessCalendar.alwaysOpen());
 
         assertThat(always.deadline(LocalDateTime.parse("2026-11-20T16:30"), Duration.ofHours(72)))
@@ -132,7 +132,7 @@ class WorkingTimeTest {
     }
 
     @Test
-    void aCalendarWithoutHoursIsToldInWords() {
+    void aCalendarWithoutHoursFailsAndNamesTheFile() {
         WorkingTime shut = new WorkingTime(new BusinessCalendar(Map.of(), Set.of(), Set.of()));
 
         assertThatThrownBy(() -> shut.deadline(LocalDateTime.parse("2026-11-20T16:30"), Duration.ofHours(1)))
@@ -140,7 +140,7 @@ class WorkingTimeTest {
     }
 
     @Test
-    void whatIsLeftAndWhatIsOverAlwaysAddUp() {
+    void theWorkingTimeUntilADeadlineEqualsTheRequestedDuration() {
         RandomGenerator random = RandomGenerator.of("L64X128MixRandom");
         for (int i = 0; i < 2_000; i++) {
             LocalDateTime from = LocalDateTime.parse("2026-01-01T00:00").plusMinutes(random.nextInt(500_000));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
 
-/** Each message once, one at a time, in order, in time: also when WeChat repeats it, also on two instances. */
+/** Each message is processed once, in order and in time, even with WeChat retries and two instances. */
 class ConversationLockIT {
 
     private final TestProgram program = House.program();
@@ -34,7 +34,7 @@ class ConversationLockIT {
     }
 
     @Test
-    void aRepeatGetsTheSameAnswerAndMakesNothingTwice() {
+    void aDuplicateMessageGetsTheSameReplyAndIsProcessedOnce() {
         auntLi.says("东门口我的车位被占了");
         String body = auntLi.text("是的", TestResident.nextMsgId());
 
@@ -51,7 +51,7 @@ class ConversationLockIT {
     }
 
     @Test
-    void repeatsThatArriveWhileTheFirstIsInWorkGetItsAnswerToo() {
+    void concurrentDuplicateMessagesGetTheSameReply() {
         auntLi.says("东门口我的车位被占了");
         String body = auntLi.text("是的", TestResident.nextMsgId());
 
@@ -70,7 +70,7 @@ class ConversationLockIT {
     }
 
     @Test
-    void aRepeatIsKnownEvenIfRedisHasForgottenIt() {
+    void aDuplicateMessageIsDetectedWithoutTheRedisCache() {
         auntLi.says("东门口我的车位被占了");
         String body = auntLi.text("是的", TestResident.nextMsgId());
         String answer = TestResident.textOf(auntLi.posts(body).body());
@@ -106,7 +106,7 @@ class ConversationLockIT {
     }
 
     @Test
-    void aTurnThatCannotFinishInTimeAnswersAtOnceAndPushesTheRest() throws SQLException {
+    void aSlowMessageIsAcknowledgedInTimeAndItsReplyIsPushed() throws SQLException {
         auntLi.says("你好");
         HttpResponse<String> answer;
         try (Connection somebody = program.openDatabase()) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Residents add, correct and take back in their own words. Their tickets end up as a good clerk would leave them. */
+/** Residents add to, correct and withdraw reports in free text, and their tickets change accordingly. */
 class ConversationRepairIT {
 
     private final TestProgram program = House.program();
@@ -66,7 +66,7 @@ class ConversationRepairIT {
     }
 
     @Test
-    void aDangerThatComesBackContinuesItsTicket() {
+    void aRecurringEmergencyReusesItsTicket() {
         auntLi.says("9号楼3单元有人晕倒了");
         assertThat(auntLi.says("没事了 虚惊一场")).contains("没事就好");
 

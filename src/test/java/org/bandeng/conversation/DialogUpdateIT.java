@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A new version of the program comes to an office that has changed some scripts and left others alone. */
+/** Updates the dialogs of an office that has modified some of the shipped scripts. */
 class DialogUpdateIT {
 
     private final TestProgram program = House.program();
@@ -47,7 +47,7 @@ class DialogUpdateIT {
     }
 
     @Test
-    void whatNobodyChangedFollowsTheProgram() throws IOException {
+    void anUpdateReplacesOnlyUnmodifiedScripts() throws IOException {
         new DialogUpdater(database).run(folder);
 
         assertThat(folder.resolve("lighting.yaml")).hasSameTextualContentAs(Path.of("dialogs", "lighting.yaml"));

@@ -12,14 +12,14 @@ class FollowUpQuestionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"要带啥材料", "多少钱", "那要多久能办好啊", "周末可以去吗", "在哪里办？", "能不能网上办", "需要本人去吗"})
-    void whatNamesNothingIsAboutTheSame(String words) {
+    void aQuestionWithoutASubjectIsAppendedToThePreviousQuestion(String words) {
         assertThat(FollowUpQuestion.complete(words, BEFORE)).isEqualTo(BEFORE + " " + words);
         assertThat(FollowUpQuestion.complete(words, "")).isEqualTo(words);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"狗证在哪里办", "好的谢谢", "3号楼2单元灯坏了", "老年证呢要什么材料", "停车多少钱", "人工", "5"})
-    void whatNamesSomethingStandsForItself(String words) {
+    void aSelfContainedMessageIsUnchanged(String words) {
         assertThat(FollowUpQuestion.complete(words, BEFORE)).isEqualTo(words);
     }
 }

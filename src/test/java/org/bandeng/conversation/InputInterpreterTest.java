@@ -22,7 +22,7 @@ class InputInterpreterTest {
 
     @ParameterizedTest
     @CsvSource({"3号楼2单元电梯坏了, 3号楼2单元", "三栋楼道灯坏了, 三栋", "不是3号楼是5号楼, 5号楼"})
-    void withoutADirectoryAnAddressCountsAsSaid(String words, String place) {
+    void withoutADirectoryAnAddressIsKeptAsTyped(String words, String place) {
         assertThat(WITHOUT_DIRECTORY
                         .interpret(words, "", ConversationState.EMPTY)
                         .reading()

@@ -17,7 +17,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import reactor.core.publisher.Mono;
 
-/** An office has added something that listens to voices. */
+/** Runs the program with a custom speech recognition bean. */
 class SpeechRecognitionIT {
 
     private static TestProgram program;
@@ -51,7 +51,7 @@ class SpeechRecognitionIT {
     }
 
     @Test
-    void aVoiceIsTakenAsTheWordsThatWereHeard() {
+    void aVoiceMessageIsHandledAsItsTranscript() {
         understood = Mono.just("三号楼二单元楼道灯坏了");
 
         assertThat(speaks()).contains("照片");
@@ -62,13 +62,13 @@ class SpeechRecognitionIT {
     }
 
     @Test
-    void whatWasNotUnderstoodIsAskedForInWords() {
+    void aVoiceMessageGetsTheFallbackReplyIfRecognitionFails() {
         understood = Mono.error(new IllegalStateException("no microphone"));
         assertThat(speaks()).contains("语音收到了");
     }
 
     @Test
-    void nobodyWaitsLongForWords() {
+    void aVoiceMessageGetsTheFallbackReplyIfRecognitionTimesOut() {
         understood = Mono.delay(Duration.ofSeconds(20)).thenReturn("灯");
         assertThat(speaks()).contains("语音收到了");
     }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A store fails under the running program: a resident is told what is true, in time, and no report is lost. */
+/** Redis or PostgreSQL fails at run time: residents get an accurate reply in time, and no report is lost. */
 class StoresAwayIT {
 
     /** WeChat waits five seconds for an answer. */
@@ -48,7 +48,7 @@ class StoresAwayIT {
     }
 
     @Test
-    void withoutRedisTheReportIsWrittenDownAndGivenToAPerson() throws Exception {
+    void withoutRedisTheReportIsStoredAndHandedOverToStaff() throws Exception {
         redis.hangs();
 
         Instant begin = Instant.now();
@@ -77,7 +77,7 @@ class StoresAwayIT {
     }
 
     @Test
-    void withoutRedisWhoLeavesHasLeft() {
+    void withoutRedisAnUnsubscribeIsStillRecorded() {
         redis.hangs();
 
         assertThat(auntLi.event("unsubscribe", "")).isEmpty();
@@ -88,8 +88,8 @@ class StoresAwayIT {
     }
 
     @Test
-    void withoutPostgreSqlNothingIsPromised() throws Exception {
-        // That instance has the time limit of an office.
+    void withoutPostgreSqlTheResidentIsAskedToResend() throws Exception {
+        // The second instance uses the production time limit.
         auntLi = auntLi.via(House.secondInstance());
         auntLi.says("你好");
         postgreSql.hangs();
@@ -112,8 +112,8 @@ class StoresAwayIT {
     }
 
     @Test
-    void whatCannotBeWrittenMakesTheProgramUnready() throws Exception {
-        // As with a full disk: the database answers, and takes nothing.
+    void failingWritesMakeTheProgramUnready() throws Exception {
+        // Simulates a full disk: the database responds, but storing a message fails.
         program.rows("alter table message rename to message_away");
 
         for (int i = 0; i < 3; i++) {
@@ -130,7 +130,7 @@ class StoresAwayIT {
         return new Clerk(program).get("/actuator/health/readiness").statusCode();
     }
 
-    /** A store of the program's own, known by the file with its process id. */
+    /** An embedded store, identified by its PID file. */
     private final class Store {
 
         private final Path pidFile;
@@ -139,7 +139,7 @@ class StoresAwayIT {
             this.pidFile = Path.of(program.property("bandeng.data-dir")).resolve(pidFile);
         }
 
-        /** It keeps its connections and answers nobody, as behind a network that was cut. */
+        /** Suspends the process: connections stay open but get no response, as in a network partition. */
         void hangs() {
             signal("STOP");
         }

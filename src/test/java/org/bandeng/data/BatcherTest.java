@@ -27,7 +27,7 @@ class BatcherTest {
     });
 
     @Test
-    void whatComesWhileAStatementRunsSharesTheNext() {
+    void itemsAddedDuringAStatementShareTheNextBatch() {
         Mono<String> one = batcher.add(1).cache();
         Mono<String> two = batcher.add(2).cache();
         Mono<String> unlucky = batcher.add(13).cache();
@@ -42,7 +42,7 @@ class BatcherTest {
     }
 
     @Test
-    void whoGivesUpIsLeftOut() {
+    void aCancelledItemIsLeftOutOfTheBatch() {
         batcher.add(1).subscribe();
         Disposable impatient = batcher.add(2).subscribe();
         Mono<String> three = batcher.add(3).cache();
@@ -56,7 +56,7 @@ class BatcherTest {
     }
 
     @Test
-    void aStatementThatFailsStopsNobodyAfterIt() {
+    void aFailedStatementDoesNotBlockLaterItems() {
         List<Integer> seen = new ArrayList<>();
         Batcher<Integer, Integer, String> failing = new Batcher<>(Function.identity(), numbers -> {
             seen.addAll(numbers);

@@ -33,7 +33,7 @@ class ReadThroughCacheTest {
     }
 
     @Test
-    void keepsNothingThatWasReadBeforeAChange() {
+    void aLoadStartedBeforeInvalidationIsNotCached() {
         Sinks.One<Integer> slow = Sinks.one();
         ReadThroughCache<String, Integer> changing = new ReadThroughCache<>(
                 Duration.ofMinutes(1), key -> loads.getAndIncrement() == 0 ? slow.asMono() : Mono.just(stored.get()));
@@ -49,7 +49,7 @@ class ReadThroughCacheTest {
     }
 
     @Test
-    void nobodyWaitsForSomebodyElsesLoad() {
+    void aHangingLoadDoesNotBlockOtherCallers() {
         ReadThroughCache<String, Integer> hanging = new ReadThroughCache<>(
                 Duration.ofMinutes(1), key -> loads.getAndIncrement() == 0 ? Mono.never() : Mono.just(1));
         hanging.get("all").subscribe();

@@ -11,33 +11,33 @@ class AnswerPatternsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"是", "是的。", "对", "ＯＫ", "好的呀", "嗯嗯", "可以！"})
-    void yes(String words) {
+    void recognisesYes(String words) {
         assertThat(AnswerPatterns.isYes(words)).isTrue();
         assertThat(AnswerPatterns.isNo(words)).isFalse();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"不是", "不对", "错了", "不行啊"})
-    void no(String words) {
+    void recognisesNo(String words) {
         assertThat(AnswerPatterns.isNo(words)).isTrue();
         assertThat(AnswerPatterns.isYes(words)).isFalse();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"没有", "没有。", "没有呢", "不方便拍", "没照片", "没有了"})
-    void nothing(String words) {
+    void recognisesAnAnswerThatMeansNone(String words) {
         assertThat(AnswerPatterns.isNothing(words)).isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"没有灯", "没有人管", "灯坏了"})
-    void something(String words) {
+    void aComplaintIsNotMistakenForNone(String words) {
         assertThat(AnswerPatterns.isNothing(words)).isFalse();
     }
 
     @ParameterizedTest
     @CsvSource({"2, 2", "２, 2", "二, 2", "两, 2", "第二个, 2", "选2, 2", "2号, 2", "2号楼, 0", "22, 0", "二楼, 0", "'', 0"})
-    void ordinals(String words, int number) {
+    void parsesOrdinals(String words, int number) {
         assertThat(AnswerPatterns.ordinal(words)).isEqualTo(number);
     }
 
@@ -68,7 +68,7 @@ class AnswerPatternsTest {
         "5号楼, 0",
         "我很满意你们的工作但是灯没修, 0"
     })
-    void marks(String words, int mark) {
+    void parsesRatings(String words, int mark) {
         assertThat(RatingParser.parse(words)).isEqualTo(mark == 0 ? OptionalInt.empty() : OptionalInt.of(mark));
     }
 }

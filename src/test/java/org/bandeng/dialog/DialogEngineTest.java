@@ -9,7 +9,7 @@ import org.bandeng.dialog.json.DialogJson;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.junit.jupiter.api.Test;
 
-/** What the engine makes of what residents say, apart from any script of the house. */
+/** Tests how the engine handles residents' messages, using a script written for this test. */
 class DialogEngineTest {
 
     private static final PlaceMatch STAIRWELL = new PlaceMatch(List.of(new Candidate("7", "3号楼2单元")), true, true);
@@ -45,7 +45,7 @@ class DialogEngineTest {
     private ConversationState state = ConversationState.EMPTY;
 
     @Test
-    void asksNothingThatTheOpeningWordsAnswer() {
+    void skipsQuestionsThatTheFirstMessageAnswers() {
         assertThat(say("楼道灯坏了", STAIRWELL)).containsExactly("多久了？");
     }
 
@@ -83,7 +83,7 @@ class DialogEngineTest {
     }
 
     @Test
-    void oneThingIsChangedBeforeTheRestIsRegistered() {
+    void oneAnswerCanBeChangedAtTheConfirmation() {
         say("楼道灯坏了", STAIRWELL);
         assertThat(say("三天")).containsExactly("3号楼2单元，楼道灯，三天，对吗？");
 
@@ -104,7 +104,7 @@ class DialogEngineTest {
     }
 
     @Test
-    void whatIsNotMeantIsNotChosen() {
+    void aNegatedOptionIsNotChosen() {
         say("灯", STAIRWELL);
 
         assertThat(say("不是楼道，是路灯")).containsExactly("多久了？");
@@ -112,7 +112,7 @@ class DialogEngineTest {
     }
 
     @Test
-    void wordsThatOnlySoundRightAreUnderstood() {
+    void aHomophoneMatchesAnOption() {
         say("灯", STAIRWELL);
 
         say("路登");
@@ -120,7 +120,7 @@ class DialogEngineTest {
     }
 
     @Test
-    void theThirdMissOffersAPersonAndTheFifthBringsOne() {
+    void theThirdUnrecognisedAnswerOffersStaffAndTheFifthHandsOver() {
         say("灯", STAIRWELL);
 
         assertThat(say("嗯哼").get(0)).isEqualTo("没关系，回复前面的数字就行。");
@@ -132,7 +132,7 @@ class DialogEngineTest {
     }
 
     @Test
-    void aTimeIsToldAsPeopleSayIt() {
+    void aTimeVariableIsFormattedInChinese() {
         Scripts clock = scripts(LAMP.replace("text: 多久了？", "text: 现在是{now}，坏了多久了？"));
         Variables variables = new Variables(Map.of("now", "2026-03-05T08:07"), null);
 
@@ -146,14 +146,14 @@ class DialogEngineTest {
     }
 
     @Test
-    void residentsWordsAreNeverReadAsBlanks() {
+    void placeholdersInAResidentsTextAreNotExpanded() {
         say("楼道灯", STAIRWELL);
 
         assertThat(say("{place} $1 \\")).containsExactly("3号楼2单元，楼道灯，{place} $1 \\，对吗？");
     }
 
     @Test
-    void whoFallsSilentIsRemindedOnceAndCanGoOnLater() {
+    void aSilentResidentIsRemindedOnceAndCanResumeLater() {
         say("楼道灯", STAIRWELL);
 
         assertThat(turn(new Input.Silence(false)).replies()).containsExactly("您刚才说的灯还差一点就登记好了：", "多久了？");
@@ -163,7 +163,7 @@ class DialogEngineTest {
     }
 
     @Test
-    void whatOnlyWantsAYesIsRegisteredThoughNobodySaysIt() {
+    void anUnansweredConfirmationStillOpensTheTicket() {
         say("楼道灯", STAIRWELL);
         say("三天");
         turn(new Input.Silence(false));
@@ -172,7 +172,7 @@ class DialogEngineTest {
     }
 
     @Test
-    void aConversationStaysInTheTextThatItBeganWith() {
+    void aConversationKeepsTheScriptVersionItStartedWith() {
         say("灯", STAIRWELL);
         Script old = scripts.named("lamp").orElseThrow();
         Scripts edited = scripts(LAMP.replace("多久了？", "坏了几天？"));
@@ -203,7 +203,7 @@ class DialogEngineTest {
         return state.top().answers().get(slot);
     }
 
-    /** The scripts of the house with one more. */
+    /** Returns the shipped scripts plus the given one. */
     private static Scripts scripts(String yaml) {
         try {
             Map<String, String> texts = new java.util.HashMap<>(

@@ -113,7 +113,7 @@ class ConfigurationErrorsIT {
     }
 
     @Test
-    void aBackupOfNothing(CapturedOutput output) {
+    void aBackupWithoutADatabaseIsRefused(CapturedOutput output) {
         refuses(
                 output,
                 WRONG_CONFIGURATION,
@@ -155,7 +155,7 @@ class ConfigurationErrorsIT {
     }
 
     @Test
-    void aMistakeInAScriptIsToldWithItsPlace(CapturedOutput output) throws IOException {
+    void aScriptErrorIsReportedWithLineAndColumn(CapturedOutput output) throws IOException {
         Path dialogs = House.temporary();
         Files.writeString(
                 dialogs.resolve("repair.yaml"), "dialog: repair\ntitle: 报修\nstart: [报修]\nsteps:\n  - sya: 您好\n");
@@ -168,7 +168,7 @@ class ConfigurationErrorsIT {
     }
 
     @Test
-    void aMistakeInTheDirectoryFileIsToldWithItsPlace(CapturedOutput output) throws IOException {
+    void aDirectoryFileErrorIsReportedWithRowAndColumn(CapturedOutput output) throws IOException {
         Path file = House.temporary().resolve("places.csv");
         Files.writeString(file, "compound,building,unit,spot,aliases,office\n幸福里,,2单元,,,\n");
 
@@ -192,13 +192,13 @@ class ConfigurationErrorsIT {
         assertThat(console).doesNotContain("\tat ");
     }
 
-    /** Why the program does not start. */
+    /** Starts the program and returns the start-up failure. */
     private static Throwable startedWith(String... arguments) {
         return catchThrowable(
                 () -> TestProgram.start(House.temporary(), arguments).close());
     }
 
-    /** As Spring Boot finds it. */
+    /** Finds the exit code in the chain of causes, as Spring Boot does. */
     private static int exitCodeOf(Throwable problem) {
         Throwable cause = problem;
         while (cause != null && !(cause instanceof ExitCodeGenerator)) {

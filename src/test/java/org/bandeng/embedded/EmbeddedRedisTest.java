@@ -10,35 +10,35 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which Redis starts when an office has set none of its own. */
+/** Tests which Redis is started when none is configured. */
 class EmbeddedRedisTest {
 
     @TempDir
     private Path machine;
 
     @Test
-    void anInstalledOneIsTaken() throws IOException {
+    void anInstalledRedisIsUsed() throws IOException {
         install("bin", "redis-server", "Redis server v=7.0.15 sha=00000000:0 malloc=jemalloc-5.2.1 bits=64");
 
         assertThat(EmbeddedRedis.installed(path("sbin", "bin"))).contains(machine.resolve("bin/redis-server"));
     }
 
     @Test
-    void valkeyWillDoToo() throws IOException {
+    void anInstalledValkeyIsUsed() throws IOException {
         install("bin", "valkey-server", "Valkey server v=9.1.0 sha=30d80890:0 malloc=jemalloc-5.3.0 bits=64");
 
         assertThat(EmbeddedRedis.installed(path("bin"))).contains(machine.resolve("bin/valkey-server"));
     }
 
     @Test
-    void oneThatIsNoNewerThanOurOwnIsNotTaken() throws IOException {
+    void aRedisNoNewerThanTheBundledOneIsIgnored() throws IOException {
         install("bin", "redis-server", "Redis server v=6.0.16 sha=00000000:0 malloc=jemalloc-5.2.1 bits=64");
 
         assertThat(EmbeddedRedis.installed(path("bin"))).isEmpty();
     }
 
     @Test
-    void oneThatDoesNotRunIsNotTaken() throws IOException {
+    void aRedisThatCannotRunIsIgnored() throws IOException {
         install("bin", "redis-server", "error while loading shared libraries: libssl.so.3");
 
         assertThat(EmbeddedRedis.installed(path("bin"))).isEmpty();

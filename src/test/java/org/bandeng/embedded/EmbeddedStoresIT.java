@@ -11,11 +11,11 @@ import org.bandeng.support.TestProgram;
 import org.junit.jupiter.api.Test;
 import org.springframework.data.redis.connection.ReactiveRedisConnectionFactory;
 
-/** The stores that the program brings along: real ones, durable, its own. */
+/** The embedded PostgreSQL and Redis are durable and private to the program. */
 class EmbeddedStoresIT {
 
     @Test
-    void postgreSqlForgetsNothingThatItConfirmed() {
+    void postgreSqlUsesDurableSettingsAndListensOnlyLocally() {
         TestProgram program = House.program();
 
         assertThat(program.value("show fsync")).isEqualTo("on");
@@ -43,7 +43,7 @@ class EmbeddedStoresIT {
     }
 
     @Test
-    void twoProgramsSideBySideDoNotSeeEachOther() {
+    void twoProgramsUseSeparateDatabases() {
         try (TestProgram other = TestProgram.start(House.temporary())) {
             assertThat(other.property("spring.r2dbc.url"))
                     .isNotEqualTo(House.program().property("spring.r2dbc.url"));

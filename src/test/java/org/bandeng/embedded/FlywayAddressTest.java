@@ -8,7 +8,7 @@ import org.springframework.mock.env.MockEnvironment;
 class FlywayAddressTest {
 
     @Test
-    void isTheSameDatabaseInTheWordsOfJdbc() {
+    void convertsTheR2dbcSettingsToJdbc() {
         MockEnvironment environment = new MockEnvironment()
                 .withProperty("spring.r2dbc.url", "r2dbc:pool:postgresql://db.example:5433/bandeng?maxSize=9")
                 .withProperty("spring.r2dbc.username", "bandeng")
@@ -32,7 +32,7 @@ class FlywayAddressTest {
     }
 
     @Test
-    void leavesAloneWhatWasSet() {
+    void doesNotOverrideAConfiguredFlywayUrl() {
         MockEnvironment environment = new MockEnvironment()
                 .withProperty("spring.r2dbc.url", "r2dbc:postgresql://db.example/bandeng")
                 .withProperty("spring.flyway.url", "jdbc:postgresql://other.example/bandeng");

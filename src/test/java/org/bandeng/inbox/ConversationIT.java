@@ -16,7 +16,7 @@ import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Who talks to a person is not lost sight of, whatever happens to a ticket meanwhile. */
+/** A resident's conversation with staff stays in the inbox while the resident's tickets change. */
 class ConversationIT {
 
     private final TestProgram program = House.program();
@@ -46,7 +46,7 @@ class ConversationIT {
     }
 
     @Test
-    void whatNobodyHasAnsweredWaitsThoughAnotherMatterIsDone() throws Exception {
+    void anUnansweredResidentStaysInTheQueueAfterATicketIsResolved() throws Exception {
         TicketNumber number = auntLi.reports("10号楼1单元楼道灯坏了");
         wangFang.does(TicketAction.ACCEPT, number, "");
         auntLi.says("人工");
@@ -61,7 +61,7 @@ class ConversationIT {
     }
 
     @Test
-    void whoOnlySaysThanksIsGivenBackToTheBot() throws Exception {
+    void aResidentWhoOnlySaidThanksReturnsToTheBotOnResolution() throws Exception {
         TicketNumber number = auntLi.reports("10号楼2单元楼道灯坏了");
         wangFang.does(TicketAction.ACCEPT, number, "");
         wangFang.writes(number, "师傅下午到。");
@@ -74,7 +74,7 @@ class ConversationIT {
     }
 
     @Test
-    void whatIsToldToAPersonBecomesATicketOfTheResidents() throws Exception {
+    void aClerkOpensATicketFromAResidentsConversation() throws Exception {
         auntLi.says("人工");
         auntLi.says("消防通道堵了");
         String address = "/inbox/residents/" + resident();
@@ -94,7 +94,7 @@ class ConversationIT {
     }
 
     @Test
-    void twoThatDifferAreMergedOnlyWhenSomebodyIsSure() throws Exception {
+    void mergingDissimilarTicketsRequiresConfirmation() throws Exception {
         TicketNumber one = auntLi.reports("10号楼3单元楼道灯坏了");
         TicketNumber other = TestResident.of(program).reports("9号楼2单元电梯总是抖");
         String address = "/inbox/tickets/" + one;
@@ -114,7 +114,7 @@ class ConversationIT {
     }
 
     @Test
-    void anUndoIsNotUndoneAndTheResidentHearsOfNoDetour() throws Exception {
+    void anUndoCannotBeUndoneAndSendsNoNotification() throws Exception {
         TicketNumber number = auntLi.reports("10号楼4单元楼道灯坏了");
         String address = "/inbox/tickets/" + number;
         clerk.submit(
@@ -133,7 +133,7 @@ class ConversationIT {
     }
 
     @Test
-    void anEmergencyHandedOnIsDueNoLater() throws Exception {
+    void aReassignedEmergencyKeepsItsDeadline() throws Exception {
         TicketNumber number = TestResident.numberIn(auntLi.says("9号楼1单元有煤气味，快来人"));
         Object due = program.value("select due_at from ticket where number = " + number);
         String address = "/inbox/tickets/" + number;
@@ -149,7 +149,7 @@ class ConversationIT {
     }
 
     @Test
-    void theResultIsShownWithTheFormThatResolvesIt() throws Exception {
+    void theResolveFormAcceptsTheRequiredPhoto() throws Exception {
         auntLi.says("你好");
         TicketNumber number = wangFang.registersFor(auntLi.openId(), "sanitation", "9号楼3单元", "楼道里堆满了垃圾");
         wangFang.does(TicketAction.ACCEPT, number, "");

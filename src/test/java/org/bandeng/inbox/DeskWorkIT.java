@@ -19,7 +19,7 @@ import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a clerk's day is made of: lists, unread marks, answers that are at hand, several tickets at once. */
+/** A clerk's daily tools: lists, unread marks, canned answers and bulk actions. */
 class DeskWorkIT {
 
     private final TestProgram program = House.program();
@@ -51,7 +51,7 @@ class DeskWorkIT {
     }
 
     @Test
-    void aListIsNarrowedByPlacePersonLevelDayAndMark() throws Exception {
+    void aListIsFilteredByPlaceAssigneeLevelDateAndRating() throws Exception {
         TicketNumber number = auntLi.reports("12号楼1单元楼道灯坏了");
         wangFang.does(TicketAction.ACCEPT, number, "");
 
@@ -79,7 +79,7 @@ class DeskWorkIT {
     }
 
     @Test
-    void whatWasNotLookedAtIsMarkedUntilItIs() throws Exception {
+    void aTicketIsMarkedUnreadUntilItIsViewed() throws Exception {
         TicketNumber number = auntLi.reports("12号楼2单元楼道灯坏了");
         assertThat(page("/inbox?text=" + number).select(".is-unread")).hasSize(1);
 
@@ -91,7 +91,7 @@ class DeskWorkIT {
     }
 
     @Test
-    void aListIsKeptUnderANameAndGivenUpAgain() throws Exception {
+    void aViewIsSavedUnderANameAndDeleted() throws Exception {
         Document list = page("/inbox?view=open&category=lighting");
         clerk.submit(list, "/inbox/views", Map.of("name", "开着的灯"));
 
@@ -104,7 +104,7 @@ class DeskWorkIT {
     }
 
     @Test
-    void anAnswerAtHandIsFilledAndCounted() throws Exception {
+    void aCannedAnswerIsFilledInAndItsUseIsCounted() throws Exception {
         TicketNumber number = auntLi.reports("12号楼3单元楼道灯坏了");
         String title = "师傅" + number;
         program.rows("insert into canned_answer (title, category, content) values ('" + title
@@ -127,7 +127,7 @@ class DeskWorkIT {
     }
 
     @Test
-    void whatWasBegunIsStillThereUntilItIsSent() throws Exception {
+    void aReplyDraftIsKeptUntilItIsSent() throws Exception {
         TicketNumber number = auntLi.reports("12号楼4单元楼道灯坏了");
         Document ticket = page("/inbox/tickets/" + number);
         String draft = ticket.selectFirst("#reply").attr("hx-post");
@@ -145,7 +145,7 @@ class DeskWorkIT {
     }
 
     @Test
-    void severalAreDispatchedAtOnceAndThoseThatCannotBeAreShownFirst() throws Exception {
+    void bulkDispatchShowsAPreviewAndSkipsIneligibleTickets() throws Exception {
         TicketNumber first = auntLi.reports("11号楼1单元楼道灯坏了");
         TicketNumber second = TestResident.of(program).reports("11号楼2单元电梯总是抖");
         TicketNumber done = TestResident.of(program).reports("11号楼3单元楼道灯坏了");
@@ -176,7 +176,7 @@ class DeskWorkIT {
     }
 
     @Test
-    void aSlipOfTheHandIsTakenBack() throws Exception {
+    void aClerkUndoesTheLatestAction() throws Exception {
         TicketNumber number = auntLi.reports("11号楼4单元楼道灯坏了");
         String address = "/inbox/tickets/" + number;
         assertThat(page(address).select(".undo")).as("she has done nothing yet").isEmpty();
@@ -201,7 +201,7 @@ class DeskWorkIT {
     }
 
     @Test
-    void whatWasTypedIsStillThereWhenItIsRefused() throws Exception {
+    void aRejectedFormKeepsItsText() throws Exception {
         auntLi.says("你好");
         TicketNumber number = wangFang.registersFor(auntLi.openId(), "sanitation", "11号楼1单元", "楼道里堆满了垃圾");
         String address = "/inbox/tickets/" + number;
@@ -219,7 +219,7 @@ class DeskWorkIT {
     }
 
     @Test
-    void theFiguresOfTodayAndOfTheWeekAreThere() throws Exception {
+    void theStatisticsPageAndTheWeeklyReportAreShown() throws Exception {
         auntLi.reports("12号楼2单元楼道灯坏了");
 
         Document figures = page("/inbox/figures");
@@ -229,7 +229,7 @@ class DeskWorkIT {
     }
 
     @Test
-    void whatIsStillToSetUpIsLookedAt() throws Exception {
+    void theSetupPageListsFinishedAndOpenSteps() throws Exception {
         Document setup = page("/inbox/setup");
 
         assertThat(setup.select(".setup-done").text()).contains("微信找得到我们", "目录", "对话脚本");
@@ -237,7 +237,7 @@ class DeskWorkIT {
     }
 
     @Test
-    void aColleagueIsCalledToATicketByName() throws Exception {
+    void aMentionPutsTheTicketInTheColleaguesQueue() throws Exception {
         Clerk wang = new Clerk(program);
         wang.logIn("wangfang", "never-used");
         TicketNumber number = auntLi.reports("12号楼2单元楼道灯坏了");
@@ -263,7 +263,7 @@ class DeskWorkIT {
     }
 
     @Test
-    void whoTakesOverSeesWhatTheBotHasAskedAlready() throws Exception {
+    void staffSeeTheResidentsOpenDialog() throws Exception {
         auntLi.says("你好");
         auntLi.says("车位被占了");
         Object resident = program.value("select id from resident where open_id = '" + auntLi.openId() + "'");
@@ -291,7 +291,7 @@ class DeskWorkIT {
     }
 
     @Test
-    void whoeverReportedIsFoundByTheirName() throws Exception {
+    void aTicketIsFoundByTheReportersName() throws Exception {
         Document form = page("/inbox/report");
         String name = "钮祜禄" + System.nanoTime() % 1_000_000;
         HttpResponse<String> registered = clerk.submit(

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** The directory's files and pages: looked at before they change anything, as often as one likes, and nobody is forgotten. */
+/** The directory's files and pages: import previews, repeated imports, and staff who leave. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DirectoryIT {
 

@@ -17,7 +17,7 @@ import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What many report is one problem to the staff; what one reports again is offered to the next for joining. */
+/** Reports of the same problem are grouped into one issue for staff. */
 class HotIssuesIT {
 
     private static final Duration SOON = Duration.ofSeconds(30);
@@ -33,7 +33,7 @@ class HotIssuesIT {
     }
 
     @Test
-    void reportsOfOneProblemStandTogetherAndOthersDoNot() throws Exception {
+    void onlyReportsOfTheSameProblemAreGrouped() throws Exception {
         TicketNumber first = register("9号楼1单元", "广场上跳舞的音响震得窗户响，我叫李桂芳", "noise");
         TicketNumber second = register("9号楼2单元", "广场跳舞音响太吵了", "noise");
         TicketNumber dog = register("9号楼2单元", "隔壁的狗一直叫", "noise");
@@ -46,7 +46,7 @@ class HotIssuesIT {
     }
 
     @Test
-    void whatIsPutRightStandsWithItsLike() throws Exception {
+    void aCorrectedTicketJoinsSimilarTickets() throws Exception {
         TicketNumber one = register("8号楼1单元", "楼道里黑漆漆的灯不亮", "lighting");
         TicketNumber two = register("8号楼1单元", "楼道灯不亮黑漆漆的", "facilities");
         await().atMost(SOON).untilAsserted(() -> assertThat(issueOf(two)).isNotEmpty());
@@ -62,7 +62,7 @@ class HotIssuesIT {
     }
 
     @Test
-    void whoFoundedAProblemByMistakeLeavesIt() throws Exception {
+    void theFirstTicketOfAGroupLeavesItWhenItsPlaceIsCorrected() throws Exception {
         TicketNumber founder = register("5号楼1单元", "健身器材坏了三天没人修", "facilities");
         TicketNumber other = register("5号楼1单元", "健身器材坏了没人修三天了", "facilities");
         await().atMost(SOON).untilAsserted(() -> assertThat(same(founder)).contains(other.toString()));
@@ -77,7 +77,7 @@ class HotIssuesIT {
     }
 
     @Test
-    void oneLampIsNotTheLampOfTheNextDoor() throws Exception {
+    void lampReportsFromDifferentUnitsAreNotGrouped() throws Exception {
         TicketNumber here = register("7号楼1单元", "楼道灯坏了", "lighting");
         TicketNumber there = register("7号楼2单元", "楼道灯坏了", "lighting");
 

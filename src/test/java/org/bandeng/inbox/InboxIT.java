@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.security.crypto.password.PasswordEncoder;
 
-/** Who may do what in the inbox, and what it does about two clerks at one ticket. */
+/** Permissions in the inbox, and concurrent changes to one ticket. */
 class InboxIT {
 
     private final TestProgram program = House.program();
@@ -47,7 +47,7 @@ class InboxIT {
                 "/inbox/media/1",
                 "/inbox/staff"
             })
-    void nothingIsShownToWhoIsNotLoggedIn(String path) throws Exception {
+    void anonymousRequestsAreRedirectedToTheLogin(String path) throws Exception {
         HttpResponse<String> answer = clerk.get(path);
 
         assertThat(answer.statusCode()).isEqualTo(302);
@@ -200,7 +200,7 @@ class InboxIT {
     }
 
     @Test
-    void whoMayNotSeeAPageIsToldSoInTheirOwnLanguage() throws Exception {
+    void aForbiddenPageShowsALocalizedMessage() throws Exception {
         hire("onlydispatches");
         clerk.logIn("onlydispatches", Staff.PASSWORD);
 

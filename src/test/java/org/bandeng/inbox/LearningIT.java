@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A clerk puts right what the bot misunderstood, and it is understood the next time, until the clerk takes it back. */
+/** The bot learns from a clerk's correction until the clerk withdraws it. */
 class LearningIT {
 
     private static final Duration LEARNING = Duration.ofSeconds(60);
@@ -78,7 +78,7 @@ class LearningIT {
     }
 
     @Test
-    void whatWouldBeNoNameIsRefusedAndNothingIsChanged() throws Exception {
+    void anInvalidCorrectionIsRefusedAndChangesNothing() throws Exception {
         TicketNumber number = auntLi.reports("3号楼2单元楼道灯坏了");
 
         correct(number, "place", Map.of("place", "幸福里5号楼1单元", "name", "东门"), "problem=name");
@@ -92,7 +92,7 @@ class LearningIT {
     }
 
     @Test
-    void whoSawAnOlderStateIsToldSo() throws Exception {
+    void aCorrectionFromAStalePageIsRefused() throws Exception {
         TicketNumber number = auntLi.reports("3号楼2单元楼道灯坏了");
         Document page = page("/inbox/tickets/" + number);
         Staff.wangFang(program).does(TicketAction.ACCEPT, number, "");

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Lists of tickets: page after page, by words of one sign and more, as files, and what is promised by whom. */
+/** Ticket lists: paging, search from one character up, export, and filtering by assignee. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ListsIT {
 
@@ -68,7 +68,7 @@ class ListsIT {
     }
 
     @Test
-    void everyTicketStandsOnOnePageAndNoneOnTwo() throws Exception {
+    void pagingShowsEveryTicketExactlyOnce() throws Exception {
         List<String> numbers = new ArrayList<>();
         String query = "?view=all";
         int pages = 0;
@@ -147,7 +147,7 @@ class ListsIT {
     }
 
     @Test
-    void promisesAreListedByWhoMustKeepThem() throws Exception {
+    void openTicketsAreFilteredByAssignee() throws Exception {
         wangFang.does(TicketAction.ACCEPT, lift, "");
 
         assertThat(list("?view=open&order=due&person=" + wangFang.id().value())

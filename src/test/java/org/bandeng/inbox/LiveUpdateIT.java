@@ -73,7 +73,7 @@ class LiveUpdateIT {
                 + page.replace("{number}", number.toString()).replace("{resident}", String.valueOf(resident)));
     }
 
-    /** A colleague begins the work: the list, the ticket and the conversation tell of it. */
+    /** A colleague starts work on the ticket, which updates the list, the ticket and the conversation. */
     private void aColleagueStarts() {
         wangFang.does(TicketAction.START, number, "");
         program.bean(ChangeFeed.class).publish(new ResidentId(resident)).block();
@@ -85,7 +85,7 @@ class LiveUpdateIT {
         "/inbox/tickets/{number},     #panel,  处理中",
         "/inbox/residents/{resident}, #thread, 正在处理"
     })
-    void everyFormStaysAsItIs(String page, String part, String news) {
+    void aLiveUpdateKeepsAllFormValues(String page, String part, String news) {
         opens(page);
         desk.find("#rows");
         desk.script(FILL_IN);
@@ -99,7 +99,7 @@ class LiveUpdateIT {
     }
 
     @Test
-    void theNextLettersFollowTheCursor() {
+    void aLiveUpdateKeepsTheFocusAndCursorPosition() {
         opens("/inbox/tickets/{number}");
         desk.press("内部备注");
         desk.type("#note", "ring first" + Keys.HOME);
@@ -128,7 +128,7 @@ class LiveUpdateIT {
     }
 
     @Test
-    void whoeverReadsAnOlderMessageStaysThere() {
+    void aLiveUpdateKeepsTheScrollPosition() {
         wangFang.writes(number, "师傅在路上。\n".repeat(60));
         opens("/inbox/tickets/{number}");
         await("the clerk scrolls up")

@@ -31,8 +31,8 @@ import org.openqa.selenium.Dimension;
 import org.springframework.security.crypto.password.PasswordEncoder;
 
 /**
- * Every page of the inbox as people meet it: on the office PC and on a phone, light and dark, by eye and by ear. The pictures are
- * in {@code target/screens}, with what each page weighs and when something of it is seen first in {@code pages.tsv}.
+ * Checks the layout and accessibility of the inbox pages on a PC and a phone, in light and dark themes. Screenshots go
+ * to {@code target/screens}; page sizes and first-paint times go to {@code pages.tsv}.
  */
 class PagesIT {
 
@@ -117,7 +117,7 @@ class PagesIT {
     }
 
     @Test
-    void noPageKeepsAnybodyOutAndAllFitTheirScreens() throws Exception {
+    void everyPageIsAccessibleAndFitsTheScreen() throws Exception {
         Map<String, String> pages = pages();
         Map<String, String> found = new TreeMap<>();
         List<String> weights = new ArrayList<>(List.of("page\tscreen\tfirst contentful paint, ms\tkB\trequests"));
@@ -153,7 +153,7 @@ class PagesIT {
         }
         browser.photograph(name + "-" + screen.width);
         weights.add("%s\t%d\t%s".formatted(name, screen.width, browser.weight()));
-        // The same elements are on a phone; only the pages that are laid out anew there are looked at again.
+        // On a phone, accessibility is checked only for pages with a different layout.
         boolean another = screen.equals(PC) || LAID_OUT_ANEW.contains(name);
         List<Rule> violations = another ? seriousFindings(browser) : List.of();
         violations.forEach(rule -> found.put(
@@ -203,7 +203,7 @@ class PagesIT {
     }
 
     @Test
-    void whatWasTypedIsThereAgainAfterAProblem() throws Exception {
+    void aRejectedTopicFormKeepsItsText() throws Exception {
         try (Browser desk = Browser.open(PC)) {
             desk.go(program.address() + "/inbox/topics").logIn("admin");
             desk.click("#new > summary");
@@ -218,7 +218,7 @@ class PagesIT {
     }
 
     @Test
-    void aClerksMorningByKeys() throws Exception {
+    void aClerkOpensATicketAndDraftsAReplyByKeyboard() throws Exception {
         try (Browser desk = Browser.open(PC)) {
             desk.go(program.address() + "/inbox?text=" + number).logIn("admin");
             desk.awaitWords("#rows", number.toString());

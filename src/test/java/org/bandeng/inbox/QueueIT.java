@@ -16,7 +16,7 @@ import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketStatus;
 import org.junit.jupiter.api.Test;
 
-/** What stands in the queue, in which order, and what the search finds. */
+/** The content and order of the queue, and its search. */
 class QueueIT extends TownStories {
 
     private static String path(TicketNumber number) {
@@ -30,7 +30,7 @@ class QueueIT extends TownStories {
     }
 
     @Test
-    void eachMatterHasOneRowAndTheMostPressingComesFirst() throws Exception {
+    void eachQueueItemHasOneRowAndTheMostUrgentComesFirst() throws Exception {
         TestResident.of(program).reports("1号楼1单元楼道灯坏了");
         clock.becomes(today() + "T11:24");
         TestResident.of(program).says("车位被人占了");
@@ -49,7 +49,7 @@ class QueueIT extends TownStories {
     }
 
     @Test
-    void latenessOutlastsTheEscalation() throws Exception {
+    void aTicketIsStillShownAsOverdueAfterEscalation() throws Exception {
         TicketNumber number = TestResident.of(program).reports("1号楼2单元楼道灯坏了");
         clock.becomes(today() + "T11:24");
         await("a new deadline").until(() -> !ticket(number).isOverdue(clock.instant()));
@@ -94,7 +94,7 @@ class QueueIT extends TownStories {
     }
 
     @Test
-    void aCorrectionShowsItsEffectAndThenHasIt() throws Exception {
+    void aCorrectionIsPreviewedAndThenApplied() throws Exception {
         TicketNumber number = TestResident.of(program).reports("7号楼1单元楼道灯坏了");
         sends(path(number), "/place", "place=河边菜市场 28.2,113.01");
         sends(path(number), "/summary", "words=棚子挡住了灯");
@@ -110,14 +110,14 @@ class QueueIT extends TownStories {
     }
 
     @Test
-    void aRefusedResolutionAcceptsNothing() throws Exception {
+    void aRefusedResolutionLeavesTheTicketUnaccepted() throws Exception {
         TicketNumber number = TestResident.of(program).reports("8号楼1单元门口垃圾没人清");
         assertThat(tries(path(number), "/resolve", "note=清好了")).endsWith("problem=photo");
         assertThat(ticket(number).status()).isEqualTo(TicketStatus.DISPATCHED);
     }
 
     @Test
-    void aNoteAboutAResidentCallsAColleagueAndIsErasedWithTheResident() throws Exception {
+    void aNoteAboutAResidentAlertsAColleagueAndIsErasedWithTheResident() throws Exception {
         TestResident resident = livingAt("9号楼2单元101");
         String conversation = "/inbox/residents/" + idOf(resident);
         Clerk wang = new Clerk(program);

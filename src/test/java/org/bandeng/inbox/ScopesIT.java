@@ -36,8 +36,8 @@ import org.springframework.web.reactive.result.method.annotation.RequestMappingH
 import org.springframework.web.util.pattern.PathPattern;
 
 /**
- * Whoever looks after one building sees nothing of another: not by list, search, export, stream, link or guess. The pages are not
- * named here but asked for, so that one that is added later is tried, too.
+ * Staff restricted to one building cannot see another through lists, search, exports, streams or URLs. The pages are
+ * read from the request mappings, so new pages are tested automatically.
  */
 class ScopesIT {
 
@@ -64,7 +64,7 @@ class ScopesIT {
         theBenchOfBuildingThree();
     }
 
-    /** What its neighbours deliberate, come together for and build, each with the number of the ticket. */
+    /** Creates a topic and an activity in building three, each with the ticket number as its ID. */
     private void theBenchOfBuildingThree() {
         String place = "(select place_id from ticket where number = %s)".formatted(elsewhere);
         for (String row : List.of(
@@ -107,7 +107,7 @@ class ScopesIT {
                 .isEqualTo(allowed);
     }
 
-    /** Every page, or every form, that there is; what stands for something in its address is that of building three. */
+    /** Returns the inbox URLs for the HTTP method, with path variables that refer to building three. */
     private List<String> addresses(HttpMethod method) {
         List<String> addresses = new ArrayList<>();
         program
@@ -222,7 +222,7 @@ class ScopesIT {
     }
 
     @Test
-    void whatTheyHaveThemselvesTheySeeWhereverItIs() throws Exception {
+    void assigneesSeeTheirTicketsOutsideTheirScope() throws Exception {
         logsIn(StaffMember.Role.HANDLER, "幸福里11号楼");
         long me = (long) program.value("select max(id) from staff");
         program.rows("update ticket set assignee_id = %d where number = %s returning id".formatted(me, elsewhere));
@@ -232,7 +232,7 @@ class ScopesIT {
     }
 
     @Test
-    void whatIsInTheirOwnPartTheySee() throws Exception {
+    void aViewerSeesTicketsInScopeButNoConversationsOrMedia() throws Exception {
         logsIn(StaffMember.Role.VIEWER, "幸福里3号楼2单元");
 
         assertThat(clerk.get("/inbox/tickets/" + elsewhere).body())
@@ -264,7 +264,7 @@ class ScopesIT {
     }
 
     @Test
-    void whoWorksOnTicketsHandsOnOnlyTheirOwn() throws Exception {
+    void handlersAreOfferedReassignmentOnlyForTheirOwnTickets() throws Exception {
         logsIn(StaffMember.Role.HANDLER);
         String page = clerk.get("/inbox/tickets/" + elsewhere).body();
         assertThat(page).contains("/accept\"").doesNotContain("/dispatch\"", "/merge\"", "/withdraw\"");
@@ -275,7 +275,7 @@ class ScopesIT {
     }
 
     @Test
-    void theStreamTellsNothingOfAnotherBuilding() throws Exception {
+    void theLiveStreamOmitsChangesInAnotherBuilding() throws Exception {
         TestResident neighbour = TestResident.of(program);
         neighbour.reports("11号楼1单元楼道灯坏了");
         long near = (long) program.value("select id from resident where open_id = '" + neighbour.openId() + "'");
@@ -294,7 +294,7 @@ class ScopesIT {
     }
 
     @Test
-    void aChangeOfRightsSendsBackToTheLogin() throws Exception {
+    void aRoleChangeEndsTheSession() throws Exception {
         logsIn(StaffMember.Role.DISPATCHER);
         long me = (long) program.value("select max(id) from staff");
         assertThat(clerk.get("/inbox").statusCode()).isEqualTo(200);
@@ -307,7 +307,7 @@ class ScopesIT {
     }
 
     @Test
-    void whoIsRungUpIsShownWholeOnlyToWhoMustRing() throws Exception {
+    void aHandlerSeesTheFullPhoneNumberOnlyAsAssignee() throws Exception {
         long caller = program.bean(PhoneContacts.class)
                 .add("李阿姨", "13812345678")
                 .block()

@@ -15,7 +15,7 @@ class SearchTextTest {
 
     @ParameterizedTest
     @CsvSource({"湘A12345,湘A·12345", "138 1234 5678,13812345678", "(a*\\,(a*\\"})
-    void separatorsDoNotMatterAndNoSignIsSpecial(String typed, String written) {
+    void separatorsAreIgnoredAndRegexCharactersAreLiteral(String typed, String written) {
         assertThat(written).matches(SearchText.regex(typed));
     }
 }

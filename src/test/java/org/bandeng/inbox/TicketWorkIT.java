@@ -19,7 +19,7 @@ import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What clerks do with a ticket beside answering: several parties, what belongs together, labels, who rings up. */
+/** Clerks' ticket actions other than replies: subtasks, merging, splitting, tags and phone reports. */
 class TicketWorkIT {
 
     private final TestProgram program = House.program();
@@ -49,7 +49,7 @@ class TicketWorkIT {
     }
 
     @Test
-    void whatIsReportedTwiceIsMergedAndBothAreTold() throws Exception {
+    void duplicateTicketsAreMergedAndTheSecondReporterIsNotified() throws Exception {
         TicketNumber first = auntLi.reports("11号楼1单元楼道灯坏了");
         TicketNumber second = wangFang.registersFor(known(uncleWang), "lighting", "11号楼1单元", "灯不亮了");
 
@@ -65,14 +65,14 @@ class TicketWorkIT {
                 .contains("现在不能这样办理");
     }
 
-    /** Somebody whose WeChat can be written to. */
+    /** Opens the resident's messaging window and returns the OpenID. */
     private static String known(TestResident resident) {
         resident.says("你好");
         return resident.openId();
     }
 
     @Test
-    void twoMattersInOneAreSplitAndKnowEachOther() throws Exception {
+    void splittingATicketCreatesALinkedTicket() throws Exception {
         TicketNumber number = auntLi.reports("11号楼2单元楼道灯坏了");
 
         Document second = does(number, "split", Map.of("category", "sanitation", "words", "楼道里还堆了垃圾"));
@@ -143,7 +143,7 @@ class TicketWorkIT {
     }
 
     @Test
-    void whoRingsUpIsRegisteredAndRungBack() throws Exception {
+    void aPhoneReportOpensATicketAndItsResolutionCreatesACallbackTask() throws Exception {
         Map<String, String> report = new HashMap<>(Map.of(
                 "words", "门口的路灯不亮", "category", "lighting", "place", "幸福里东门", "name", "赵奶奶", "phone", "138 0013 8000"));
         Document form = Jsoup.parse(clerk.get("/inbox/report").body());
@@ -195,7 +195,7 @@ class TicketWorkIT {
     }
 
     @Test
-    void whatHappensAgainAndAgainAtOnePlaceIsPointedOut() throws Exception {
+    void aRecurringProblemAtOnePlaceIsFlagged() throws Exception {
         auntLi.reports("12号楼4单元的下水道堵了");
         wangFang.registersFor(known(uncleWang), "road-drainage", "12号楼4单元", "又堵了");
         TicketNumber third = wangFang.registersFor(uncleWang.openId(), "road-drainage", "12号楼4单元", "还是堵");

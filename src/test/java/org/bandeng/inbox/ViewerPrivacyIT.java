@@ -21,7 +21,7 @@ import org.bandeng.ticket.TicketNumber;
 import org.junit.jupiter.api.Test;
 import org.springframework.security.crypto.password.PasswordEncoder;
 
-/** A viewer looks at tickets, and at nobody. */
+/** A viewer sees tickets but no personal data. */
 class ViewerPrivacyIT {
 
     private static final String PHONE = "13912345678";
@@ -29,7 +29,7 @@ class ViewerPrivacyIT {
     private final TestProgram program = House.program();
 
     @Test
-    void neitherPagesNorFilesShowAViewerWhoSomebodyIs() throws Exception {
+    void pagesAndExportsHideNamesAndPhoneNumbersFromViewers() throws Exception {
         House.weChat().works();
         TicketNumber number = TestResident.of(program).reports("3号楼2单元楼道灯坏了，我叫王建国，电话" + PHONE);
         Staff.wangFang(program).does(TicketAction.NOTE, number, "打过电话 " + PHONE + "，没人接");

@@ -73,7 +73,7 @@ class WorkbenchIT extends TownStories {
     }
 
     @Test
-    void resolvingWithAPhotoTakesThreeClicksAndLeadsToTheNextMatter(@TempDir Path folder) throws Exception {
+    void resolvingWithAPhotoTakesThreeClicksAndOpensTheNextTicket(@TempDir Path folder) throws Exception {
         desk.click(row + "[href$=resolve]");
         desk.find("#resolve-form")
                 .findElement(By.name("picture"))
@@ -112,7 +112,7 @@ class WorkbenchIT extends TownStories {
     }
 
     @Test
-    void aNoteStaysWithItsMatterAndCallsAColleague() {
+    void aDraftNoteStaysWithItsTicketAndMentionsAColleague() {
         desk.click(row + "a");
         desk.press("内部备注");
         desk.keys("先打电话@王\n");

@@ -67,7 +67,7 @@ class LlmClassifierIT {
     }
 
     @Test
-    void whatNobodyHereIsSureOfIsAskedThere() {
+    void anUnclearReportIsSentToTheModelWithoutPersonalData() {
         MODEL.stubFor(chat().willReturn(answer("""
                 {"intent": "report", "matter": "elevator"}
                 """)));
@@ -78,7 +78,7 @@ class LlmClassifierIT {
                 .withRequestBody(matchingJsonPath("$.model", equalTo("qwen-small")))
                 .withRequestBody(
                         matchingJsonPath("$.messages[0].content", matching("(?s).*JSON Schema.*enum.*elevator：.*")))
-                // Who said it stays here.
+                // The resident's name, address and phone number are not sent.
                 .withRequestBody(matchingJsonPath("$.messages[1].content", equalTo("居民说：铁疙瘩又罢工了"))));
     }
 
@@ -91,7 +91,7 @@ class LlmClassifierIT {
     }
 
     @Test
-    void anAnswerThatIsNoneOfTheMattersIsNoAnswer() {
+    void anInvalidModelResponseIsIgnored() {
         MODEL.stubFor(chat().willReturn(answer("我觉得是电梯")));
         assertThat(auntLi.says(UNCLEAR)).doesNotContain("电梯").isNotEmpty();
 
@@ -102,7 +102,7 @@ class LlmClassifierIT {
     }
 
     @Test
-    void whatIsMeantInAConversationIsAskedTogetherWithTheQuestion() {
+    void anUnclearAnswerIsSentToTheModelWithTheBotsQuestion() {
         assertThat(auntLi.says("灯不亮")).contains("几号楼几单元");
         MODEL.stubFor(chat().willReturn(answer("""
                 {"intent": "cancel", "matter": ""}
@@ -115,7 +115,7 @@ class LlmClassifierIT {
     }
 
     @Test
-    void whereNobodyAnswersInTimeTheResidentIsAskedAsEver() {
+    void theResidentGetsAReplyIfTheModelFailsOrTimesOut() {
         MODEL.stubFor(chat().willReturn(serverError()));
         assertThat(auntLi.says(UNCLEAR)).isNotEmpty();
 

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a program can do that a stranger's file has taken over. */
+/** Tests the limits on an external command, which a malicious file could compromise. */
 class CommandSandboxTest {
 
     private final CommandSandbox shell = new CommandSandbox("sh");
@@ -19,7 +19,7 @@ class CommandSandboxTest {
     private Path folder;
 
     @Test
-    void itWorksInItsFolder() throws IOException {
+    void aCommandCanReadAndWriteItsFolder() throws IOException {
         Files.writeString(folder.resolve("photo"), "a cat");
 
         shell.run(folder, 5, "-c", "cat %1$s/photo > %1$s/out".formatted(folder));
@@ -28,7 +28,7 @@ class CommandSandboxTest {
     }
 
     @Test
-    void itSeesNoFileOfTheProgram() throws IOException {
+    void aCommandCannotReadTheApplicationsFiles() throws IOException {
         assumeTrue(shell.isIsolated(), "bubblewrap is installed and allowed");
         Path key = Files.writeString(Files.createTempFile(Path.of("target"), "key", ""), "secret");
 
@@ -38,14 +38,14 @@ class CommandSandboxTest {
     }
 
     @Test
-    void itCannotFillTheMemory() throws IOException {
+    void aCommandHasAMemoryLimit() throws IOException {
         shell.run(folder, 5, "-c", "ulimit -v > %s/out".formatted(folder));
 
         assertThat(folder.resolve("out")).content().isEqualToIgnoringWhitespace("1048576");
     }
 
     @Test
-    void itIsStoppedInTheEnd() {
+    void aCommandIsStoppedAfterItsTimeout() {
         assertThatThrownBy(() -> shell.run(folder, 1, "-c", "while :; do :; done"))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("longer than 1 s");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.core.io.ClassPathResource;
 
-/** Voices and videos of residents: fetched, checked and kept as pictures are; and what the bot says to them. */
+/** Voice messages and videos are fetched, validated and stored like pictures, and the bot replies to them. */
 class MediaIT {
 
     private static final String MEDIA = "/cgi-bin/media/get";
@@ -34,7 +34,7 @@ class MediaIT {
     }
 
     @Test
-    void aVoiceWithoutWordsIsKeptAndTheBotAsksForWords() throws IOException {
+    void aVoiceMessageWithoutATranscriptIsStoredAndTheBotAsksForText() throws IOException {
         byte[] voice = new ClassPathResource("sandbox/voice.amr").getContentAsByteArray();
         weChat.on(get(urlPathEqualTo(MEDIA)).willReturn(ok().withBody(voice)));
 
@@ -46,7 +46,7 @@ class MediaIT {
     }
 
     @Test
-    void aVoiceInsideADialogDoesNotThrowAnybodyOut() {
+    void aVoiceMessageDoesNotEndTheCurrentDialog() {
         auntLi.says("楼道灯坏了");
 
         assertThat(sends("voice", "<MediaId>v1</MediaId><Format>amr</Format>"))
@@ -55,7 +55,7 @@ class MediaIT {
     }
 
     @Test
-    void aVoiceThatWeChatUnderstoodIsTakenAsItsWords() {
+    void aVoiceMessageIsHandledAsWeChatsTranscript() {
         assertThat(sends("voice", "<MediaId>v1</MediaId><Format>amr</Format><Recognition>六号楼三单元楼梯扶手松了。</Recognition>"))
                 .contains("照片");
     }
@@ -84,7 +84,7 @@ class MediaIT {
     }
 
     @Test
-    void whatIsGoneIsNotAskedForAgain() {
+    void mediaWithAnInvalidIdIsMarkedAsLost() {
         weChat.on(get(urlPathEqualTo(MEDIA)).willReturn(okJson("""
                 {"errcode":40007,"errmsg":"invalid media_id"}""")));
 

@@ -17,7 +17,7 @@ import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is kept of a photo. */
+/** Tests how photos are converted before they are stored. */
 class PhotoCleanerTest {
 
     private static final String CAMERA = "Somebody's phone, 31.2304 N 121.4737 E";
@@ -28,7 +28,7 @@ class PhotoCleanerTest {
     private Path folder;
 
     @Test
-    void aPhotoLosesWhatThePhoneWroteIntoItAndStandsUpright() throws IOException {
+    void aPhotoIsStrippedOfExifDataAndRotatedUpright() throws IOException {
         byte[] photo = withExif(picture("jpg", 400, 300), 6);
         assertThat(text(photo)).contains(CAMERA);
 
@@ -53,13 +53,13 @@ class PhotoCleanerTest {
     }
 
     @Test
-    void aScreenshotBecomesAPhoto() throws IOException {
+    void aPngIsConvertedToJpeg() throws IOException {
         byte[] kept = cleaner.clean(picture("png", 40, 30)).block();
 
         assertThat(MediaFormat.of(MediaFormat.Kind.IMAGE, kept)).hasValue(MediaFormat.JPEG);
     }
 
-    /** The command of libheif is not everywhere; a script with its arguments stands in for it. */
+    /** libheif may not be installed, so a script that takes the same arguments replaces it. */
     @Test
     void aPhotoOfAnIphoneIsConverted() throws IOException {
         Path jpeg = Files.write(folder.resolve("photo.jpg"), picture("jpg", 400, 300));
@@ -76,7 +76,7 @@ class PhotoCleanerTest {
     }
 
     @Test
-    void whatIsNoPictureIsRefused() {
+    void anInvalidImageIsRefused() {
         assertThatThrownBy(() -> cleaner.clean("\u00FF\u00D8\u00FF nothing".getBytes(StandardCharsets.ISO_8859_1))
                         .block())
                 .isInstanceOf(MediaService.UnsupportedMediaException.class);

@@ -11,7 +11,7 @@ final class BgeEncoder {
 
     private final EmbeddingModel model = new BgeSmallZhV15QuantizedEmbeddingModel(Runnable::run);
 
-    /** A vector of length one. */
+    /** Returns a unit vector. */
     float[] encode(String sentence) {
         return model.embed(sentence).content().vector();
     }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Training goes on from a model for similar examples, and comes to the same end. */
+/** Tests retraining, which starts from the weights of an existing model. */
 class CharacterModelTest {
 
     private static final Map<String, List<String>> EXAMPLES = Map.of(
@@ -17,7 +17,7 @@ class CharacterModelTest {
             "noise", List.of("楼上太吵了", "半夜唱歌", "装修声音大", "广场舞音响太响"));
 
     @Test
-    void whatStaffPutRightIsLearnedAsIfFromTheBeginning() {
+    void retrainingWithCorrectionsMatchesTrainingFromScratch() {
         Map<String, List<String>> corrected = new HashMap<>(EXAMPLES);
         corrected.put("parking", List.of("车位被占了", "有车堵着门", "外来车乱停", "车挡住路了", "地锁打不开"));
         corrected.put("pets", List.of("狗没拴绳", "狗叫了一晚上", "流浪猫很多"));
@@ -36,7 +36,7 @@ class CharacterModelTest {
     }
 
     @Test
-    void anotherOfficesCategoriesAreLearnedFromNothing() {
+    void retrainingWithOtherCategoriesReplacesTheOldOnes() {
         Map<String, List<String>> others = Map.of("lift", List.of("电梯停了", "电梯抖"), "water", List.of("没有水", "水管漏了"));
 
         CharacterModel model = CharacterModel.train(EXAMPLES, false).retrain(others, false);

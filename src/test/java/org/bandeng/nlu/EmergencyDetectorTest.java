@@ -9,9 +9,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * About half of the messages of each file are of danger to life in all sorts of words, the other half sound like it and are not.
- * The alarms have learned from the first two files, which others had found their predecessors wanting with; what is heard must
- * stay heard. The third is by other hands, and none of it was learned.
+ * About half of the messages in each file are emergencies; the others only sound like one. The first two files exposed
+ * gaps in earlier detectors and were then used for training, so they are regression tests. The third file has other
+ * authors and was not used for training.
  */
 class EmergencyDetectorTest {
 
@@ -44,7 +44,7 @@ class EmergencyDetectorTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"emergencies.tsv", "emergencies-2.tsv", UNSEEN})
-    void theAdviceFitsTheDanger(String file) {
+    void nineOfTenEmergenciesGetTheRightType(String file) {
         List<Labelled> emergencies = Labelled.rows(file).stream()
                 .filter(EmergencyDetectorTest::isEmergency)
                 .toList();
@@ -56,7 +56,7 @@ class EmergencyDetectorTest {
     }
 
     @Test
-    void noneOfTheUnseenWasLearned() {
+    void theHeldOutMessagesAreNotTrainingExamples() {
         List<String> learned = EmergencyDetector.examples().values().stream()
                 .flatMap(List::stream)
                 .map(PlainText::of)
@@ -88,7 +88,7 @@ class EmergencyDetectorTest {
     }
 
     @Test
-    void dangerIsHeardAtTheEndOfALongStory() {
+    void anEmergencyIsDetectedAtTheEndOfALongMessage() {
         String story = "我们这个楼的灯坏了半个月了，跟物业说过三次，每次都说派人来，";
 
         assertThat(detector.detect(story.repeat(6) + "现在电表箱冒烟了，火都窜出来了").kind()).isEqualTo("fire");
@@ -126,7 +126,7 @@ class EmergencyDetectorTest {
         "物业费怎么交，停车费多少钱，厨房着火了，发票能开吗, fire",
         "救命啊, help"
     })
-    void hearsWhatEverybodySays(String words, String danger) {
+    void detectsCommonEmergencyPhrases(String words, String danger) {
         assertThat(detector.detect(words).kind()).isEqualTo(danger);
     }
 
@@ -151,7 +151,7 @@ class EmergencyDetectorTest {
                 "没有",
                 "谢谢"
             })
-    void isNotAlarmedByWhatIsOverOrOrdinary(String words) {
+    void ignoresPastEmergenciesAndOrdinaryMessages(String words) {
         assertThat(detector.detect(words).kind()).isEmpty();
     }
 

@@ -9,18 +9,18 @@ import org.ejml.simple.SimpleMatrix;
 import org.ejml.simple.SimpleSVD;
 
 /**
- * Learns a linear sentence encoder from the vectors of a neural network: the network's vectors are reduced to their main directions, and
- * ridge regression finds what each character and pair of characters adds to them.
+ * Trains a linear sentence encoder on the vectors of a neural network. The vectors are reduced to their principal
+ * components, and ridge regression finds the contribution of each character and character pair.
  */
 final class EncoderTrainer {
 
-    /** Numbers of a vector; half as many cost half a point of accuracy, four times as many gained one. */
+    /** Vector dimensions. Half as many lost half a point of accuracy; four times as many gained one point. */
     private static final int NUMBERS = 128;
 
     /** Penalty of large weights. */
     private static final double RIDGE = 0.3;
 
-    /** The conjugate gradients change weights by less than a byte after so many steps. */
+    /** After this many conjugate gradient steps, changes are below the one-byte precision of the weights. */
     private static final int STEPS = 40;
 
     private final TfIdf terms;
@@ -48,9 +48,8 @@ final class EncoderTrainer {
         }
         SimpleMatrix middle = SimpleMatrix.wrap(centred);
         SimpleMatrix directions = mainDirections(middle);
-        // The mean is kept, in the directions and in one number of its own: without it, vectors of strangers would be
-        // less alike than
-        // the network's, and every threshold another.
+        // The bias keeps the mean: its projection plus one extra dimension. Otherwise unrelated sentences would be less
+        // similar than in the network, and all thresholds would change.
         SimpleMatrix shift = new SimpleMatrix(1, mean.length, true, mean).mult(directions);
         double[] bias = Arrays.copyOf(shift.getDDRM().data, NUMBERS);
         double whole = Arrays.stream(mean).map(each -> each * each).sum();
@@ -68,13 +67,13 @@ final class EncoderTrainer {
                 .toArray());
     }
 
-    /** One fewer than numbers of a vector, as columns. */
+    /** Returns the first {@code NUMBERS - 1} principal components as columns. */
     private static SimpleMatrix mainDirections(SimpleMatrix centred) {
         SimpleSVD<SimpleMatrix> svd = centred.transpose().mult(centred).svd();
         return svd.getU().cols(0, NUMBERS - 1);
     }
 
-    /** What each term adds to each number, by conjugate gradients on all numbers at once. */
+    /** Computes each term's weights by conjugate gradients, for all dimensions at once. */
     private double[][] regress(DMatrixRMaj targets) {
         int numbers = targets.numCols;
         double[][] weights = new double[terms.size()][numbers];
@@ -99,7 +98,7 @@ final class EncoderTrainer {
         return weights;
     }
 
-    /** The numbers of all sentences, made of what their terms add. */
+    /** Computes each sentence's vector as the weighted sum of its term vectors. */
     private DMatrixRMaj forward(double[][] weights, int numbers) {
         DMatrixRMaj sums = new DMatrixRMaj(sentences.size(), numbers);
         CommonOps_DDRM.fill(sums, 0);

@@ -20,13 +20,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** With the examples of the shipped scripts, on messages that are none of them and that others wrote. */
+/** Trains on the examples of the shipped scripts and tests on messages by other authors. */
 class ExampleUnderstandingTest {
 
     private static final PlaceDirectory NOWHERE = new PlaceDirectory(List.of());
     private static final LocalDateTime NOW = LocalDateTime.of(2026, 11, 24, 10, 0);
 
-    /** Categories of what is said without wanting anything. */
+    /** Small-talk categories, which contain no request. */
     private static final Set<String> TALK = Set.of("greeting", "thanks", "chatter", "abuse", "advertising");
 
     private static final Set<String> REQUESTS = examples().keySet().stream()
@@ -53,20 +53,20 @@ class ExampleUnderstandingTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"asdf", "asdf qwer", "", "12", "。。。"})
-    void doesNotGuessWhatItWasNotTaught(String words) {
+    void meaninglessTextGetsNoConfidentCategory(String words) {
         assertThat(understood(words).sureCategory()).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"今天天气不错", "我儿子考上大学了", "明天有没有雨"})
-    void takesWhatIsNoRequestForNone(String words) {
+    void smallTalkIsNotClassifiedAsARequest(String words) {
         assertThat(understood(words).sureCategory())
                 .matches(sure -> sure.filter(each -> !TALK.contains(each) && !each.equals("other"))
                         .isEmpty());
     }
 
     @Test
-    void whatItIsSureOfIsRight() {
+    void nineOfTenConfidentPredictionsAreCorrect() {
         List<Labelled> sure = Labelled.rows("messages.tsv").stream()
                 .filter(each -> understood(each.text()).sureCategory().isPresent())
                 .toList();
@@ -79,9 +79,9 @@ class ExampleUnderstandingTest {
         assertThat((double) right / sure.size()).isGreaterThanOrEqualTo(0.9);
     }
 
-    /** A report taken for a chat would be lost. */
+    /** A report that is classified as small talk would be lost. */
     @Test
-    void hardlyARequestIsTakenForTalk() {
+    void requestsAreRarelyClassifiedAsSmallTalk() {
         List<Labelled> requests = Labelled.rows("talk.tsv").stream()
                 .filter(each -> each.get("kind").equals("request"))
                 .toList();
@@ -95,13 +95,13 @@ class ExampleUnderstandingTest {
     }
 
     @Test
-    void severalRequestsInOneBreathAreFound() {
+    void severalRequestsInOneMessageAreSplit() {
         assertThat(understood("楼道灯坏了三天了，还有电梯老是抖").requests()).hasSize(2);
         assertThat(understood("灯坏了好几天，老人摔了一跤，物业说没电工").requests()).hasSize(1);
     }
 
     @Test
-    void oneLongRequestIsNotTornApart() {
+    void aSingleRequestIsRarelySplit() {
         List<Labelled> one = Labelled.rows("messages.tsv");
 
         assertThat(one)
@@ -110,15 +110,15 @@ class ExampleUnderstandingTest {
     }
 
     @Test
-    void aVeryLongMessageIsReadByItsBeginning() {
+    void aVeryLongMessageIsClassifiedByItsBeginning() {
         String words = "楼道灯坏了，" + "一直没有人来修，".repeat(500);
 
         assertThat(understood(words).likelyCategory()).contains("lighting");
     }
 
-    /** A tenth of the examples, forgotten for once, is told by the others: hardly any is taken for another category. */
+    /** Holds out a tenth of the examples and trains on the rest. */
     @Test
-    void examplesAgreeWithEachOther() {
+    void heldOutExamplesAreRarelyMisclassified() {
         Map<String, List<String>> forgotten = everyTenth(true);
         Understanding others =
                 new ExampleUnderstanding(everyTenth(false), REQUESTS, "", Faq.NONE, LearnedExamples.NOTHING);
@@ -153,7 +153,7 @@ class ExampleUnderstandingTest {
     }
 
     @Test
-    void anExampleIsUnderstoodToTheLetter() {
+    void aTrainingExampleIsMatchedVerbatim() {
         Analysis analysis = understood("楼道灯坏了");
 
         assertThat(analysis.stage()).isEqualTo(Analysis.Stage.VERBATIM);

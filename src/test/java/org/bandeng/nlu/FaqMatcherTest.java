@@ -14,20 +14,20 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** With the shipped FAQ, on questions that others wrote: answered only when it is sure what was asked. */
+/** Tests FAQ matching and the placeholders in FAQ answers. */
 class FaqMatcherTest {
 
     private static final DialogRelease RELEASE = DialogRelease.read(Path.of("dialogs"));
 
     @ParameterizedTest
     @ValueSource(strings = {"3号楼停水了", "楼上装修太吵了", "电动车堵在楼道口", "你好", "1", ""})
-    void aReportIsNoQuestion(String words) {
+    void reportsAndGreetingsMatchNoFaqEntry(String words) {
         assertThat(RELEASE.understanding().findFaqEntry(words)).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({"物业费多少钱一平, true", "物业费是多少, true", "停车费多少钱, false", "空房子要交物业费吗, false"})
-    void theOfficesAnswerComesFirstWhereItFits(String question, boolean own) {
+    void theOfficesOwnEntryIsPreferredIfItMatches(String question, boolean own) {
         Map<String, String> texts = new HashMap<>(RELEASE.texts());
         texts.put(DialogRelease.OFFICE_FAQ, "faq:\n  - {questions: [物业费多少钱], answer: 每平2.5元, source: 物业}\n");
 
@@ -40,7 +40,7 @@ class FaqMatcherTest {
     }
 
     @Test
-    void anAnswerKnowsTheOfficeHours() {
+    void placeholdersInAnAnswerAreFilled() {
         Faq.Entry entry = new Faq.Entry(List.of("几点上班"), "{community.name}：{office.hours}。", "值班安排");
 
         assertThat(entry.filled(name -> name.equals("office.hours") ? "8 点到 18 点" : "幸福里")
@@ -49,7 +49,7 @@ class FaqMatcherTest {
     }
 
     @Test
-    void aBlankThatNothingFillsIsRefused() {
+    void anUnknownPlaceholderIsRefused() {
         List<Problem> problems = new ArrayList<>();
 
         Faq.read(

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** A row of a labelled test file: what was said, and what was meant. */
+/** A row of a labelled test file: a message and its expected labels. */
 public record Labelled(Map<String, String> values) {
 
     public static List<Labelled> rows(String file) {

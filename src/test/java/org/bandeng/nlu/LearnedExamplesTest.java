@@ -11,14 +11,14 @@ import org.bandeng.community.importer.FileDirectory;
 import org.bandeng.nlu.place.PlaceReading;
 import org.junit.jupiter.api.Test;
 
-/** What staff taught counts more than what the scripts say. */
+/** Corrections by staff take precedence over the examples in scripts. */
 class LearnedExamplesTest {
 
     private static final Map<String, List<String>> SCRIPTS =
             Map.of("lighting", List.of("灯坏了", "灯不亮"), "elevator", List.of("电梯坏了"));
 
     @Test
-    void aLessonCountsLikeSeveralExamples() {
+    void aCorrectionCountsAsThreeExamples() {
         LearnedExamples taught =
                 new LearnedExamples(List.of(new LearnedExamples.Example("铁疙瘩趴窝了", "elevator")), List.of());
 
@@ -26,7 +26,7 @@ class LearnedExamplesTest {
     }
 
     @Test
-    void theLaterLessonAndAnyLessonAgainstAScriptCounts() {
+    void aCorrectionOverridesEarlierCorrectionsAndScriptExamples() {
         LearnedExamples taught = new LearnedExamples(
                 List.of(
                         new LearnedExamples.Example("灯坏了。", "lighting"),
@@ -46,7 +46,7 @@ class LearnedExamplesTest {
     }
 
     @Test
-    void aNameIsReadLikeOneOfTheDirectory() {
+    void aLearnedAliasResolvesToItsPlace() {
         PlaceDirectory directory = FileDirectory.demo();
         Place place = directory.places().stream()
                 .filter(each -> each.fullName().equals("幸福里5号楼1单元"))

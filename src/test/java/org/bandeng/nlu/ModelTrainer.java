@@ -28,13 +28,13 @@ final class ModelTrainer {
 
     private static final double HARMLESS = 0.4;
 
-    /** Chosen among 10 and 30. */
+    /** The cost parameter of the danger model, chosen from 10 and 30. */
     private static final double CLOSELY = 30;
 
-    /** Shorter parts of a sentence mean too little. */
+    /** Shorter clauses carry too little meaning. */
     private static final int SHORTEST_CLAUSE = 3;
 
-    /** The network is trained on more, but what a message is about stands in its first words, and time grows with length. */
+    /** The network accepts longer texts, but they take more time and the subject is usually in the first words. */
     private static final int READ_AT_MOST = 64;
 
     private ModelTrainer() {}
@@ -55,13 +55,13 @@ final class ModelTrainer {
         Files.writeString(DIGEST, digest());
     }
 
-    /** Tells whether the shipped models are those of the present examples. */
+    /** Returns a digest of the current examples, which is used to detect an outdated model. */
     static String digest() {
         return TrainedModels.key(new TreeMap<>(EmergencyDetector.examples()) + "" + new TreeMap<>(ordinary()))
                 .toString();
     }
 
-    /** What residents say of everything else is no danger either, unless it is like one: some of it tells of dangers. */
+    /** Adds ordinary examples as negatives, except those that a first model finds similar to an emergency. */
     private static CharacterModel trainDanger() {
         Map<String, List<String>> labelled = new HashMap<>(EmergencyDetector.byDanger(EmergencyDetector.examples()));
         labelled.replaceAll((label, sentences) ->

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Who somebody is can be found in their words, and hidden. */
+/** Tests finding, masking and removing personal data in messages. */
 class PersonalDataTest {
 
     @ParameterizedTest
@@ -23,7 +23,7 @@ class PersonalDataTest {
         "京A12345乱停,京A1****乱停",
         "12345热线没人接,12345热线没人接",
     })
-    void mostOfItIsHidden(String said, String masked) {
+    void masksPersonalData(String said, String masked) {
         assertThat(PersonalData.mask(said)).isEqualTo(masked);
     }
 
@@ -40,17 +40,17 @@ class PersonalDataTest {
                 "楼倒灯唔亮咯 我住3栋2单元 王秀兰 13987654321|楼倒灯唔亮咯 我住3栋2单元",
                 "楼道灯坏了我叫李桂芳13800138000|楼道灯坏了我叫",
             })
-    void whoSaysItCanBeLeftOut(String said, String left) {
+    void removesPersonalData(String said, String left) {
         assertThat(PersonalData.remove(said)).isEqualTo(left);
     }
 
     @Test
-    void aNewLineEndsAWordLikeAnythingElse() {
+    void aNameIsNotMatchedAcrossALineBreak() {
         assertThat(PersonalData.find("找保安\n我家门坏了")).isEmpty();
     }
 
     @Test
-    void removesANumberWithBlanksAndWhatWasNotSearched() {
+    void removesPhoneNumbersWithSpacesOrBeyondTheSearchLimit() {
         assertThat(PersonalData.remove("楼道灯坏了，电话138 1234 5678")).isEqualTo("楼道灯坏了，");
         assertThat(PersonalData.remove("楼道灯坏了，".repeat(100) + "13812345678")).doesNotContain("138");
     }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
 
-/** Broadcasts to a large community: few statements, each resident once, whatever fails. */
+/** A broadcast to a large community uses few SQL statements and reaches each resident once, even after a failure. */
 class BroadcastJobIT {
 
     private static final long RESIDENTS = 5000;
@@ -108,7 +108,7 @@ class BroadcastJobIT {
     }
 
     @Test
-    void whatFailsGoesOnLaterAndBlocksNothing() {
+    void aFailedBroadcastResumesLaterAndDoesNotBlockOthers() {
         asks("要不要门禁");
         asks("换路灯");
         program.rows(
@@ -127,7 +127,7 @@ class BroadcastJobIT {
     }
 
     @Test
-    void whatIsNewAtNightWaitsForTheMorning() {
+    void aBroadcastCreatedAtNightIsSentInTheMorning() {
         CLOCK.becomes(LocalDate.now(CLOCK) + "T21:00");
         asks("要不要长椅");
         sends();

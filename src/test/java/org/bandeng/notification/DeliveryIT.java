@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
 
-/** What becomes of a push, whatever the platform answers: never lost, never told twice, never silently dropped. */
+/** A pushed message is never lost, duplicated or silently dropped, whatever WeChat responds. */
 class DeliveryIT {
 
     private static final String TEMPLATE = "/cgi-bin/message/template/send";
@@ -77,7 +77,7 @@ class DeliveryIT {
 
     @ParameterizedTest
     @CsvSource({"45015, response out of time limit", "45047, out of response count limit"})
-    void outsideTheWindowItGoesByTemplate(int errcode, String errmsg) {
+    void outsideTheMessagingWindowATemplateIsUsed(int errcode, String errmsg) {
         TicketNumber number = reports();
         weChat.answersSending(errcode, errmsg);
         wangFang.does(TicketAction.ACCEPT, number, "");
@@ -95,7 +95,7 @@ class DeliveryIT {
 
     @ParameterizedTest
     @CsvSource({"45015, response out of time limit", "45047, out of response count limit"})
-    void withoutAnyWayItIsHeldUntilTheResidentWrites(int errcode, String errmsg) {
+    void aMessageWithoutARouteIsHeldUntilTheResidentWrites(int errcode, String errmsg) {
         TicketNumber number = reports();
         weChat.answersSending(errcode, errmsg);
         wangFang.writes(number, "明天上午来修");
@@ -108,7 +108,7 @@ class DeliveryIT {
     }
 
     @Test
-    void whoRefusesATemplateGetsNoneOfItAgain() {
+    void aTemplateThatTheResidentRefusedIsNotUsedAgain() {
         TicketNumber number = reports();
         weChat.answersSending(45015, "response out of time limit");
         weChat.answers(TEMPLATE, 43101, "user refuse to accept the msg");
@@ -167,7 +167,7 @@ class DeliveryIT {
     }
 
     @Test
-    void aTemplateThatDidNotArriveIsHeldAndTold() {
+    void anUndeliveredTemplateMessageIsHeldWithTheReason() {
         TicketNumber number = reports();
         weChat.answersSending(45015, "response out of time limit");
         wangFang.does(TicketAction.ACCEPT, number, "");
@@ -181,7 +181,7 @@ class DeliveryIT {
     }
 
     @Test
-    void whatIsImportantAndCannotBeDeliveredIsToldAtTheDoor() {
+    void anUndeliverableImportantMessageCreatesAHomeVisitTask() {
         TicketNumber number = reports();
         weChat.answersSending(45015, "response out of time limit");
         wangFang.writesImportantly(number, "明天上午停水，请存水");
@@ -201,7 +201,7 @@ class DeliveryIT {
     }
 
     @Test
-    void theDaysQuotaStopsTheApiForAllAndTheTemplateIsUsedInstead() {
+    void anExhaustedDailyQuotaSuspendsTheApiAndATemplateIsUsed() {
         TicketNumber number = reports();
         weChat.answersSending(45009, "reach max api daily quota limit");
         wangFang.does(TicketAction.ACCEPT, number, "");
@@ -219,7 +219,7 @@ class DeliveryIT {
     }
 
     @Test
-    void aSecretThatIsWrongIsToldToTheStaffAndNothingIsLost() {
+    void aWrongAppSecretIsReportedAndTheMessageIsSentLater() {
         TicketNumber number = reports();
         program.bean(ReactiveStringRedisTemplate.class)
                 .delete("bandeng:{wechat:" + House.APP_ID + "}:token")
@@ -252,7 +252,7 @@ class DeliveryIT {
     }
 
     @Test
-    void whoNoLongerFollowsIsNotTriedAgainAndStaffSeeIt() {
+    void aMessageToAnUnsubscribedResidentIsHeldWithTheReason() {
         TicketNumber number = reports();
         weChat.answersSending(43004, "require subscribe");
         wangFang.does(TicketAction.ACCEPT, number, "");
@@ -264,7 +264,7 @@ class DeliveryIT {
     @EnumSource(
             value = Fault.class,
             names = {"EMPTY_RESPONSE", "CONNECTION_RESET_BY_PEER", "MALFORMED_RESPONSE_CHUNK"})
-    void whatMayHaveArrivedIsNotToldTwice(Fault fault) {
+    void anUnconfirmedMessageIsResentOnlyOnRequest(Fault fault) {
         TicketNumber number = reports();
         weChat.answersSending(aResponse().withFault(fault));
         wangFang.does(TicketAction.ACCEPT, number, "");
@@ -278,7 +278,7 @@ class DeliveryIT {
     }
 
     @Test
-    void aPictureOfTheStaffsIsBroughtToThePlatformAndShown() {
+    void aPictureFromStaffIsUploadedAndSent() {
         TicketNumber number = reports();
         wangFang.shows(number, FakeWeChat.JPEG);
 
@@ -293,7 +293,7 @@ class DeliveryIT {
     }
 
     @Test
-    void aPictureThatThePlatformCannotTakeNowIsTriedAgain() {
+    void aFailedPictureUploadIsRetried() {
         TicketNumber number = reports();
         weChat.answers("/cgi-bin/media/upload", aResponse().withFault(Fault.CONNECTION_RESET_BY_PEER));
         wangFang.shows(number, FakeWeChat.JPEG);
@@ -304,7 +304,7 @@ class DeliveryIT {
     }
 
     @Test
-    void anAnswerThatDoesNotComeLeavesItOpenWhetherItArrived() {
+    void aTimeoutMarksTheDeliveryAsUnconfirmed() {
         TicketNumber number = reports();
         weChat.answersSending(okJson("""
                 {"errcode":0,"errmsg":"ok"}""").withFixedDelay(5_000));
@@ -314,7 +314,7 @@ class DeliveryIT {
     }
 
     @Test
-    void aPageInsteadOfAnAnswerLeavesItOpenWhetherItArrived() {
+    void aGatewayErrorPageMarksTheDeliveryAsUnconfirmed() {
         TicketNumber number = reports();
         weChat.answersSending(aResponse()
                 .withStatus(502)
@@ -326,7 +326,7 @@ class DeliveryIT {
     }
 
     @Test
-    void anAnswerThatCallsItselfPlainTextIsReadAllTheSame() {
+    void aJsonResponseWithAPlainTextContentTypeIsParsed() {
         TicketNumber number = reports();
         weChat.answersSending(
                 aResponse().withHeader("Content-Type", "text/plain").withBody("""
@@ -389,7 +389,7 @@ class DeliveryIT {
                 .block();
     }
 
-    /** Waits until the resident's last push stands so, for a reason that contains the words. */
+    /** Waits until the resident's last push has the status and its problem text contains the reason. */
     private void awaitDelivery(String status, String reason) {
         await(status + " " + reason).atMost(Duration.ofSeconds(20)).untilAsserted(() -> assertThat(program.rows(
                         "select d.status, coalesce(d.problem, '') as problem from delivery d join resident r on r.id = d.resident_id"

@@ -28,9 +28,8 @@ import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The delivery promise under whatever may come: random events, windows, errors and crashes. In the end every message was shown
- * once, or stands visibly held, failed or unconfirmed with its reason; and nothing was tried of which the ledger knew that it
- * is in vain.
+ * Tests delivery under random events, messaging windows, errors and crashes. Every message ends up delivered once, or
+ * marked as held, failed or unconfirmed with a reason. No attempt is made that the message quota rules out.
  */
 class DeliveryPromiseIT {
 
@@ -133,7 +132,7 @@ class DeliveryPromiseIT {
             }
         }
 
-        /** A program that dies in the act is followed by one that finds its leases run out. */
+        /** Drains the outbox. After a simulated crash, advances the clock until the leases have expired. */
         private void drainOrCrash() {
             boolean crashed = Boolean.TRUE.equals(relay.drain()
                     .thenReturn(false)

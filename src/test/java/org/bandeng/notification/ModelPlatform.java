@@ -15,7 +15,7 @@ import org.bandeng.community.OpenId;
 import org.bandeng.community.ResidentId;
 import reactor.core.publisher.Mono;
 
-/** A platform that keeps its own books, misbehaves at random, and knows what every phone really showed. */
+/** A fake WeChat platform that tracks quotas independently, fails at random and records the delivered messages. */
 final class ModelPlatform implements Delivery {
 
     private static final Duration REPEATS_KNOWN = Duration.ofMinutes(10);
@@ -71,7 +71,7 @@ final class ModelPlatform implements Delivery {
         return shown.stream().filter(id -> id == messageId).count();
     }
 
-    /** Tries that the ledger must have known to be in vain. */
+    /** Delivery attempts that the application's quota tracking should have prevented. */
     List<String> needlessTries() {
         return needlessTries;
     }
@@ -81,7 +81,7 @@ final class ModelPlatform implements Delivery {
         return Mono.defer(() -> tried(message, route));
     }
 
-    /** Several messages are under way at once; the books are kept by one hand. */
+    /** Synchronized because several messages are delivered concurrently. */
     private synchronized Mono<Outcome> tried(PendingMessage message, DeliveryRoute route) {
         Phone phone = phone(message.resident());
         int mood = healthy ? 100 : chance.nextInt(20);
@@ -93,7 +93,7 @@ final class ModelPlatform implements Delivery {
                 take(phone, message, route);
                 yield Mono.just(new Outcome.Unconfirmed("no answer, but shown", isTemplate(route)));
             }
-            // The program dies before, or after the message was shown.
+            // Simulates a crash before (5) or after (6) the message is delivered.
             case 5 -> Mono.never();
             case 6 -> {
                 take(phone, message, route);

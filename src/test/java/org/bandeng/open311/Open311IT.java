@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** GeoReport v2 as other systems meet it: both formats, the filters, the table of errors, and nothing about anybody. */
+/** The GeoReport v2 API: JSON and XML, filters, error responses, and the absence of personal data. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class Open311IT {
 
@@ -311,7 +311,7 @@ class Open311IT {
                         .get(0))
                 .containsEntry("name", "3号楼")
                 .containsEntry("place_text", "幸福里3号楼（31.230400, 121.473700）");
-        // The other tests look at lists that it must not stand in.
+        // Hides this ticket from the lists that other tests check.
         program.rows("update ticket set category = 'neighbour-dispute' where number = " + number);
     }
 

@@ -19,7 +19,7 @@ import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketNumber;
 import org.junit.jupiter.api.Test;
 
-/** Somebody's disk breaks, and next morning everything is there again. */
+/** Backs up a running program and restores the backup into an empty data directory. */
 class BackupIT {
 
     private final Path file = House.temporary().resolve("bandeng.zip");

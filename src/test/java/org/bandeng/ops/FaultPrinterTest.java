@@ -29,7 +29,7 @@ class FaultPrinterTest {
     }
 
     @Test
-    void lineBreaksInAMessageMakeNoLines() {
+    void lineBreaksInAMessageDoNotAddLogLines() {
         printer.printStackTraceToString(forged());
 
         assertThat(printer.printStackTraceToString(forged())).hasLineCount(1);

@@ -20,11 +20,11 @@ import org.junit.jupiter.api.Test;
 /** The operator presses Ctrl-C. */
 class ShutdownIT {
 
-    /** Less than the 30 s that the server would wait for a page that listens. */
+    /** Less than the 30 s that the server would wait for an open event stream. */
     private static final Duration SOON = Duration.ofSeconds(15);
 
     @Test
-    void itEndsSoonThoughPagesListenAndTakesItsStoresAlong() throws Exception {
+    void theProgramAndItsStoresStopQuicklyDespiteOpenEventStreams() throws Exception {
         Path data = House.temporary();
         PackagedProgram program = PackagedProgram.start(data);
         HttpClient page =

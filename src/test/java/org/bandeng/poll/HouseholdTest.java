@@ -13,12 +13,12 @@ class HouseholdTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"501", " 501 ", "501室", "501号", "5-01", "５０１", "501 房"})
-    void oneRoomIsOneHomeHoweverItIsWritten(String room) {
+    void differentSpellingsOfARoomAreTheSameHousehold(String room) {
         assertThat(Household.of(DOOR, room)).isEqualTo(Household.of(DOOR, "501"));
     }
 
     @Test
-    void anotherRoomOrDoorIsAnother() {
+    void householdsDifferByRoomAndPlaceButNotByLetterCase() {
         assertThat(Household.of(DOOR, "502")).isNotEqualTo(Household.of(DOOR, "501"));
         assertThat(Household.of(new PlaceId(8), "501")).isNotEqualTo(Household.of(DOOR, "501"));
         assertThat(Household.of(DOOR, "5a")).isEqualTo(Household.of(DOOR, "5A"));

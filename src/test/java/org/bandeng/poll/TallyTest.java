@@ -23,7 +23,8 @@ class TallyTest {
                 false | 0 | 0 | 51 | 1 2 | []
                 true | 3 | 51 | 51 | 123 13 1 | [1, 3]
                 """)
-    void whatPasses(boolean multiple, int electorate, int quorum, int majority, String ballots, String passed) {
+    void quorumAndMajorityDecideWhichOptionsPass(
+            boolean multiple, int electorate, int quorum, int majority, String ballots, String passed) {
         Poll poll = new Poll(
                 1,
                 1,

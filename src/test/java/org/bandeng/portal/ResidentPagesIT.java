@@ -34,7 +34,7 @@ import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The pages that residents open from the chat: their own, nobody else's, and no longer than they should. */
+/** Residents open only their own pages from the chat, through links that expire. */
 class ResidentPagesIT {
 
     private static final Pattern PAGE = Pattern.compile(Pattern.quote(House.PUBLIC_URL) + "(/r/t/[A-Za-z0-9_-]+)");
@@ -52,7 +52,7 @@ class ResidentPagesIT {
     }
 
     @Test
-    void thePageShowsHowFarTheMatterIs() throws Exception {
+    void thePageShowsTheTicketsProgress() throws Exception {
         TicketNumber number = reports();
         wangFang.does(TicketAction.ACCEPT, number, "");
         Document page = Jsoup.parse(open(pageOf(number)).body());
@@ -100,7 +100,7 @@ class ResidentPagesIT {
     }
 
     @Test
-    void aMarkIsGivenOnThePage() throws Exception {
+    void aResidentRatesATicketOnThePage() throws Exception {
         TicketNumber number = accepted();
         wangFang.does(TicketAction.RESOLVE, number, "换了新灯泡");
         String page = pageOf(number);
@@ -117,7 +117,7 @@ class ResidentPagesIT {
     }
 
     @Test
-    void aLowMarkReopensTheMatterAndCallsAPerson() throws Exception {
+    void aLowRatingReopensTheTicketAndHandsOverToStaff() throws Exception {
         TicketNumber number = accepted();
         wangFang.does(TicketAction.RESOLVE, number, "换了新灯泡");
 
@@ -166,7 +166,7 @@ class ResidentPagesIT {
     }
 
     @Test
-    void aMatterIsWithdrawnOnThePageOnce() throws Exception {
+    void aTicketIsWithdrawnOnThePageOnlyOnce() throws Exception {
         TicketNumber number = accepted();
         String page = pageOf(number);
 
@@ -176,7 +176,7 @@ class ResidentPagesIT {
         assertThat(submit(page + "/withdraw", Map.of("words", "")).body()).contains("刚刚有了变化");
     }
 
-    // By WeChat's own word.
+    // Login through WeChat OAuth.
 
     @Test
     void weChatSaysWhosePhoneItIs() throws Exception {
@@ -212,7 +212,7 @@ class ResidentPagesIT {
     }
 
     @Test
-    void aCodeThatWasUsedSendsThePhoneToWeChatOnceMoreAndNotForEver() throws Exception {
+    void aUsedOAuthCodeRestartsAuthorizationOnlyOnce() throws Exception {
         weChat.on(get(urlPathEqualTo("/sns/oauth2/access_token")).willReturn(okJson("""
                 {"errcode":40163,"errmsg":"code been used"}""")));
 
@@ -235,7 +235,7 @@ class ResidentPagesIT {
     }
 
     @Test
-    void aCodeThatSomebodyElseSawIsNoGoodToThem() throws Exception {
+    void aUsedOAuthCodeDoesNotLogInAnotherBrowser() throws Exception {
         weChatKnows("SEEN", auntLi.openId(), 0);
         location(open("/r/oauth?code=SEEN&state=" + state(location(open("/r/me")))));
         isUsed();
@@ -247,10 +247,10 @@ class ResidentPagesIT {
         assertThat(theirs.headers().allValues("set-cookie")).noneMatch(cookie -> cookie.startsWith("bandeng-resident"));
     }
 
-    // Registered on the page.
+    // Web reports.
 
     @Test
-    void whatIsRegisteredOnThePageGoesWhereTheChatWouldSendIt() throws Exception {
+    void aWebReportIsClassifiedAndDispatched() throws Exception {
         logsIn();
 
         HttpResponse<String> answer =
@@ -264,7 +264,7 @@ class ResidentPagesIT {
     }
 
     @Test
-    void whatIsSentTwiceIsOneTicket() throws Exception {
+    void aReportSubmittedTwiceOpensOneTicket() throws Exception {
         logsIn();
         Map<String, String> lamp = Map.of("text", "楼道灯坏了", "place", "3号楼2单元");
 
@@ -276,7 +276,7 @@ class ResidentPagesIT {
     }
 
     @Test
-    void aDangerOnThePageCallsPeopleAndSaysWhomToRing() throws Exception {
+    void anEmergencyWebReportOpensAnUrgentTicketAndShowsTheNumberToCall() throws Exception {
         logsIn();
 
         HttpResponse<String> answer = registers(Map.of("text", "我家厨房漏煤气了", "place", "3号楼2单元501"), "", new byte[0]);
@@ -308,7 +308,7 @@ class ResidentPagesIT {
     }
 
     @Test
-    void aFileThatIsNoPictureDoesNotCostTheWords() throws Exception {
+    void aReportWithAnInvalidPictureStillOpensATicket() throws Exception {
         logsIn();
 
         assertThat(registers(
@@ -321,7 +321,7 @@ class ResidentPagesIT {
     }
 
     @Test
-    void whoDoesNotSayWhereIsAskedOnceMoreAndLosesNothing() throws Exception {
+    void aReportWithoutAPlaceAsksForItAndKeepsTheText() throws Exception {
         logsIn();
 
         assertThat(registers(Map.of("text", "垃圾桶满了没人收", "place", ""), "", new byte[0])
@@ -333,7 +333,7 @@ class ResidentPagesIT {
     }
 
     @Test
-    void wordsOnATicketsPageAreKeptThoughTheFileBesideThemIsNoPicture() throws Exception {
+    void aCommentWithAnInvalidPictureIsStillStored() throws Exception {
         TicketNumber number = accepted();
 
         assertThat(upload(
@@ -348,7 +348,7 @@ class ResidentPagesIT {
     }
 
     @Test
-    void whoNeverWroteIsToldToWriteFirst() throws Exception {
+    void anUnknownUserIsAskedToSendAMessageFirst() throws Exception {
         weChatKnows("STRANGER", "oStrangerWhoNeverWrote00000", 0);
         open("/r/oauth?code=STRANGER&state=" + state(location(open("/r/report"))));
 
@@ -375,7 +375,7 @@ class ResidentPagesIT {
     }
 
     @Test
-    void aPreviewIsNobody() throws Exception {
+    void aWeChatSnapshotUserIsNotLoggedIn() throws Exception {
         weChatKnows("PREVIEW", auntLi.openId(), 1);
 
         HttpResponse<String> answer = open("/r/oauth?code=PREVIEW&state=" + state(location(open("/r/me"))));
@@ -433,7 +433,7 @@ class ResidentPagesIT {
                 HttpResponse.BodyHandlers.ofString());
     }
 
-    /** Sends a form, and follows to the page that says what came of it. */
+    /** Submits a form and follows the redirect. */
     private HttpResponse<String> submit(String path, Map<String, String> fields) throws Exception {
         String body = fields.entrySet().stream()
                 .map(each -> each.getKey() + "=" + URLEncoder.encode(each.getValue(), StandardCharsets.UTF_8))
@@ -461,7 +461,7 @@ class ResidentPagesIT {
         return form(page + "/words", Map.of("text", words), file, bytes);
     }
 
-    /** Sends a form with a picture, and follows to the page that says what came of it, if it is another. */
+    /** Submits a form with a picture and follows the redirect, if any. */
     private HttpResponse<String> form(String path, Map<String, String> fields, String file, byte[] bytes)
             throws Exception {
         String boundary = UUID.randomUUID().toString();

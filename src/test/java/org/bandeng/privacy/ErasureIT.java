@@ -17,7 +17,7 @@ import org.bandeng.ticket.TicketNumber;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Whoever leaves is forgotten; what they reported stays, without them. */
+/** A resident who leaves is erased; the tickets remain without personal data. */
 class ErasureIT {
 
     private final TestProgram program = House.program();
@@ -31,7 +31,7 @@ class ErasureIT {
     }
 
     @Test
-    void whoWithdrawsTheirConsentIsForgottenAndTheTicketsStay() throws Exception {
+    void revokingConsentErasesTheResidentAndKeepsTheTickets() throws Exception {
         TicketNumber number = TestResident.numberIn(auntLi.says("5号楼2单元501楼道灯坏了"));
         auntLi.sendsPicture("media-of-a-dark-stairwell");
         await("the picture").until(() -> media().stream().anyMatch(file -> file != null));
@@ -71,11 +71,11 @@ class ErasureIT {
                 .isEqualTo(0L);
     }
 
-    /** Where a row may still point to who is forgotten: the pseudonym of a report, without their words. */
+    /** Columns that may still refer to an erased resident, as a pseudonym. */
     private static final List<String> KEPT = List.of("ticket.resident_id", "survey.resident_id");
 
     @Test
-    void whoTookPartInWhatConcernsAllLeavesOnlyTheirVoiceInTheCount() {
+    void erasureRemovesParticipationDataAndKeepsTheAnonymousVote() {
         auntLi.sendsPicture("media-of-the-works");
         long resident = id();
         Object poll = program.value("""
@@ -122,7 +122,7 @@ class ErasureIT {
     }
 
     @Test
-    void anOpenTicketIsFinishedWithoutWritingAnythingAboutWhoIsForgotten() {
+    void resolvingAnErasedResidentsTicketStoresNoMessages() {
         TicketNumber number = auntLi.reports("3号楼2单元501楼道灯坏了");
         long resident = id();
         auntLi.event("user_authorization_revoke", "");
@@ -146,7 +146,7 @@ class ErasureIT {
     }
 
     @Test
-    void whoUnsubscribesIsForgottenLaterAndComesBackInTime() {
+    void unsubscribingSchedulesErasureAndResubscribingCancelsIt() {
         auntLi.says("3号楼2单元楼道灯坏了");
         auntLi.event("unsubscribe", "");
         assertThat(program.value(
@@ -160,7 +160,7 @@ class ErasureIT {
     }
 
     @Test
-    void whoComesBackAfterwardsIsSomebodyNew() {
+    void anErasedResidentWhoReturnsGetsANewId() {
         auntLi.says("你好");
         long before = id();
         auntLi.event("user_authorization_cancellation", "");

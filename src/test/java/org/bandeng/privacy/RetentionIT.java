@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.r2dbc.core.DatabaseClient;
 
-/** What is old and done is forgotten, and nothing else. */
+/** The retention job deletes old messages and pictures unless their ticket is open. */
 class RetentionIT {
 
     private final TestProgram program = House.program();
@@ -37,7 +37,7 @@ class RetentionIT {
         return (long) program.value("select count(*) from message where resident_id = " + id());
     }
 
-    /** Everything of hers happened three years earlier. */
+    /** Backdates the resident's messages and tickets by three years. */
     private void threeYearsPass() {
         for (String sql : new String[] {
             "update message set created_at = created_at - interval '3 years' where resident_id = " + id(),
@@ -52,7 +52,7 @@ class RetentionIT {
     }
 
     @Test
-    void whatIsDoneAndOldIsForgottenWithItsPictures() {
+    void oldMessagesAndPicturesOfAClosedTicketAreDeleted() {
         TicketNumber number = auntLi.reports("6号楼1单元楼道灯坏了");
         auntLi.sendsPicture("media-of-long-ago");
         await("the picture").until(() -> program.value(
@@ -84,7 +84,7 @@ class RetentionIT {
     }
 
     @Test
-    void nothingOfAnOpenTicketIsForgotten() {
+    void oldMessagesOfAnOpenTicketAreKept() {
         auntLi.reports("6号楼2单元电梯总是抖");
         auntLi.says("还在抖，老人不敢坐");
         long before = messages();

@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What the figures mean, on cases that can be counted by hand. */
+/** Tests the statistics on samples that are small enough to verify by hand. */
 class SummaryTest {
 
     private static final Instant MONDAY = Instant.parse("2026-11-23T02:00:00Z");
@@ -32,7 +32,7 @@ class SummaryTest {
     }
 
     @Test
-    void fiveCasesByHand() {
+    void computesCountsRatesAndMediansOfFiveTickets() {
         Summary sum = Summary.of(List.of(
                 of(1, 10, false, false, 5),
                 of(2, 20, false, true, 3),
@@ -50,7 +50,7 @@ class SummaryTest {
     }
 
     @Test
-    void whereThereIsNothingThereIsNoShareOfIt() {
+    void ratesAndMediansAreNullWithoutData() {
         Summary none = Summary.of(List.of());
 
         assertThat(none.opened()).isZero();

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A secretary's mistakes are reported in Chinese, in the line where they stand. */
+/** Typical mistakes of script authors are reported in Chinese with their line number. */
 class AuthorMistakesTest {
 
     private static final Map<String, String> SHIPPED = DialogFiles.texts(Path.of("dialogs"));
@@ -88,7 +88,7 @@ class AuthorMistakesTest {
     }
 
     @Test
-    void aFileWithAnotherEndingIsReported(@TempDir Path folder) throws IOException {
+    void aFileWithTheWrongExtensionIsReported(@TempDir Path folder) throws IOException {
         Files.createFile(folder.resolve("locker.yml"));
         assertThat(DialogFiles.misnamed(folder)).singleElement().asString().contains("locker.yml", "must end in .yaml");
     }

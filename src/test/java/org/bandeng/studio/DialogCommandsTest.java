@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What tools and wikis get from the command line. */
+/** Tests the output of the {@code dialogs} commands. */
 class DialogCommandsTest {
 
     @TempDir
@@ -34,7 +34,7 @@ class DialogCommandsTest {
     }
 
     @Test
-    void toolsReadThatAllIsWellAndWhatWasWalked() {
+    void theJsonReportListsExploredScriptsAndNoProblems() {
         assertThat(run("dialogs", "check", folder.toString(), "--json")).isZero();
 
         JsonNode report = JsonMapper.shared().readTree(said());
@@ -49,7 +49,7 @@ class DialogCommandsTest {
     }
 
     @Test
-    void toolsReadWhereAMistakeIs() throws IOException {
+    void theJsonReportGivesTheFileAndLineOfAMistake() throws IOException {
         Path parking = folder.resolve("parking.yaml");
         Files.writeString(parking, Files.readString(parking) + "  - end:\n  - say: 再见\n");
 
@@ -64,14 +64,14 @@ class DialogCommandsTest {
     }
 
     @Test
-    void aScriptIsDrawnForAWiki() {
+    void graphPrintsAMermaidFlowchart() {
         assertThat(run("dialogs", "graph", folder.toString(), "--dialog=follow-up"))
                 .isZero();
         assertThat(said()).startsWith("flowchart TD\n").contains("{\"要不要重新打开\"}", "-->|是|", "-->|不是|", "〔编号〕");
     }
 
     @Test
-    void everyScriptIsDrawnIntoFilesWithAllItsQuestions() throws IOException {
+    void graphWritesSvgAndMermaidFiles() throws IOException {
         Path pictures = parent.resolve("pictures");
 
         assertThat(run("dialogs", "graph", folder.toString(), "--out=" + pictures))
@@ -84,13 +84,13 @@ class DialogCommandsTest {
     }
 
     @Test
-    void anOptionThatIsNotKnownIsNotSilentlyPassedOver() {
+    void anUnknownOptionIsRefusedWithASuggestion() {
         assertThat(run("dialogs", "check", folder.toString(), "--jsn")).isEqualTo(2);
         assertThat(said()).contains("did you mean \"--json\"?");
     }
 
     @Test
-    void storiesThatGoAsTheyShouldAreLeftAsTheirAuthorWroteThem() throws IOException {
+    void acceptDoesNotRewritePassingStories() throws IOException {
         String before = Files.readString(folder.resolve("lighting.test.yaml"));
 
         assertThat(run("dialogs", "test", folder.toString(), "--accept")).isZero();
@@ -99,7 +99,7 @@ class DialogCommandsTest {
     }
 
     @Test
-    void aMisspeltScriptToDrawIsAnsweredWithTheNearestOne() {
+    void graphSuggestsTheClosestNameForAMisspeltScript() {
         assertThat(run("dialogs", "graph", folder.toString(), "--dialog=lightning"))
                 .isEqualTo(2);
         assertThat(said()).contains("did you mean \"lighting\"?");

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** A day of somebody who looks after the dialogs: from the phone that thinks aloud to a new version, and back. */
+/** A dialog author inspects a conversation in the simulator, publishes a new version and rolls it back. */
 class DialogsTourIT {
 
     private static final Path FOLDER = copyOfTheShippedDialogs();
@@ -39,7 +39,7 @@ class DialogsTourIT {
     }
 
     @Test
-    void thePhoneThinksAloudAndItsConversationBecomesAStory() throws IOException {
+    void theSimulatorShowsTheDialogStateAndExportsATestStory() throws IOException {
         try (Browser phone = Browser.open(Browser.DESKTOP)) {
             phone.go(program.address() + "/simulator");
             phone.awaitWords("#chat", "小板凳");

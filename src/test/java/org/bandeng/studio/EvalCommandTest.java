@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What the measuring command says of labelled messages. */
+/** Tests the output of the {@code eval} command for labelled messages. */
 class EvalCommandTest {
 
     private static final String OWN = "src/test/resources/understanding/";
@@ -25,7 +25,7 @@ class EvalCommandTest {
     private final ByteArrayOutputStream console = new ByteArrayOutputStream();
 
     @Test
-    void scoresWhatIsUnderstoodBesideWhatWasMeant() throws IOException {
+    void scoresPredictionsAgainstLabels() throws IOException {
         Path messages = file("""
                 text\tcategory\tsource_id
                 3号楼2单元楼道灯坏了\tlighting\ta
@@ -50,7 +50,7 @@ class EvalCommandTest {
     }
 
     @Test
-    void whatIsAnsweredWithoutAskingIsMostlyRight() throws IOException {
+    void nineOfTenConfidentPredictionsAreCorrect() throws IOException {
         JsonNode scores = measured(OWN + "messages.tsv", "--json");
 
         assertThat(scores.get("messages").asInt()).isEqualTo(100);
@@ -67,7 +67,7 @@ class EvalCommandTest {
     }
 
     @Test
-    void aFileWithoutTheColumnIsToldByItsLine() throws IOException {
+    void aMissingColumnIsReportedWithItsLine() throws IOException {
         Path messages = file("words\tcategory\n灯坏了\tlighting\n");
 
         assertThat(run(messages.toString())).isEqualTo(2);
@@ -75,7 +75,7 @@ class EvalCommandTest {
     }
 
     @Test
-    void aTabInATextIsToldByItsLine() throws IOException {
+    void aTabInATextIsReportedWithItsLine() throws IOException {
         Path messages = file("text\tcategory\n灯\t坏了\tlighting\n");
 
         assertThat(run(messages.toString())).isEqualTo(2);
@@ -83,7 +83,7 @@ class EvalCommandTest {
     }
 
     @Test
-    void aFileThatIsNotThereAndAnOptionThatIsNotKnownAreToldInWords() {
+    void aMissingFileAndAnUnknownOptionAreReported() {
         assertThat(run("nowhere.tsv")).isEqualTo(2);
         assertThat(run("nowhere.tsv", "--jsn")).isEqualTo(2);
         assertThat(run()).isEqualTo(2);

@@ -26,8 +26,8 @@ import org.bandeng.dialog.slot.ChoiceSlot;
 import org.junit.jupiter.api.Test;
 
 /**
- * 100,000 turns by residents who say anything at any time: no exception, no silence, no state without a way out, and the same
- * again when it is played again. The number of turns can be set: {@code -Dbandeng.fuzz.turns=10000000}.
+ * Plays 50,000 random turns twice. No turn may throw or go unanswered, the resident must be able to leave each dialog,
+ * and both runs must give the same result. Set the number of turns with {@code -Dbandeng.fuzz.turns=10000000}.
  */
 class FuzzTest {
 
@@ -35,7 +35,7 @@ class FuzzTest {
     private static final int TURNS_OF_ONE = 100;
     private static final int LOOKED_AT_CLOSELY = 25;
 
-    /** Of each script; a longer run takes more of them. */
+    /** The number of examples taken from each script. A longer run takes more. */
     private static final long EXAMPLES = TURNS / 1_250;
 
     private static final LocalDateTime NOW = LocalDateTime.of(2026, 11, 24, 10, 0);
@@ -57,7 +57,7 @@ class FuzzTest {
         assertThat(broken).isEmpty();
     }
 
-    /** One resident's conversation, twice; what was wrong with it. */
+    /** Plays one resident's conversation twice and returns the violations. */
     private static List<String> resident(long seed) {
         List<Input> said = new ArrayList<>();
         try {
@@ -119,7 +119,7 @@ class FuzzTest {
             }
         }
 
-        /** Half the time what the question may be meant to get, else anything. */
+        /** Returns a plausible answer to the pending question about half the time, otherwise a random input. */
         private Input next() {
             Question question =
                     DialogEngine.pendingQuestion(RELEASE.scripts(), state).orElse(null);
@@ -149,7 +149,7 @@ class FuzzTest {
         }
     }
 
-    /** Everything that is said in the scripts and around them, as it would be heard outside of any conversation. */
+    /** Returns phrases from the scripts and some edge cases, interpreted without an open dialog. */
     private static List<Input.Words> vocabulary() {
         Set<String> words = new LinkedHashSet<>();
         for (Script script : RELEASE.scripts().all()) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The author's guide tells the truth: its script and its story work, and its commands say what it says. */
+/** Checks that the script, story and commands in {@code docs/dialogs.md} work as described. */
 class GuideTest {
 
     private static final Pattern YAML = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL);
@@ -37,7 +37,7 @@ class GuideTest {
     }
 
     @Test
-    void itsScriptHasNoMistakeAndItsStoryIsPlayed() {
+    void theGuidesScriptIsValidAndItsStoryPasses() {
         assertThat(run("dialogs", "check", folder.resolve("clothes-rack.yaml").toString()))
                 .isZero();
         assertThat(run("dialogs", "test", folder.toString())).isZero();
@@ -45,7 +45,7 @@ class GuideTest {
     }
 
     @Test
-    void aMistakeIsToldWithItsPlaceAndTheRemedy() throws IOException {
+    void aMistakeIsReportedWithItsPositionAndASuggestion() throws IOException {
         Path script = folder.resolve("clothes-rack.yaml");
         Files.writeString(script, Files.readString(script).replace("choose: state", "chose: state"));
 
@@ -54,7 +54,7 @@ class GuideTest {
     }
 
     @Test
-    void aStoryThatGoesOtherwiseIsShownBesideWhatWasExpected() throws IOException {
+    void aFailingStoryShowsTheExpectedAndActualReply() throws IOException {
         Path story = folder.resolve("clothes-rack.test.yaml");
         Files.writeString(story, Files.readString(story).replace("/登记好了/", "/办不了/"));
 
@@ -63,7 +63,7 @@ class GuideTest {
     }
 
     @Test
-    void anotherCommandIsAnsweredWithWhatThereIs() {
+    void anUnknownCommandPrintsTheUsage() {
         assertThat(run("dialogs", "chekc")).isEqualTo(2);
         assertThat(said()).contains("dialogs check");
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A draft is tried on what residents really said, and nobody can be told from it. */
+/** Tests replaying recorded conversations against a draft, and their anonymization. */
 class ReplayTest {
 
     private static final DialogRelease PRESENT =
@@ -29,7 +29,7 @@ class ReplayTest {
             turn(true, Input.Words.of("灯不亮")), turn(false, Input.Words.of("3号楼2单元")), turn(true, Input.Words.of("谢谢")));
 
     @Test
-    void whatStaysAsItIsIsNotShown() {
+    void anUnchangedReleaseShowsNoDifferences() {
         Replay.Outcome outcome = new Replay(PRESENT, PRESENT, FileDirectory.demo()).run(held);
 
         assertThat(outcome.conversations()).isEqualTo(2);
@@ -37,7 +37,7 @@ class ReplayTest {
     }
 
     @Test
-    void whatWouldGoDifferentlyStandsSideBySide() {
+    void aChangedReplyIsShownWithItsOldAndNewText() {
         DialogRelease draft = edited("lighting.yaml", "是几号楼几单元，还是小区哪个位置？", "在哪里？");
 
         Replay.Outcome outcome = new Replay(PRESENT, draft, FileDirectory.demo()).run(held);
@@ -50,7 +50,7 @@ class ReplayTest {
     }
 
     @Test
-    void whatOnlyDiffersInAHiddenNumberDiffersAllTheSame() {
+    void aDifferenceInAMaskedNumberIsStillReported() {
         DialogRelease one = edited("thanks.yaml", "steps:", "steps:\n  - say: 电话 88881234");
         DialogRelease other = edited("thanks.yaml", "steps:", "steps:\n  - say: 电话 88885678");
 
@@ -61,7 +61,7 @@ class ReplayTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"我电话13812345678", "138 1234 5678", "１３８１２３４５６７８", "3栋1502", "1502室", "我姓王", "我叫欧阳小明", "3-2-501"})
-    void nobodyCanBeTold(String words) {
+    void anonymizeMasksNamesPhoneNumbersAndRooms(String words) {
         assertThat(Replay.anonymize(words)).contains("***").doesNotContain("501", "502", "138", "１３８", "王", "小明");
     }
 

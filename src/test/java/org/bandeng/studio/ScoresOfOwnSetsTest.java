@@ -14,14 +14,14 @@ import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.nlu.time.TimeReading;
 import org.junit.jupiter.api.Test;
 
-/** What {@code eval} prints of the messages that other hands wrote for this program stays as good as it is. */
+/** Checks minimum {@code eval} scores on the test sets that other authors wrote for this project. */
 class ScoresOfOwnSetsTest {
 
     private static final Path SETS = Path.of("src/test/resources/understanding");
     private static final DialogRelease RELEASE = DialogRelease.read(Path.of("dialogs"));
 
     @Test
-    void nearlyAllThatTellsWhoSomebodyIsIsFoundAndHardlyAnythingElse() throws IOException {
+    void personalDataIsFoundWithHighRecallAndPrecision() throws IOException {
         Map<String, Object> scores =
                 DetailScores.personalData(Tsv.read(SETS.resolve("personal.tsv"), List.of("marked")));
 
@@ -30,7 +30,7 @@ class ScoresOfOwnSetsTest {
     }
 
     @Test
-    void nearlyAllTimesAreReadAsTheyAreMeant() throws IOException {
+    void nearlyAllTimesAreParsedCorrectly() throws IOException {
         List<Map<String, String>> rows = Tsv.read(SETS.resolve("times.tsv"), List.of("text", "from", "to", "every"));
 
         score(DetailScores.times(rows, ScoresOfOwnSetsTest::read), "right").isGreaterThanOrEqualTo(0.97);
@@ -44,7 +44,7 @@ class ScoresOfOwnSetsTest {
     }
 
     @Test
-    void whatIsAnsweredIsAnsweredRightlyAndMostIsAnswered() throws IOException {
+    void mostFaqQuestionsAreAnsweredAndFewAnswersAreWrong() throws IOException {
         Map<String, Object> scores =
                 FaqScores.of(Tsv.read(SETS.resolve("faq.tsv"), List.of("text", "answer")), RELEASE.understanding());
 

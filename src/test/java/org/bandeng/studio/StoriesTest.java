@@ -14,7 +14,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** Plays the stories beside the scripts of the house: {@code dialogs/NAME.test.yaml}. */
+/** Plays the stories of the shipped scripts: {@code dialogs/NAME.test.yaml}. */
 class StoriesTest {
 
     private static final Path FOLDER = Path.of("dialogs").toAbsolutePath();
@@ -31,7 +31,7 @@ class StoriesTest {
     }
 
     @Test
-    void everyScriptSurvivesEveryRepair() {
+    void everyScriptPassesTheRecoveryScenarios() {
         RecoveryScenarios scenarios = new RecoveryScenarios(RELEASE, FileDirectory.demo());
 
         assertThat(scenarios.playAll()).isEmpty();

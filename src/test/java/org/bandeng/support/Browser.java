@@ -23,7 +23,7 @@ import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.support.ui.WebDriverWait;
 
-/** A person's browser window: Chromium without a screen, driven by its own driver. */
+/** A headless Chromium window, controlled through ChromeDriver. */
 public final class Browser implements AutoCloseable {
 
     public static final Dimension DESKTOP = new Dimension(1280, 900);
@@ -39,7 +39,7 @@ public final class Browser implements AutoCloseable {
         this.driver = driver;
     }
 
-    /** Opens a window with no memory of others. */
+    /** Opens a window with a fresh profile. */
     public static Browser open(Dimension size) {
         ChromeOptions options = new ChromeOptions();
         options.addArguments(
@@ -80,7 +80,7 @@ public final class Browser implements AutoCloseable {
                 .findFirst();
     }
 
-    /** Looks every few milliseconds: by default half of each wait's second would be lost. */
+    /** Polls more often than the default of 500 ms, which would slow down the tests. */
     private WebDriverWait waiting() {
         return new WebDriverWait(driver, PATIENCE, BETWEEN_LOOKS);
     }
@@ -97,7 +97,7 @@ public final class Browser implements AutoCloseable {
         press(text("button[type=submit]").strip());
     }
 
-    /** Says something on the simulated phone. */
+    /** Sends a message from the simulated phone. */
     public void says(String words) {
         type("#text", words);
         press("发送");
@@ -133,7 +133,7 @@ public final class Browser implements AutoCloseable {
         });
     }
 
-    /** Replaces what stands in a field. */
+    /** Replaces the value of a field. */
     public void fill(String css, String words) {
         driver.executeScript("arguments[0].value = arguments[1]", find(css), words);
     }
@@ -154,8 +154,8 @@ public final class Browser implements AutoCloseable {
     }
 
     /**
-     * Brings an element into view and clicks it, if nothing lies over it. The driver's own click takes an element for out of reach
-     * once a page with these metrics has been scrolled (ChromeDriver 156).
+     * Scrolls an element into view and clicks it unless it is covered. With emulated device metrics, the driver's own
+     * click treats elements as unreachable after scrolling (ChromeDriver 156).
      */
     private boolean clicked(WebElement element) {
         return Boolean.TRUE.equals(driver.executeScript("""
@@ -168,7 +168,7 @@ public final class Browser implements AutoCloseable {
                 return true;""", element));
     }
 
-    /** Waits until the words can be read in the element. */
+    /** Waits until the element contains the text. */
     public String awaitWords(String css, String words) {
         return waiting()
                 .withMessage(() -> "\"%s\" in %s; there is: %s".formatted(words, css, text(css)))
@@ -176,13 +176,13 @@ public final class Browser implements AutoCloseable {
                 .until(any -> text(css).contains(words) ? text(css) : null);
     }
 
-    /** Waits until the picture is there and could be read. */
+    /** Waits until the image has loaded. */
     public void awaitPicture(String css) {
         waiting().withMessage(() -> "a picture at " + css).until(any -> (Boolean) driver.executeScript(
                 "const image = document.querySelector(arguments[0]); return !!image && image.naturalWidth > 0", css));
     }
 
-    /** Waits until the sound is there and its length is known, so that it can be heard. */
+    /** Waits until the audio element knows its duration and can be played. */
     public void awaitPlayable(String css) {
         waiting()
                 .withMessage(() -> "a sound at %s; the browser says %s".formatted(css, complaints()))
@@ -199,7 +199,7 @@ public final class Browser implements AutoCloseable {
                             .map(WebElement::getText)
                             .toList());
         } catch (WebDriverException e) {
-            // The page is just being replaced: the driver tells it in several ways.
+            // The page is being replaced. The driver reports this with various exceptions.
             return "";
         }
     }
@@ -208,7 +208,7 @@ public final class Browser implements AutoCloseable {
         return driver.executeScript(script, arguments);
     }
 
-    /** What the browser complained about: broken scripts, refused resources. */
+    /** Returns the warnings and errors of the browser console. */
     public List<String> complaints() {
         return driver.manage().logs().get(LogType.BROWSER).getAll().stream()
                 .filter(entry -> entry.getLevel().intValue() >= java.util.logging.Level.WARNING.intValue())
@@ -218,12 +218,12 @@ public final class Browser implements AutoCloseable {
                 .toList();
     }
 
-    /** Presses keys, wherever the focus is; what is typed goes there, too. */
+    /** Sends keys to the focused element. */
     public void keys(String keys) {
         new Actions(driver).sendKeys(keys).perform();
     }
 
-    /** What keeps people from using the page who do not see it, or not well: axe-core's findings. */
+    /** Returns the accessibility violations that axe-core finds. */
     public List<Rule> accessibility() {
         // No page has frames, for which each analysis would open a window of its own.
         AxeBuilder axe = new AxeBuilder().setLegacyMode();
@@ -231,7 +231,7 @@ public final class Browser implements AutoCloseable {
         return axe.analyze(driver).getViolations();
     }
 
-    /** When something of the page was seen first, in milliseconds, and how much was fetched: kB, requests. */
+    /** Returns the first contentful paint in milliseconds, the transferred kB and the number of requests. */
     public String weight() {
         return String.valueOf(driver.executeScript("""
                 const paint = performance.getEntriesByName('first-contentful-paint')[0];
@@ -240,7 +240,7 @@ public final class Browser implements AutoCloseable {
                 return [paint ? Math.round(paint.startTime) : '', (bytes / 1024).toFixed(1), fetched.length].join('\t');"""));
     }
 
-    /** Keeps a text beside the pictures. */
+    /** Saves a text file in the screenshot folder. */
     public static void keep(String name, String text) {
         try {
             Files.createDirectories(SCREENS);
@@ -250,7 +250,7 @@ public final class Browser implements AutoCloseable {
         }
     }
 
-    /** Takes a picture of the window for people to look at. */
+    /** Saves a screenshot for manual review. */
     public void photograph(String name) {
         try {
             Files.createDirectories(SCREENS);

@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** The network between a browser and the program: it can be pulled out, and put in again. */
+/** A TCP proxy between a browser and the application that can simulate a network outage. */
 public final class Cable implements AutoCloseable {
 
     private final int target;
@@ -23,7 +23,7 @@ public final class Cable implements AutoCloseable {
     });
     private volatile boolean out;
 
-    /** A cable to a program. */
+    /** Starts a proxy for the application. */
     public Cable(TestProgram program) {
         this.target = program.port();
         try {
@@ -34,12 +34,12 @@ public final class Cable implements AutoCloseable {
         threads.execute(this::accept);
     }
 
-    /** Where the browser finds the program. */
+    /** Returns the URL of the proxy. */
     public String address() {
         return "http://localhost:" + entry.getLocalPort();
     }
 
-    /** From now on nothing gets through, and what was under way breaks off. */
+    /** Closes all open connections and rejects new ones. */
     public void pullOut() {
         out = true;
         sockets.forEach(Cable::close);
@@ -60,7 +60,7 @@ public final class Cable implements AutoCloseable {
                     connect(browser, new Socket(InetAddress.getLoopbackAddress(), target));
                 }
             } catch (IOException e) {
-                // Closed, or the program is away: the browser tries again.
+                // The proxy is closed or the application is down. The browser retries.
             }
         }
     }
@@ -80,7 +80,7 @@ public final class Cable implements AutoCloseable {
         try {
             from.getInputStream().transferTo(to.getOutputStream());
         } catch (IOException e) {
-            // One end has gone.
+            // One side closed the connection.
         } finally {
             close(from);
             close(to);

@@ -22,7 +22,7 @@ import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.FormElement;
 
-/** Somebody at the pages of the inbox, with a browser that shows no pictures. */
+/** An HTTP client with a session that fetches pages and submits forms. */
 public final class Clerk {
 
     private final TestProgram program;
@@ -83,7 +83,7 @@ public final class Clerk {
                                 || field.val().equals(value));
     }
 
-    /** Takes back all that staff taught the bot, as other stories are told in the same house. */
+    /** Withdraws all staff corrections, because other tests share the application. */
     public void takesLessonsBack() throws Exception {
         Document lessons = Jsoup.parse(get("/inbox/lessons").body());
         for (Element form : lessons.select("form[action$=/withdraw]")) {
@@ -162,7 +162,7 @@ public final class Clerk {
                 .body();
     }
 
-    /** Sends a form as it stands, with names that come more than once. */
+    /** Posts an encoded form body, in which field names may repeat. */
     public HttpResponse<String> postForm(String path, String body) throws Exception {
         return http.send(
                 HttpRequest.newBuilder(URI.create(program.address() + path))

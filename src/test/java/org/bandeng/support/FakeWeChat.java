@@ -27,7 +27,7 @@ import javax.imageio.ImageIO;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The platform's API, answered by WireMock with the platform's own words. */
+/** A WireMock stub of the WeChat API that responds in WeChat's format. */
 public final class FakeWeChat implements AutoCloseable {
 
     /** A small picture, as a phone would send it. */
@@ -65,7 +65,7 @@ public final class FakeWeChat implements AutoCloseable {
         works();
     }
 
-    /** Everything is as it should be. */
+    /** Clears the recorded requests and restores the default responses. */
     public void works() {
         server.resetAll();
         server.stubFor(post(urlPathEqualTo(TOKEN)).willReturn(okJson("""
@@ -86,7 +86,7 @@ public final class FakeWeChat implements AutoCloseable {
                 .willReturn(aResponse().withHeader("Content-Type", "image/jpeg").withBody(JPEG)));
     }
 
-    /** From now on this is what it answers to customer-service messages. */
+    /** Sets the response to customer-service messages. */
     public void answersSending(ResponseDefinitionBuilder answer) {
         server.stubFor(post(urlPathEqualTo(SEND)).willReturn(answer));
     }
@@ -96,7 +96,7 @@ public final class FakeWeChat implements AutoCloseable {
                 {"errcode":%d,"errmsg":"%s"}""".formatted(errcode, errmsg)));
     }
 
-    /** From now on this is what an API that is posted to answers. */
+    /** Sets the response to POST requests to the path. */
     public void answers(String path, int errcode, String errmsg) {
         server.stubFor(post(urlPathEqualTo(path)).willReturn(okJson("""
                 {"errcode":%d,"errmsg":"%s"}""".formatted(errcode, errmsg))));
@@ -145,7 +145,7 @@ public final class FakeWeChat implements AutoCloseable {
         return server.findAll(postRequestedFor(urlPathEqualTo(TOKEN))).size();
     }
 
-    /** Every request to send anything. */
+    /** Returns all requests to send a customer-service message. */
     public List<LoggedRequest> sendings() {
         return server.findAll(postRequestedFor(urlPathEqualTo(SEND)));
     }

@@ -8,18 +8,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** One program with its fake platform, and a second one beside it on the same stores; shared by all tests that can share. */
+/** The shared test environment: the application, a fake WeChat and a second instance on the same stores. */
 public final class House {
 
     public static final String APP_ID = "wx5823bf96d3bd56c7";
     public static final String AES_KEY = "jWmYm7qr5nMoAUwZRjGtBxmz3KA1tkAj3ykkR6q2B2C";
 
-    /** What the console had before somebody changed it. */
+    /** The token before it was changed in the WeChat console. */
     public static final String PREVIOUS_TOKEN = "bandeng-former-token";
 
     public static final String PREVIOUS_AES_KEY = "abcdefghijklmnopqrstuvwxyz0123456789ABCDEFG";
 
-    /** Where residents' phones would find the program. */
+    /** The base URL of links that are sent to residents. */
     public static final String PUBLIC_URL = "https://bench.example.org";
 
     private static final Path DIALOGS = dialogs();
@@ -39,10 +39,10 @@ public final class House {
 
         private static String[] together() {
             List<String> all = new ArrayList<>(List.of(First.PROGRAM.storesAsArguments()));
-            // The first does what has become due.
+            // Leaves most due jobs to the first instance.
             all.add("--bandeng.job-interval=5s");
-            // It answers as soon as WeChat needs it; what comes later is kept while its turn still waits for the
-            // database.
+            // Uses WeChat's real reply deadline. The second connection stores a deferred message while its turn still
+            // waits for the database.
             all.add("--bandeng.wechat.reply-within=4500ms");
             all.add("--spring.r2dbc.pool.max-size=2");
             all.addAll(List.of(
@@ -85,7 +85,7 @@ public final class House {
         return all.toArray(String[]::new);
     }
 
-    /** The scripts of the house, with templates that the account of the tests has. */
+    /** Copies the shipped scripts and inserts the template IDs of the test account. */
     private static Path dialogs() {
         Path folder = temporary();
         try (Stream<Path> files = Files.list(Path.of("dialogs"))) {
@@ -93,7 +93,7 @@ public final class House {
                 String text = Files.readString(file);
                 Files.writeString(
                         folder.resolve(file.getFileName()),
-                        // What many tests report alike is no topic here.
+                        // Disables topic suggestions, because many tests send similar reports.
                         text.replace("template: sandbox-", "template: TEMPLATE_")
                                 .replace("tickets: 3,", "tickets: 0,"));
             }
@@ -103,7 +103,7 @@ public final class House {
         }
     }
 
-    /** A folder that is thrown away with the build. */
+    /** Creates a temporary folder under {@code target}. */
     public static Path temporary() {
         try {
             Path parent = Files.createDirectories(Path.of("target", "data").toAbsolutePath());

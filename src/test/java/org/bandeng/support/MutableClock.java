@@ -9,7 +9,7 @@ import java.time.ZoneOffset;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
 
-/** A clock that goes on when it is told to. */
+/** A clock that tests advance manually. */
 public final class MutableClock extends Clock {
 
     private final ZoneId zone;
@@ -28,7 +28,7 @@ public final class MutableClock extends Clock {
         now = now.plus(duration);
     }
 
-    /** It is that time in the clock's zone now; never earlier than before. */
+    /** Sets the local time in the clock's zone. The time must not move backwards. */
     public void becomes(String local) {
         Instant next = LocalDateTime.parse(local).atZone(zone).toInstant();
         if (next.isBefore(now)) {
@@ -52,7 +52,7 @@ public final class MutableClock extends Clock {
         return Clock.fixed(now, other);
     }
 
-    /** Programs that go by one clock that can be moved, in Shanghai. Not annotated: all programs of the tests would find it. */
+    /** Provides a shared mutable clock in Shanghai time. Not annotated, so that component scanning skips it. */
     public static class Time {
 
         private static final MutableClock CLOCK =
@@ -69,7 +69,7 @@ public final class MutableClock extends Clock {
         }
     }
 
-    /** Another such clock, for long stories: months that pass there do not pass for other tests. */
+    /** Provides a separate clock for long scenarios, so that they do not advance the time of other tests. */
     public static class Months {
 
         private static final MutableClock CLOCK =

@@ -2,7 +2,7 @@ package org.bandeng.support;
 
 import org.bandeng.Launcher;
 
-/** Starts the program on a Java that claims to be an older one. */
+/** Starts the application with a faked older Java version. */
 final class OldJava {
 
     private OldJava() {}

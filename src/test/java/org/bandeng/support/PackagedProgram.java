@@ -76,7 +76,7 @@ public final class PackagedProgram implements AutoCloseable {
         return program;
     }
 
-    /** Waits until it is ready, and says where it listens. */
+    /** Waits until the application is ready and returns its URL. */
     public String address() {
         await("the program")
                 .atMost(PATIENCE)
@@ -88,7 +88,7 @@ public final class PackagedProgram implements AutoCloseable {
         return address.group(1);
     }
 
-    /** What it has written so far. */
+    /** Returns the console output so far. */
     public String console() {
         try {
             return Files.readString(console);
@@ -110,7 +110,7 @@ public final class PackagedProgram implements AutoCloseable {
         }
     }
 
-    /** As {@code kill -9} does: without a chance to tidy up. */
+    /** Kills the process without a clean shutdown, like {@code kill -9}. */
     public void kill() {
         process.destroyForcibly();
         ended();

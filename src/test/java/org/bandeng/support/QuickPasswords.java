@@ -7,7 +7,7 @@ import org.springframework.security.crypto.password.DelegatingPasswordEncoder;
 import org.springframework.security.crypto.password.NoOpPasswordEncoder;
 import org.springframework.security.crypto.password.PasswordEncoder;
 
-/** Hashes passwords as the program does, with the least work that is possible: tests log in hundreds of times. */
+/** Uses the lowest bcrypt cost, because tests log in hundreds of times. */
 final class QuickPasswords implements BeanPostProcessor {
 
     private static final int LEAST = 4;

@@ -7,17 +7,17 @@ import java.nio.file.Path;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The dialogs of the house, for tests that change some of them. */
+/** Copies the shipped dialogs for tests that modify them. */
 public final class ShippedDialogs {
 
     private ShippedDialogs() {}
 
-    /** Copies them into a folder that is there already; returns it. */
+    /** Copies the dialogs into an existing folder and returns the folder. */
     public static Path copyInto(Path folder) {
         return copyInto(folder, file -> true);
     }
 
-    /** The same without the stories that test them. */
+    /** Copies the dialogs without their test stories. */
     public static Path withoutStories(Path folder) {
         return copyInto(folder, file -> !file.toString().endsWith(".test.yaml"));
     }

@@ -23,7 +23,7 @@ import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketService;
 import org.bandeng.ticket.TicketTaskService;
 
-/** What 王芳 of the service centre does at her desk. */
+/** Performs actions as the dispatcher 王芳 by calling the services directly. */
 public final class Staff {
 
     public static final String PASSWORD = "bench-under-the-tree";
@@ -36,7 +36,7 @@ public final class Staff {
         this.member = member;
     }
 
-    /** Hires her, once a program. */
+    /** Returns the dispatcher and creates her account if it does not exist. */
     public static Staff wangFang(TestProgram program) {
         StaffRepository accounts = program.bean(StaffRepository.class);
         StaffMember member = accounts.findByUsername("wangfang")
@@ -59,7 +59,7 @@ public final class Staff {
                 .block();
     }
 
-    /** She says that it is done; false if that cannot be yet. */
+    /** Resolves the ticket as fixed. Returns false if the action is not allowed or a photo is missing. */
     public boolean resolves(TicketNumber number, String result) {
         return program.bean(TicketService.class)
                 .change(number, TicketCommand.fixed(Actor.staff(member.id()), result))
@@ -69,7 +69,7 @@ public final class Staff {
                 .block();
     }
 
-    /** She says why it cannot be done; false if that cannot be yet. */
+    /** Resolves the ticket with an explanation. Returns false if the action is not allowed. */
     public boolean explains(TicketNumber number, String why) {
         return program.bean(TicketService.class)
                 .change(number, TicketCommand.explained(Actor.staff(member.id()), why))
@@ -78,7 +78,7 @@ public final class Staff {
                 .block();
     }
 
-    /** She notes that a task is done; false if she may not. */
+    /** Finishes a task. Returns false if that is not allowed. */
     public boolean finishes(TicketNumber number, long task, String result) {
         return program.bean(TicketTaskService.class)
                 .finish(number, task, result, member.id())
@@ -86,14 +86,14 @@ public final class Staff {
                 .block();
     }
 
-    /** She cannot go on before the resident answers. */
+    /** Puts the ticket on hold to wait for the resident. */
     public Ticket waits(TicketNumber number, Instant until) {
         return program.bean(TicketService.class)
                 .change(number, TicketCommand.hold(Actor.staff(member.id()), OnHold.Reason.RESIDENT, until, "什么时候在家"))
                 .block();
     }
 
-    /** Somebody rang, and she registers it for them. */
+    /** Opens a ticket on behalf of a resident, as after a phone call. */
     public TicketNumber registersFor(String openId, String category, String place, String words) {
         long resident = (long) program.value("select id from resident where open_id = '" + openId + "'");
         Place at = program.bean(PlaceRepository.class).directory().block().places().stream()
@@ -118,7 +118,7 @@ public final class Staff {
         writes(number, text, false);
     }
 
-    /** Something for which somebody must ring the bell if WeChat does not let it through. */
+    /** Sends an important message, which needs a home visit if WeChat cannot deliver it. */
     public void writesImportantly(TicketNumber number, String text) {
         writes(number, text, true);
     }

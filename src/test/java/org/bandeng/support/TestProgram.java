@@ -32,21 +32,20 @@ public final class TestProgram implements AutoCloseable {
         return start(dataDirectory, List.of(), arguments);
     }
 
-    /** Starts it with parts that an office has added. */
+    /** Starts the application with additional Spring configuration classes. */
     public static TestProgram start(Path dataDirectory, List<Class<?>> parts, String... arguments) {
         List<String> all = new ArrayList<>(List.of(
                 "--server.port=0",
                 "--bandeng.data-dir=" + dataDirectory,
                 "--bandeng.embedded.binaries=" + BINARIES,
-                // Nobody in a test waits longer than this for what has become due.
+                // Runs due jobs quickly, so that tests do not wait long.
                 "--bandeng.job-interval=300ms",
-                // Whoever needs a second connection while they hold one would wait for themselves, and their test
-                // fails.
+                // With one connection, code that requests a second while holding one deadlocks and fails its test.
                 "--spring.r2dbc.pool.initial-size=1",
                 "--spring.r2dbc.pool.max-size=1",
-                // A busy machine makes a story longer, not different: its answers still come with the call.
+                // A long deadline keeps replies in the webhook response, even on a busy machine.
                 "--bandeng.wechat.reply-within=14s",
-                // No person writes as fast as a test.
+                // Raises the rate limit, because tests send messages faster than people.
                 "--bandeng.conversation.most-at-once=100",
                 "--bandeng.admin.initial-password=" + Staff.PASSWORD));
         for (String argument : arguments) {
@@ -79,7 +78,7 @@ public final class TestProgram implements AutoCloseable {
         return context.getEnvironment().getRequiredProperty(name);
     }
 
-    /** A connection beside those of the program. */
+    /** Opens a JDBC connection outside the application's pool. */
     public Connection openDatabase() throws SQLException {
         return DriverManager.getConnection(
                 property("spring.flyway.url"), property("spring.flyway.user"), property("spring.flyway.password"));

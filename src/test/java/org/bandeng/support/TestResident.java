@@ -18,7 +18,7 @@ import org.bandeng.ticket.TicketNumber;
 import org.bandeng.wechat.MessageSignature;
 import org.bandeng.wechat.MessageXml;
 
-/** A resident whose messages WeChat brings to the webhook, in plain mode. */
+/** A simulated resident who posts unencrypted WeChat messages to the webhook. */
 public final class TestResident {
 
     public static final String TOKEN = "bandeng-test-token";
@@ -39,12 +39,12 @@ public final class TestResident {
         this.clock = clock;
     }
 
-    /** Somebody new. */
+    /** Creates a new resident. */
     public static TestResident of(TestProgram program) {
         return new TestResident(program.address(), newOpenId(), program.bean(Clock.class));
     }
 
-    /** Somebody new, at a program of which only the address is known. */
+    /** Creates a new resident for the application at the given URL. */
     public static TestResident at(String address) {
         return new TestResident(address, newOpenId(), Clock.systemUTC());
     }
@@ -53,7 +53,7 @@ public final class TestResident {
         return "oTest" + UUID.randomUUID().toString().replace("-", "").substring(0, 23);
     }
 
-    /** The same person, whose message goes to another instance. */
+    /** Returns the same resident, sending to another instance. */
     public TestResident via(TestProgram program) {
         return new TestResident(program.address(), openId, clock);
     }
@@ -124,7 +124,7 @@ public final class TestResident {
         return HTTP.sendAsync(request(body), HttpResponse.BodyHandlers.ofString());
     }
 
-    /** Where a body is posted to, signed for this moment. */
+    /** Returns the webhook path, signed with the current time. */
     public String path() {
         String timestamp = String.valueOf(clock.instant().getEpochSecond());
         String nonce = UUID.randomUUID().toString().substring(0, 8);

@@ -1,4 +1,4 @@
-/** What tests stand on: the running program, the platform that it calls, the residents who call it. */
+/** Test fixtures: the running application, a fake WeChat and simulated residents. */
 @NullMarked
 package org.bandeng.support;
 

@@ -31,37 +31,37 @@ class MarkupTest {
     };
 
     @Test
-    void aLinkLosesItsAddress() {
+    void aLinkIsReducedToItsText() {
         assertThat(Markup.strip("灯坏了 <a href=\"https://evil.example\">点这里领红包</a>\n三楼"))
                 .isEqualTo("灯坏了 点这里领红包\n三楼");
     }
 
     @Test
-    void whatWouldActIsGone() {
+    void scriptsImagesAndStylesAreRemoved() {
         assertThat(Markup.strip("灯<script>alert(1)</script>坏<img src=x onerror=alert(1)>了<style>p{}</style>"))
                 .isEqualTo("灯坏了");
     }
 
     @Test
-    void whatIsOnlyWrittenLikeATagDoesNotBecomeOne() {
+    void strippingDoesNotCreateNewTags() {
         assertThat(Markup.strip("<i></i>&lt;a href=\"https://evil.example\"&gt;领红包&lt;/a&gt;"))
                 .isEqualTo("&lt;a href=\"https://evil.example\"&gt;领红包&lt;/a&gt;");
         assertThat(Markup.strip("<<b></b>a href=x>领红包")).doesNotContain("<a");
     }
 
     @Test
-    void noWordIsLostBehindATagThatIsNone() {
+    void textAfterAnUnclosedAngleBracketIsKept() {
         assertThat(Markup.strip("面积<b栋的都进水了，三楼也是")).isEqualTo("面积＜b栋的都进水了，三楼也是");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"3<5 && 5>3", "AT&T", "灯坏了\n三楼", "&lt;b&gt; 这样写", "", "5 > 3", "＜已经＞"})
-    void whatIsNoMarkupStays(String words) {
+    void plainTextIsUnchanged(String words) {
         assertThat(Markup.strip(words)).isEqualTo(words);
     }
 
     @Test
-    void whateverIsTypedNothingInItBeginsATagAndTwiceIsOnce() {
+    void strippingRandomTextLeavesNoTagAndIsIdempotent() {
         Random random = new Random(20_261_126);
         for (int i = 0; i < 20_000; i++) {
             StringBuilder typed = new StringBuilder();
@@ -76,7 +76,7 @@ class MarkupTest {
     }
 
     @Test
-    void linksOfOursAreNamed() {
+    void aLinkIsShownAsItsCaptionInBrackets() {
         assertThat(Markup.withLinkCaptions("编号 1013\n<a href=\"https://x.example/r/1\">点这里看进度</a>"))
                 .isEqualTo("编号 1013\n【点这里看进度】");
     }

@@ -24,7 +24,7 @@ class LifecyclePictureTest {
     private static final String END = "<!-- end -->";
 
     @Test
-    void thePageShowsWhatTheProgramDoes() throws IOException {
+    void theDocumentationMatchesTheStateMachine() throws IOException {
         String page = Files.readString(PAGE);
         String expected = page.substring(0, page.indexOf(BEGIN) + BEGIN.length()) + "\n" + generated() + "\n"
                 + page.substring(page.indexOf(END));
@@ -38,7 +38,7 @@ class LifecyclePictureTest {
         return picture() + "\n" + table();
     }
 
-    /** Moves with the same ends share an arrow. */
+    /** Transitions between the same two states share an arrow. */
     private static String picture() {
         Map<String, String> arrows = new LinkedHashMap<>();
         for (TicketAction action : TicketAction.values()) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** The life of a ticket: what may follow what, by whom, and what it promises then. */
+/** Tests the ticket state machine: transitions, permitted actors and deadlines. */
 class LifecycleTest {
 
     private static final StaffId WANG = new StaffId(5);
@@ -25,7 +25,7 @@ class LifecycleTest {
     /** Monday 10:00 in Shanghai. */
     private static final Instant MONDAY = SampleTickets.at("2026-11-23T10:00");
 
-    /** All of it: action, from where, to where, by whom. Whatever is not here is refused. */
+    /** All transitions: action, source states, target state, actors. Any other transition is refused. */
     private static final String TABLE = """
             DISPATCH     | OPENED DISPATCHED ACCEPTED IN_PROGRESS WAITING | DISPATCHED  | STEWARD STAFF SYSTEM
             ACCEPT       | OPENED DISPATCHED                              | ACCEPTED    | STEWARD STAFF
@@ -78,7 +78,7 @@ class LifecycleTest {
 
     /** Each action by each actor in each state: possible as the table says, else refused. */
     @TestFactory
-    Stream<DynamicTest> onlyWhatTheTableSaysIsPossible() {
+    Stream<DynamicTest> onlyTheListedTransitionsAreAllowed() {
         assertThat(MOVES)
                 .extracting(Move::action)
                 .containsExactlyInAnyOrderElementsOf(Arrays.stream(TicketAction.values())
@@ -118,7 +118,7 @@ class LifecycleTest {
     }
 
     @Test
-    void aStewardDoesNothingToWhatTheyWereNotGiven() {
+    void aStewardCannotAcceptAnotherAssigneesTicket() {
         Ticket given = SampleTickets.standing(TicketStatus.DISPATCHED, WANG);
 
         assertThatThrownBy(() -> SampleTickets.LIFE.apply(
@@ -128,7 +128,7 @@ class LifecycleTest {
     }
 
     @Test
-    void whatIsNowhereKnownHasNoPropertyCompanyAndGoesToTheCommunityAtOnce() {
+    void aTicketWithoutAPlaceIsDispatchedToTheCommunity() {
         AssignmentPolicy.RoutingDecision given = SampleTickets.dispatching(MONDAY)
                 .byRule(new AssignmentPolicy.RoutingCriteria("lighting", null, false))
                 .orElseThrow();
@@ -138,7 +138,7 @@ class LifecycleTest {
     }
 
     @Test
-    void whoeverAcceptsHasUntilTheLevelsTimeIsOver() {
+    void anAcceptedTicketGetsTheResolutionDeadlineOfItsLevel() {
         Ticket dispatched = SampleTickets.dispatchedAt(MONDAY);
         assertThat(dispatched.dueAt()).as("two hours to accept").isEqualTo(SampleTickets.at("2026-11-23T12:00"));
 
@@ -154,7 +154,7 @@ class LifecycleTest {
     }
 
     @Test
-    void whatWaitsForPartsLosesNoTimeAndWhatWaitsForAnotherOfficeDoes() {
+    void waitingForPartsExtendsTheDeadlineButWaitingForAnOfficeDoesNot() {
         Ticket accepted = SampleTickets.acceptedAt(MONDAY);
         Instant until = SampleTickets.at("2026-12-01T18:00");
         Instant arrived = SampleTickets.at("2026-11-27T10:00");
@@ -176,7 +176,7 @@ class LifecycleTest {
     }
 
     @Test
-    void anUrgentTicketDoesNotWaitForTheOffice() {
+    void urgentDeadlinesIgnoreOfficeHours() {
         Instant night = SampleTickets.at("2026-11-22T23:50");
         AssignmentPolicy policy = SampleTickets.dispatching(night);
 
@@ -189,7 +189,7 @@ class LifecycleTest {
     }
 
     @Test
-    void theThreeEndsAreNeverMixed() {
+    void fixedExplainedAndUnconfirmedAreDistinctResolutions() {
         Ticket explained = SampleTickets.LIFE.apply(
                 SampleTickets.acceptedAt(MONDAY), TicketCommand.explained(Actor.staff(WANG), "这不归我们管"), MONDAY);
         Ticket fixed = SampleTickets.LIFE.apply(

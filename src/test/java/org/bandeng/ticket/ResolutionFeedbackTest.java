@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the answers of several reporters come to, with half of them as the share. */
+/** Tests how the feedback of several reporters is tallied with a threshold of 50%. */
 class ResolutionFeedbackTest {
 
     private static final int HALF = 50;
@@ -24,7 +24,8 @@ class ResolutionFeedbackTest {
         "10, 1, 6, refuted, NOT_FIXED",
         "10, 1, 0, nothing yet, FIXED"
     })
-    void theShareDecides(int asked, int fixed, int notFixed, String now, ResolutionFeedback.Tally.Verdict last) {
+    void theShareOfVotesConfirmsOrRefutesAResolution(
+            int asked, int fixed, int notFixed, String now, ResolutionFeedback.Tally.Verdict last) {
         ResolutionFeedback.Tally tally = new ResolutionFeedback.Tally(asked, fixed, notFixed);
 
         assertThat(tally.confirms(HALF)).isEqualTo(now.equals("confirmed"));

@@ -89,7 +89,7 @@ final class SampleTickets {
         return new AssignmentPolicy(DEADLINES, DEMO, roleAssignments, "社区服务中心", now);
     }
 
-    /** A lamp of which the office of its place has just been told. */
+    /** Returns a lighting ticket that was just dispatched to the responsible office. */
     static Ticket dispatchedAt(Instant now) {
         Assignment assignment = dispatching(now)
                 .byRule(new AssignmentPolicy.RoutingCriteria(
@@ -104,7 +104,7 @@ final class SampleTickets {
                 dispatchedAt(now), TicketCommand.of(TicketAction.ACCEPT, Actor.staff(new StaffId(5)), ""), now);
     }
 
-    /** A ticket as it would stand in a state. */
+    /** Returns a sample ticket with the given status. */
     static Ticket standing(TicketStatus status, StaffId assignee) {
         Instant now = at("2026-11-23T09:00");
         Assignment assignment = dispatchedAt(now).assignment().withAssignee(assignee);
@@ -117,7 +117,7 @@ final class SampleTickets {
         };
     }
 
-    /** An action with all that the desk would give it. */
+    /** Builds a command with all the data that the service would supply for the action. */
     static TicketCommand complete(TicketAction action, Actor actor, Ticket ticket) {
         Instant now = at("2026-11-23T09:00");
         TicketCommand command = action == TicketAction.WAIT
@@ -131,7 +131,7 @@ final class SampleTickets {
         };
     }
 
-    /** What must be true of every ticket, wherever it stands. */
+    /** Asserts the invariants that hold for a ticket in any status. */
     static void keepsItsPromises(Ticket ticket) {
         Assignment assignment = ticket.assignment();
         boolean ended = Set.of(TicketStatus.CLOSED, TicketStatus.WITHDRAWN, TicketStatus.MERGED)

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
 
-/** Whatever is done to a ticket, in whatever order: its promises are kept, and its history says all of it. */
+/** Any sequence of commands preserves a ticket's invariants and is fully recorded in its history. */
 class TicketHistoryIT {
 
     private static final int COMMANDS = 60;
@@ -47,7 +47,7 @@ class TicketHistoryIT {
                     .change(ticket.number(), command)
                     .onErrorResume(IllegalTicketActionException.class, refused -> Mono.empty())
                     .block();
-            // An escalation has nowhere to go at the top.
+            // A ticket at the top level cannot be escalated.
             if (command.action() != TicketAction.ESCALATE) {
                 assertThat(after != null).as("%s of %s", command, before).isEqualTo(possible);
             }
@@ -69,7 +69,7 @@ class TicketHistoryIT {
         addsUp(history);
     }
 
-    /** Each event leads from where the one before it led to, by a move of the table; time does not go back. */
+    /** Checks that each event is an allowed transition from the previous state, in chronological order. */
     private static void addsUp(List<TicketEvent> history) {
         for (int i = 1; i < history.size(); i++) {
             Ticket before = history.get(i - 1).ticket();
@@ -103,7 +103,7 @@ class TicketHistoryIT {
     private static TicketCommand command(Random random, StaffId wang) {
         List<TicketAction> actions = new ArrayList<>(List.of(TicketAction.values()));
         actions.removeAll(List.of(TicketAction.OPEN, TicketAction.MERGE));
-        // Without what leads on, most of the time a ticket would have ended early.
+        // Withdraw and close are usually left out; otherwise most tickets would end early.
         actions.removeAll(random.nextInt(5) > 0 ? List.of(TicketAction.WITHDRAW, TicketAction.CLOSE) : List.of());
         TicketAction action = actions.get(random.nextInt(actions.size()));
         Actor.Kind kind = Actor.Kind.values()[random.nextInt(Actor.Kind.values().length)];
@@ -120,7 +120,7 @@ class TicketHistoryIT {
     }
 
     @Test
-    void whatHappenedCannotBeChanged() {
+    void ticketEventsCannotBeUpdated() {
         TestResident.of(program).reports("3号楼2单元楼道灯坏了");
 
         assertThatThrownBy(() -> program.rows("update ticket_event set level = 'street'"))

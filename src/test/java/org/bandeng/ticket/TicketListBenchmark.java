@@ -28,8 +28,8 @@ import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.transaction.reactive.TransactionalOperator;
 
 /**
- * What each list costs with few and with many tickets, 300 of them open: its first page of 100, and a page far down. None is late: the program would do
- * something about it meanwhile.
+ * Measures ticket list queries with few and many tickets, 300 of them open: the first page of 100 and a late page. No
+ * ticket is overdue, because the SLA jobs would change it during the run.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
@@ -127,7 +127,7 @@ public class TicketListBenchmark {
         };
     }
 
-    /** As if somebody had gone on for 9 tenths of all pages. */
+    /** Returns a cursor at 90% of the list. */
     private TicketCursor deep() {
         Ticket there =
                 lists.all(all(TicketFilter.View.ALL).build(), tickets * 9 / 10).blockLast();

@@ -24,7 +24,7 @@ class TicketNumberTest {
     }
 
     @Test
-    void twoNeighboursSwappedAreNoticed() {
+    void swappedAdjacentDigitsAreDetected() {
         LongStream.range(101, 2000).forEach(serial -> {
             String number = TicketNumber.ofSerial(serial).toString();
             for (int i = 0; i + 1 < number.length(); i++) {
@@ -44,7 +44,7 @@ class TicketNumberTest {
     }
 
     @Test
-    void aNumberThatCannotBeIsRefused() {
+    void aWrongCheckDigitIsRefused() {
         assertThatThrownBy(() -> new TicketNumber(1011)).hasMessage("Not a ticket number: 1011");
     }
 }

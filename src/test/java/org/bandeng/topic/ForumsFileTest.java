@@ -20,7 +20,7 @@ class ForumsFileTest {
     }
 
     @Test
-    void theForumsOfTheHouseAreRead() throws Exception {
+    void theShippedForumsAreRead() throws Exception {
         Forums forums = read(Files.readString(Path.of("dialogs", "forums.yaml")));
 
         assertThat(problems).isEmpty();
@@ -30,7 +30,7 @@ class ForumsFileTest {
     }
 
     @Test
-    void eachMistakeIsToldWithWhereItIsAndWhatToDo() {
+    void eachMistakeIsReportedWithItsLineAndRemedy() {
         read("""
                 forums:
                   Bench!: { name: 板凳会, reach: block, support: -1 }
@@ -51,7 +51,7 @@ class ForumsFileTest {
     }
 
     @Test
-    void withoutTheFileNeighboursDeliberateInTheirCompound() {
+    void theDefaultHasOneForumAndNoTopicSuggestions() {
         assertThat(Forums.DEFAULT.all()).hasSize(1);
         assertThat(Forums.DEFAULT.hot().tickets()).isZero();
     }

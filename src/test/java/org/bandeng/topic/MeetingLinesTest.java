@@ -25,7 +25,7 @@ class MeetingLinesTest {
                 刷墙 1月5号 | 刷墙 | 主持人 | 2027-01-05
                 每周三打扫车棚 | 每周三打扫车棚 | 主持人 | 2026-12-21
                 """)
-    void aMeasureHasAPersonAndADay(String line, String content, String name, LocalDate due) {
+    void parsesTheAssigneeAndDeadlineOfAnActionItem(String line, String content, String name, LocalDate due) {
         assertThat(MeetingLines.measure(line, Map.of("赵师傅", person("赵师傅")), person("主持人"), MONDAY))
                 .isEqualTo(new Measure.Draft(content, person(name), due));
     }
@@ -38,7 +38,7 @@ class MeetingLinesTest {
                 老周说他决定搬走 | []
                 决定装几个了吗 | []
                 """)
-    void whatIsAResolution(String line, String expected) {
+    void extractsResolutionsOnlyFromDecisions(String line, String expected) {
         assertThat(MeetingLines.resolutions(line)).hasToString(expected);
     }
 
@@ -49,7 +49,7 @@ class MeetingLinesTest {
                 9户同意，2户反对 | {同意=9, 反对=2}
                 老周说灯太暗 | {}
                 """)
-    void handsAreCounted(String line, String expected) {
+    void parsesTheVoteCountsOfAShowOfHands(String line, String expected) {
         assertThat(MeetingLines.hands(line)).hasToString(expected);
     }
 }

@@ -24,7 +24,7 @@ class NegotiationStoriesIT extends TownStories {
     }
 
     @Test
-    void fiveThousandAndThreeThousandMeetAtFour() throws Exception {
+    void twoPartiesAgreeOnCompensationInAClosedTopic() throws Exception {
         String topic = sends("/inbox/topics", "/closed", "title=装修震裂了墙", "parties=李女士\n周先生");
         String used = code(topic, "李女士");
         TestResident li = joins(topic, "李女士");
@@ -84,7 +84,7 @@ class NegotiationStoriesIT extends TownStories {
     }
 
     @Test
-    void workersAskFiveHundredAndAreOfferedThree() throws Exception {
+    void aUnionAndACompanyAgreeOnAPayRise() throws Exception {
         String topic = sends("/inbox/topics", "/closed", "forum=集体协商", "title=保洁员的工资", "parties=工会\n公司", "members=职工");
         TestResident union = joins(topic, "工会");
         TestResident cleaner = joins(topic, "职工");

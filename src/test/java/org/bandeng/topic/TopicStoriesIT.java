@@ -252,7 +252,7 @@ class TopicStoriesIT extends TownStories {
     }
 
     @Test
-    void aReportBesideAVoteIsNotLost() throws Exception {
+    void aReportSentDuringAPollOpensATicket() throws Exception {
         TestResident auntLi = livingAt("10号楼1单元101");
         TestResident zhou = livingAt("10号楼2单元102");
         sends(TOPICS, "", "title=门禁换不换", "place=10号楼", "options=换门禁\n不换");
@@ -264,7 +264,7 @@ class TopicStoriesIT extends TownStories {
     }
 
     @Test
-    void aMeasureKeepsItsDayWhoeverGetsIt() throws Exception {
+    void aReassignedActionItemKeepsItsDeadline() throws Exception {
         LocalDate due = today().plusWeeks(3);
         sends(
                 sends(TOPICS, "", "title=修围墙", "place=2号楼"),
@@ -302,7 +302,7 @@ class TopicStoriesIT extends TownStories {
     }
 
     @Test
-    void aNameBecomesNoPublicTitle() throws Exception {
+    void aTopicTitleWithAPersonalNameIsNotPublished() throws Exception {
         TestResident neighbour = livingAt("2号楼1单元101");
         String topic = TOPICS + "/" + found(neighbour.says("我提议管管王建国大爷在楼道堆废品的事"), "议题 (\\d+)");
         assertThat(livingAt("2号楼1单元102").says("议题")).doesNotContain("废品");

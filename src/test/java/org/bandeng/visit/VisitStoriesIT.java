@@ -83,7 +83,7 @@ class VisitStoriesIT extends TownStories {
     }
 
     @Test
-    void silenceIsFollowedUp() throws Exception {
+    void aVisitWithoutAFindingIsEscalated() throws Exception {
         TestResident dispatcher = linked("王芳");
         theVisitIsDue("老周");
         clock.becomes(today() + "T15:32");
@@ -104,7 +104,7 @@ class VisitStoriesIT extends TownStories {
     }
 
     @Test
-    void anUndeliverableAlarmIsAdmitted() throws Exception {
+    void staffAreWarnedOfAnUndeliverableAlarm() throws Exception {
         theVisitIsDue("冯奶奶");
         clock.becomes(today() + "T15:32");
         hears(convenor, "还没有人见到冯奶奶");
@@ -115,7 +115,7 @@ class VisitStoriesIT extends TownStories {
     }
 
     @Test
-    void theLastMessageIsKeptForAnAlarm() {
+    void theLastMessageOfTheQuotaIsReservedForAnAlarm() {
         TestResident resident = livingAt("2号楼1单元101");
         List<ResidentId> to = List.of(new ResidentId(Long.parseLong(idOf(resident))));
         NotificationService notifications = program.bean(NotificationService.class);
@@ -130,7 +130,7 @@ class VisitStoriesIT extends TownStories {
     }
 
     @Test
-    void willDoIsNoFindingAndAWrongFindingCanBeCorrected() throws Exception {
+    void anAcknowledgementIsNotAFindingAndAFindingCanBeCorrected() throws Exception {
         theVisitIsDue("卫奶奶");
         assertThat(stewardChen.says("行")).contains("今天请去看看");
         assertThat(stewardChen.says("见到人了")).contains("联系上了");
@@ -139,7 +139,7 @@ class VisitStoriesIT extends TownStories {
     }
 
     @Test
-    void theCoordinatorHearsOfIllnessAndAFallIsAnEmergencyAtThatDoor() throws Exception {
+    void illnessIsReportedToTheCoordinatorAndAFallOpensAnUrgentTicket() throws Exception {
         theVisitIsDue("蒋爷爷");
         assertThat(stewardChen.says("他两天没吃饭了")).contains("120");
         hears(convenor, "他两天没吃饭了");
@@ -150,7 +150,7 @@ class VisitStoriesIT extends TownStories {
     }
 
     @Test
-    void theCoordinatorCallsAtOnceIfDoorAndTelephoneAreSilent() throws Exception {
+    void theCoordinatorIsAlertedAtOnceIfNobodyAnswersDoorOrPhone() throws Exception {
         theVisitIsDue("沈奶奶");
         stewardChen.says("敲门没人应，电话也打不通");
         hears(convenor, "还没有人见到沈奶奶");

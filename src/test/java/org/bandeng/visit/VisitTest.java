@@ -21,7 +21,8 @@ class VisitTest {
         "ALARM,NO_ANSWER,0,ALARM",
         "ALARM,SEEN,0,SEEN"
     })
-    void aFindingMovesTheVisit(Visit.Status before, Visit.Finding finding, int minutes, Visit.Status after) {
+    void aFindingDeterminesTheNextVisitStatus(
+            Visit.Status before, Visit.Finding finding, int minutes, Visit.Status after) {
         assertThat(new Visit(1, 1, LocalDate.EPOCH, before, Instant.EPOCH)
                         .after(finding, Instant.EPOCH.plus(Duration.ofMinutes(minutes))))
                 .isEqualTo(after);

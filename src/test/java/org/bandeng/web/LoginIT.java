@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
 import org.springframework.security.crypto.password.PasswordEncoder;
 
-/** Coming in: with the password, with the code of the phone, and not by guessing. */
+/** Login with a password and a second factor, and throttling of failed attempts. */
 class LoginIT {
 
     private static final String BASE32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
@@ -59,7 +59,7 @@ class LoginIT {
     }
 
     @Test
-    void strangersShutNobodyOutOfTheirOwnBrowser() throws Exception {
+    void failedLoginsElsewhereDoNotLockOutAKnownBrowser() throws Exception {
         assertThat(logsIn(Staff.PASSWORD)).endsWith("/inbox");
         for (int i = 0; i < 8; i++) {
             new Clerk(program).logIn(username, "guess-" + i);
@@ -72,7 +72,7 @@ class LoginIT {
     }
 
     @Test
-    void whoIsTurnedAwayDoesNotWaitLongerForTryingAgain() throws Exception {
+    void aLoginAttemptDuringALockoutDoesNotExtendIt() throws Exception {
         ReactiveStringRedisTemplate redis = program.bean(ReactiveStringRedisTemplate.class);
         for (int i = 0; i < 8; i++) {
             logsIn("guess-" + i);
@@ -88,7 +88,7 @@ class LoginIT {
     }
 
     @Test
-    void strangersFromManyNetworksShutOutOnlyThemselves() throws Exception {
+    void attemptsFromManyNetworksAreThrottledWithoutLockingOutTheOwner() throws Exception {
         for (int i = 0; i < 30; i++) {
             mayTryFrom("203.0.113." + i);
         }
@@ -111,7 +111,7 @@ class LoginIT {
     }
 
     @Test
-    void whoMistypedBeginsAnewOnceTheyAreIn() throws Exception {
+    void aSuccessfulLoginResetsTheFailureCount() throws Exception {
         for (int i = 0; i < 5; i++) {
             logsIn("mistyped");
             logsIn("mistyped");
@@ -229,7 +229,7 @@ class LoginIT {
         return code(base32, Instant.now());
     }
 
-    /** What the phone shows then, by RFC 6238. */
+    /** Returns the TOTP code for the given time (RFC 6238). */
     private static String code(String base32, Instant when) throws Exception {
         byte[] key = new byte[20];
         int buffer = 0;
@@ -337,7 +337,7 @@ class LoginIT {
     }
 
     @Test
-    void whatChangedInSomebodysRightsIsWrittenDown() throws Exception {
+    void aChangeOfRoleAndScopeIsAudited() throws Exception {
         Clerk admin = new Clerk(program);
         admin.logIn("admin", Staff.PASSWORD);
         String change = "/inbox/staff/" + member.id().value();
@@ -352,7 +352,7 @@ class LoginIT {
     }
 
     @Test
-    void whatWasTypedOfANewAccountIsStillThereWhenItIsRefused() throws Exception {
+    void aRejectedAccountFormKeepsItsValuesExceptThePassword() throws Exception {
         Clerk admin = new Clerk(program);
         admin.logIn("admin", Staff.PASSWORD);
 

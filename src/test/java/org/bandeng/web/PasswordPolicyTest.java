@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is asked of a password. */
+/** Tests the password requirements. */
 class PasswordPolicyTest {
 
     @ParameterizedTest(name = "{0}: {1}")
@@ -19,20 +19,20 @@ class PasswordPolicyTest {
         "aaaaaaaaaaaaaa, false",
         "abababababab, false",
     })
-    void isLongAndNotWhatOthersChoose(String password, boolean good) {
+    void aPasswordMustBeLongAndUncommon(String password, boolean good) {
         assertThat(PasswordPolicy.isStrong(password)).isEqualTo(good);
     }
 
     @ParameterizedTest
     @CsvSource({"72, true", "73, false"})
-    void isNotLongerThanWhatCounts(int length, boolean good) {
+    void aPasswordMustNotExceed72Bytes(int length, boolean good) {
         assertThat(PasswordPolicy.isStrong("abcdefgh".repeat(10).substring(0, length)))
                 .isEqualTo(good);
     }
 
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource({"Spring-2026, true", "short-1, false", "admin123, false", "88888888, false", "password1, false"})
-    void theFirstOneMayBeShorterButNotWhatIsTriedFirst(String password, boolean enough) {
+    void theInitialPasswordMayBeShorterButMustBeUncommon(String password, boolean enough) {
         assertThat(PasswordPolicy.isValidInitialPassword(password)).isEqualTo(enough);
     }
 }

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.mock.http.server.reactive.MockServerHttpRequest;
 import org.springframework.mock.web.server.MockServerWebExchange;
 
-/** Who calls, as far as it can be believed. */
+/** Tests which client address is trusted behind proxies. */
 class ProxyHeadersTest {
 
     @ParameterizedTest(name = "{2} says {0} for {1}")
@@ -23,7 +23,7 @@ class ProxyHeadersTest {
                 "1.2.3.4               | 203.0.113.99 | 203.0.113.99",
                 "                      | 127.0.0.1    | 127.0.0.1"
             })
-    void theCallerIsWhoTheNearestProxySaw(String header, String caller, String peer) {
+    void theClientAddressIsTakenOnlyFromTrustedProxies(String header, String caller, String peer) {
         MockServerHttpRequest.BaseBuilder<?> request =
                 MockServerHttpRequest.get("/login").remoteAddress(new InetSocketAddress(peer, 5000));
         if (header != null) {

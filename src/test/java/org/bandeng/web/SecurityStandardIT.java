@@ -100,9 +100,9 @@ class SecurityStandardIT {
                 .allMatch(hash -> hash.startsWith("{bcrypt}"));
     }
 
-    /** Those of the tests are quick. */
+    /** Checks the production encoder, because the other tests use a faster one. */
     @Test
-    void whoStealsHashesNeedsLongToGuessAPassword() {
+    void theProductionEncoderUsesBcryptWithWorkFactorTen() {
         assertThat(SecurityConfiguration.passwordEncoder().encode(Staff.PASSWORD))
                 .startsWith("{bcrypt}$2a$10$");
     }
@@ -393,20 +393,20 @@ class SecurityStandardIT {
                 .isEqualToIgnoringCase("text/html;charset=UTF-8");
     }
 
-    /** Every address with its method, and what answers there. */
+    /** Returns all request mappings with their handler methods. */
     private Map<RequestMappingInfo, HandlerMethod> handlers() {
         return program.bean("requestMappingHandlerMapping", RequestMappingHandlerMapping.class)
                 .getHandlerMethods();
     }
 
-    /** Somebody new, who may only look. */
+    /** Creates a staff member with the viewer role. */
     private StaffMember hired() {
         String hash = program.bean(PasswordEncoder.class).encode(Staff.PASSWORD);
         return accounts.add("standard" + System.nanoTime(), "周明", StaffMember.Role.VIEWER, hash)
                 .block();
     }
 
-    /** Where it leads to. */
+    /** Logs in and returns the redirect location. */
     private String logsIn(StaffMember member, String code) throws Exception {
         return clerk.submit(
                         page("/login"),
@@ -421,7 +421,7 @@ class SecurityStandardIT {
         return Jsoup.parse(clerk.get(path).body());
     }
 
-    /** As a browser that has this cookie alone. */
+    /** Sends a GET request with only this cookie. */
     private HttpResponse<String> open(String path, String cookie) throws Exception {
         return http.send(
                 HttpRequest.newBuilder(URI.create(program.address() + path))

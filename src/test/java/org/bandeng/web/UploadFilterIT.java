@@ -12,7 +12,7 @@ import org.bandeng.support.TestProgram;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Files of whoever may not send any are turned away before they are read. */
+/** Unauthorized and oversized uploads are refused before they are read. */
 class UploadFilterIT {
 
     private static final int PATIENCE_MILLIS = 10_000;
@@ -28,7 +28,7 @@ class UploadFilterIT {
         "/login,                1000,        404",
         "/wechat,               99000000000, 413"
     })
-    void theAnswerComesWithoutTheFile(String path, long length, int status) throws IOException {
+    void anUploadIsRefusedBeforeItsBodyIsRead(String path, long length, int status) throws IOException {
         try (Socket socket = new Socket("localhost", program.port())) {
             socket.setSoTimeout(PATIENCE_MILLIS);
             socket.getOutputStream().write("""

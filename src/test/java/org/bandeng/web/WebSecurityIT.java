@@ -24,7 +24,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
 
-/** What browsers are told to do, so that no other site and nobody after us sees or does anything with our pages. */
+/** Security headers, cookies and sessions protect pages from other sites and from later users of the browser. */
 class WebSecurityIT {
 
     private final TestProgram program = House.program();
@@ -110,7 +110,7 @@ class WebSecurityIT {
         assertThat(console.getOut()).contains("typed: x\n 2026-01-01");
     }
 
-    /** As a proxy on this machine hands on a call that came by https; with a form, if there is one. */
+    /** Sends a request as a local HTTPS proxy forwards it; posts the form, if any. */
     private HttpResponse<String> byHttps(String path, String cookie, String form) throws Exception {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(program.address() + path))
                 .header("Accept", "text/html")
@@ -132,7 +132,7 @@ class WebSecurityIT {
                 .orElseThrow();
     }
 
-    /** How long the session is kept that an answer began. */
+    /** Returns the time to live of the session that the response created. */
     private Duration life(HttpResponse<String> answer) {
         ReactiveStringRedisTemplate redis = program.bean(ReactiveStringRedisTemplate.class);
         return redis.getExpire(sessions(sessionCookie(answer)).get(0)).block();

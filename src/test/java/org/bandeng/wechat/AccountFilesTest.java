@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** menu.yaml and templates.yaml: mistakes are told with their place, before WeChat is asked. */
+/** Mistakes in menu.yaml and templates.yaml are reported with their position before WeChat is called. */
 class AccountFilesTest {
 
     @TempDir
@@ -31,19 +31,19 @@ class AccountFilesTest {
     }
 
     @Test
-    void theMenuOfTheHouseHasNoMistake() {
+    void theShippedMenuIsValid() {
         assertThat(menu(Path.of("dialogs")).entries())
                 .extracting(AccountMenu.Entry::name)
                 .contains("报修", "我的事");
     }
 
     @Test
-    void withoutAMenuFileTheMenuIsLeftAlone() {
+    void aMissingMenuFileGivesNoEntries() {
         assertThat(menu(folder).entries()).isEmpty();
     }
 
     @Test
-    void aTapThatNoScriptAnswersIsAMistake() {
+    void aMenuEntryThatStartsNoScriptIsRefused() {
         isRefused("""
                 menu:
                   - name: 报修
@@ -52,7 +52,7 @@ class AccountFilesTest {
     }
 
     @Test
-    void aNameThatPhonesWouldCutIsAMistake() {
+    void aMenuNameThatIsTooLongIsRefused() {
         isRefused("""
                 menu:
                   - name: 我要报修一盏灯
@@ -80,7 +80,7 @@ class AccountFilesTest {
     }
 
     @Test
-    void theTemplatesOfTheHouseAreForTheSandboxAlone() {
+    void theShippedTemplatesApplyOnlyInTheSandbox() {
         assertThat(new MessageTemplates(Path.of("dialogs"), true).routesFor("resolved"))
                 .containsExactly(
                         new DeliveryRoute(Channel.SUBSCRIBE, "sandbox-resolved"),
@@ -91,7 +91,7 @@ class AccountFilesTest {
     }
 
     @Test
-    void mistakesInTemplatesAreToldWithTheirPlace() throws IOException {
+    void mistakesInTemplatesAreReportedWithTheirPosition() throws IOException {
         Files.writeString(folder.resolve("templates.yaml"), """
                 progress:
                   template: abc

@@ -10,7 +10,7 @@ import org.bandeng.ticket.TicketNumber;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The QR code at the door: made once, and whoever scans it is never asked where again. */
+/** Each building and unit gets one QR code, and scanning it sets the resident's home address. */
 class DoorCodesIT {
 
     private final TestProgram program = House.program();
@@ -34,7 +34,7 @@ class DoorCodesIT {
     }
 
     @Test
-    void whoFollowsByTheCodeAtTheirDoorIsNotAskedWhere() {
+    void subscribingByQrCodeSetsTheDefaultPlaceForReports() {
         assertThat(auntLi.event("subscribe", "qrscene_" + scene("幸福里", "3号楼", "2单元")))
                 .contains("幸福里社区", "您住在幸福里3号楼2单元");
 
@@ -42,14 +42,14 @@ class DoorCodesIT {
     }
 
     @Test
-    void aPlaceThatIsSaidCountsMoreThanTheHome() {
+    void aStatedPlaceOverridesTheHomeAddress() {
         auntLi.event("SCAN", scene("幸福里", "3号楼", "2单元"));
 
         assertThat(place(auntLi.reports("5号楼1单元楼道灯坏了"))).isEqualTo("幸福里5号楼1单元");
     }
 
     @Test
-    void halfAPlaceIsMadeWholeByTheHome() {
+    void aPartialPlaceIsCompletedFromTheHomeAddress() {
         auntLi.event("SCAN", scene("幸福里", "3号楼", "2单元"));
 
         assertThat(place(auntLi.reports("3号楼楼道灯坏了"))).isEqualTo("幸福里3号楼2单元");
@@ -67,7 +67,7 @@ class DoorCodesIT {
     }
 
     @Test
-    void aCodeThatIsNobodysDoorIsAnsweredAllTheSame() {
+    void anUnknownQrCodeGetsAReply() {
         assertThat(auntLi.event("SCAN", "place-999999999")).contains("不认识");
         assertThat(auntLi.event("SCAN", "old-campaign")).contains("不认识");
     }

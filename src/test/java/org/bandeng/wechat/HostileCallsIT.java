@@ -23,7 +23,7 @@ import org.springframework.transaction.reactive.TransactionalOperator;
 /** Messages that are made to do harm: the program goes on serving everybody else. */
 class HostileCallsIT {
 
-    /** A person waits no longer for an answer in a chat; a program that is stopped gives none at all. */
+    /** The longest acceptable wait for a chat reply. */
     private static final Duration AT_ONCE = Duration.ofSeconds(5);
 
     private final TestProgram program = House.program();
@@ -35,7 +35,7 @@ class HostileCallsIT {
     }
 
     @Test
-    void longTextsStopNobodyElse() {
+    void aReportIsStillHandledAfterManyLongTexts() {
         List<CompletableFuture<HttpResponse<String>>> answers = IntStream.range(0, 20)
                 .mapToObj(i -> TestResident.of(program))
                 .map(resident -> resident.postsSoon(resident.text("都".repeat(4_500) + "x", TestResident.nextMsgId())))
@@ -59,14 +59,14 @@ class HostileCallsIT {
     }
 
     @Test
-    void whatIsWrongWithALongTextIsFoundAtItsEnd() {
+    void anEmergencyAtTheEndOfALongTextIsDetected() {
         assertThat(TestResident.of(program).says("这件事说来话长。".repeat(300) + "我家厨房着火了，快来人"))
                 .contains("119");
     }
 
-    /** Reactor lets errors of the virtual machine through, and nobody downstream hears of them. The time limit of each message ends its transaction. */
+    /** Reactor does not signal JVM errors to subscribers, so the message's timeout must end the transaction. */
     @Test
-    void anErrorInATransactionEndsThatOneAlone() {
+    void jvmErrorsInTransactionsDoNotExhaustTheConnectionPool() {
         int connections = Integer.parseInt(program.property("spring.r2dbc.pool.max-size"));
         DatabaseClient database = program.bean(DatabaseClient.class);
         for (int i = 0; i <= connections; i++) {
@@ -93,7 +93,7 @@ class HostileCallsIT {
     }
 
     @Test
-    void aSenderOfManyBlanksKeepsNoThreadBusy() {
+    void aSenderFieldWithManySpacesIsHandledQuickly() {
         Instant begin = Instant.now();
 
         TestResident.of(program).posts("<xml><FromUserName>" + " ".repeat(60_000) + "<");

@@ -11,7 +11,7 @@ class PassiveReplyTest {
     private static final PassiveReply REPLY = new PassiveReply("o1", "gh_1", Instant.ofEpochSecond(1_700_000_000));
 
     @Test
-    void goesBackToWhoWrote() {
+    void aReplyIsAddressedToTheSender() {
         MessageXml reply = MessageXml.read(REPLY.write("收到"));
 
         assertThat(reply.get("ToUserName")).isEqualTo("o1");

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What fits into a template's field ("模板消息参数值内容限制", WeChat docs): words are shortened, never a number or an id. */
+/** Tests the limits of template fields ("模板消息参数值内容限制", WeChat docs). Text is shortened; numbers and IDs are not. */
 class TemplateFieldTest {
 
     @Test
@@ -34,7 +34,7 @@ class TemplateFieldTest {
         "CAR_NUMBER, 粤A8Z888挂, 粤A8Z888挂",
         "PHRASE, 已办结, 已办结"
     })
-    void whatFitsIsLeftAsItIs(TemplateField.Kind kind, String value, String fit) {
+    void aValidValueIsUnchanged(TemplateField.Kind kind, String value, String fit) {
         assertThat(field(kind).fit(value)).isEqualTo(fit);
     }
 
@@ -53,7 +53,7 @@ class TemplateFieldTest {
     }
 
     @Test
-    void onlyWhatTheTemplateListsGoesIntoAConst() {
+    void aConstFieldAcceptsOnlyListedValues() {
         TemplateField field = new TemplateField(
                 "const1", TemplateField.Kind.CONST, new Template("{ticket.status}"), List.of("处理中", "已办结"));
 

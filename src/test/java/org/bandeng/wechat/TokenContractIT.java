@@ -96,7 +96,7 @@ class TokenContractIT {
     }
 
     @Test
-    void aTokenCallThatFailsFailsItsCallersAndTheNextTriesAnew() {
+    void aFailedTokenRequestIsRetriedByTheNextCaller() {
         weChat.on(post(urlPathEqualTo(TOKEN))
                 .inScenario("busy")
                 .whenScenarioStateIs(Scenario.STARTED)

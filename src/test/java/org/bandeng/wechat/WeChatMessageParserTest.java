@@ -19,13 +19,13 @@ class WeChatMessageParserTest {
     private final WeChatMessageParser parser = new WeChatMessageParser(Clock.systemUTC());
 
     @Test
-    void aTextKeepsItsWords() {
+    void aTextMessageKeepsItsContent() {
         assertThat(content("text", "<Content><![CDATA[<b>1 & 2</b> 😭]]></Content>"))
                 .isEqualTo(new Content.Text("<b>1 & 2</b> 😭", ""));
     }
 
     @Test
-    void aTappedAnswerKnowsItsId() {
+    void aTappedAnswerIncludesItsMenuId() {
         assertThat(content("text", "<Content>满意</Content><bizmsgmenuid>rate:1010:4</bizmsgmenuid>"))
                 .isEqualTo(new Content.Text("满意", "rate:1010:4"));
     }
@@ -37,7 +37,7 @@ class WeChatMessageParserTest {
     }
 
     @Test
-    void aVoiceIsWhatWeChatHeard() {
+    void aVoiceMessageIncludesWeChatsTranscript() {
         assertThat(content("voice", "<MediaId>m</MediaId><Recognition>楼道灯坏了。</Recognition>"))
                 .isEqualTo(new Content.Voice("m", "楼道灯坏了。"));
     }
@@ -49,37 +49,37 @@ class WeChatMessageParserTest {
     }
 
     @Test
-    void aKeyOfTheMenuSpeaksItsWords() {
+    void aMenuClickIsMappedToItsKeyAsText() {
         assertThat(content("event", "<Event>CLICK</Event><EventKey>查进度</EventKey>"))
                 .isEqualTo(new Content.Text("查进度", "查进度"));
     }
 
     @Test
-    void whoCameByACodeBringsItsScene() {
+    void aSubscriptionByQrCodeIncludesTheScene() {
         assertThat(content("event", "<Event>subscribe</Event><EventKey>qrscene_3-2</EventKey>"))
                 .isEqualTo(new Content.Subscribed("3-2"));
     }
 
     @Test
-    void whoFollowsAlreadyBringsTheSceneAsItIs() {
+    void aScanEventKeepsItsSceneUnchanged() {
         assertThat(content("event", "<Event>SCAN</Event><EventKey>qrscene_7</EventKey>"))
                 .isEqualTo(new Content.Scanned("qrscene_7"));
     }
 
     @Test
-    void whoFollowsAfterPayingComesByNoCode() {
+    void aSubscriptionAfterAPaymentHasNoScene() {
         assertThat(content("event", "<Event>subscribe</Event><EventKey>last_trade_no_4007</EventKey>"))
                 .isEqualTo(new Content.Subscribed(""));
     }
 
     @ParameterizedTest
     @CsvSource({"file, 'file ', <Title/>", "something_new, something_new, ''", "image, image without MediaId, ''"})
-    void whatTheBotCannotReadIsSaidSo(String type, String description, String elements) {
+    void anUnreadableMessageIsMappedToUnsupported(String type, String description, String elements) {
         assertThat(content(type, elements)).isEqualTo(new Content.Unsupported(description.strip()));
     }
 
     @Test
-    void stickersComeAsATextThatSaysSo() {
+    void theStickerPlaceholderIsMappedToUnsupported() {
         assertThat(content("text", "<Content>【收到不支持的消息类型，暂无法显示】</Content>")).isInstanceOf(Content.Unsupported.class);
     }
 
@@ -93,19 +93,19 @@ class WeChatMessageParserTest {
         "event, '<Event>unsubscribe</Event>', NONE",
         "event, '<Event>templatesendjobfinish</Event><MsgID>1</MsgID><Status>success</Status>', NONE"
     })
-    void onlyWhatResidentsDoOpensAWindow(String type, String elements, MessagingWindow messagingWindow) {
+    void onlyResidentInteractionsOpenAMessagingWindow(String type, String elements, MessagingWindow messagingWindow) {
         assertThat(incoming(type, elements).orElseThrow().interaction()).isEqualTo(messagingWindow);
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"LOCATION", "VIEW", "view_miniprogram", "pic_weixin", "location_select", "kf_close_session"})
-    void eventsThatFloodOrLeadToAMessageOfTheirOwnTakeNoTurn(String event) {
+    void eventsThatNeedNoReplyAreIgnored(String event) {
         assertThat(incoming("event", "<Event>" + event + "</Event>")).isEmpty();
     }
 
     @Test
-    void picturesOfAMenuAreCountedWhereverTheListIsRepeated() {
+    void picturesAreCollectedFromRepeatedPicLists() {
         WeChatMessage call = parser.parse(
                 message(
                         "event",
@@ -119,7 +119,7 @@ class WeChatMessageParserTest {
     }
 
     @Test
-    void aPhoneWithoutAPositionSaysNothing() {
+    void emptyCoordinatesAreParsedAsNull() {
         WeChatMessage call = parser.parse(
                 message("event", "<Event>LOCATION</Event><Latitude></Latitude><Longitude></Longitude>"), "call");
 
@@ -133,7 +133,7 @@ class WeChatMessageParserTest {
         "failed: system failed, failed: system failed",
         "failed:system failed, failed: system failed"
     })
-    void theFateOfATemplateMessageIsReadWhateverItsBlanks(String status, String problem) {
+    void aTemplateDeliveryStatusIsParsedRegardlessOfSpaces(String status, String problem) {
         WeChatMessage call = parser.parse(
                 message("event", "<Event>TEMPLATESENDJOBFINISH</Event><MsgID>9</MsgID><Status>" + status + "</Status>"),
                 "call");
@@ -142,7 +142,7 @@ class WeChatMessageParserTest {
     }
 
     @Test
-    void consentIsWithdrawnByWhomTheEventNames() {
+    void consentIsWithdrawnForTheOpenIdInTheEvent() {
         InboundMessage withdrawn = incoming(
                         "event", "<Event>user_authorization_revoke</Event><OpenID>oSomebody</OpenID>")
                 .orElseThrow();
@@ -163,7 +163,7 @@ class WeChatMessageParserTest {
     }
 
     @Test
-    void twoTapsInOneSecondAreTwo() {
+    void differentTapsInOneSecondHaveDifferentKeys() {
         WeChatMessage one = parser.parse(message("event", "<Event>CLICK</Event><EventKey>查进度</EventKey>"), "call");
         WeChatMessage other = parser.parse(message("event", "<Event>CLICK</Event><EventKey>帮助</EventKey>"), "call");
 
@@ -182,12 +182,12 @@ class WeChatMessageParserTest {
                 "<!DOCTYPE x [<!ENTITY e SYSTEM \"file:///etc/passwd\">]><xml><FromUserName>o1</FromUserName><Content>&e;</Content></xml>",
                 "<!DOCTYPE l [<!ENTITY a \"ha\"><!ENTITY b \"&a;&a;&a;\">]><xml><FromUserName>o1</FromUserName><Content>&b;</Content></xml>"
             })
-    void whatCannotBeReadIsRefused(String body) {
+    void aMalformedOrUnsafeBodyIsRefused(String body) {
         assertThatThrownBy(() -> parser.parse(body, "call")).isInstanceOf(MessageXml.UnreadableException.class);
     }
 
     @Test
-    void theSenderOfABrokenBodyIsWhoIsNamedFirst() {
+    void theSenderOfAMalformedBodyIsItsFirstFromUserName() {
         assertThat(
                         WeChatMessageParser.probableSender(
                                 "<xml><FromUserName><![CDATA[o1]]></FromUserName><Content>]]></Content><FromUserName>o2</FromUserName>"))

@@ -122,7 +122,7 @@ class WeChatVectorsTest {
                 }));
     }
 
-    /** Whatever comes leads somewhere: it is read as one of the known kinds, with the key that tells it from others. */
+    /** Every sample is parsed as a known type and has the expected deduplication key. */
     @TestFactory
     Stream<DynamicTest> inboundKindsAndKeys() {
         WeChatMessageParser parser = new WeChatMessageParser(Clock.systemUTC());
@@ -161,7 +161,7 @@ class WeChatVectorsTest {
                 }));
     }
 
-    /** Elements in any order. */
+    /** Sorts the XML elements, so that comparisons ignore their order. */
     private static List<String> sorted(String xml) {
         return Pattern.compile("<[A-Za-z]+>(?:<!\\[CDATA\\[.*?]]>|[0-9]+)</[A-Za-z]+>|<[A-Za-z]+>")
                 .matcher(xml.replaceAll("\\s+", ""))

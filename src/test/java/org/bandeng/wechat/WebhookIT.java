@@ -32,7 +32,7 @@ import org.springframework.r2dbc.core.DatabaseClient;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What comes to the webhook, good and bad, and the answer that each gets. */
+/** The webhook's responses to valid and invalid requests. */
 class WebhookIT {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -58,7 +58,7 @@ class WebhookIT {
     }
 
     @Test
-    void theUrlIsNotVerifiedForWhoDoesNotKnowTheToken() throws Exception {
+    void urlVerificationFailsWithAWrongToken() throws Exception {
         HttpResponse<String> answer = get(signed("another-token", Instant.now()), Map.of("echostr", "<script>"));
 
         assertThat(answer.statusCode()).isEqualTo(403);
@@ -91,7 +91,7 @@ class WebhookIT {
     }
 
     @Test
-    void aCallThatADyingProgramAnsweredWithSuccessIsTakenUpByTheNext() {
+    void aDeferredMessageLeftByACrashIsProcessed() {
         String body = auntLi.text("东门口我的车位被占了", TestResident.nextMsgId());
         program.bean(DatabaseClient.class)
                 .sql(
@@ -120,7 +120,7 @@ class WebhookIT {
     }
 
     @Test
-    void whatWeChatTellsAboutTheAccountItselfIsKeptForTheStaff() {
+    void anAccountEventIsStored() {
         auntLi.posts(auntLi.message("event", "<Event>verify_expired</Event><ExpiredTime>1442400900</ExpiredTime>"));
 
         assertThat(program.bean(AccountEventRepository.class)
@@ -130,7 +130,7 @@ class WebhookIT {
                 .isEqualTo("verify_expired");
     }
 
-    // Refused: nothing is done, nobody is told anything.
+    // Refused requests: no message is stored and the response is empty.
 
     @Test
     void aCallWithoutSignatureIsRefused() throws Exception {
@@ -216,7 +216,7 @@ class WebhookIT {
         isRefused(post(sealed(encrypt), "<xml>" + MessageXml.element("Encrypt", encrypt) + "</xml>"), 403);
     }
 
-    // Signed but unreadable: WeChat hears "success", the resident is asked again, the body is kept.
+    // Signed but unreadable: the response is "success", the body is stored, and the resident is asked to resend.
 
     @ParameterizedTest
     @ValueSource(
@@ -241,7 +241,7 @@ class WebhookIT {
     }
 
     @Test
-    void nobodyCanSpeakInSomebodyElsesName() {
+    void aMessageWithAForgedSenderIsNotAttributedToThatSender() {
         TestResident victim = TestResident.of(program);
 
         HttpResponse<String> answer = auntLi.posts(victim.text("取消", TestResident.nextMsgId()));
@@ -251,7 +251,7 @@ class WebhookIT {
     }
 
     @Test
-    void whatNobodySentIsKeptAllTheSame() throws Exception {
+    void anUnreadableBodyWithoutASenderIsStored() throws Exception {
         String body = "<xml>nobody %d".formatted(TestResident.nextMsgId());
 
         assertThat(post(signed(TestResident.TOKEN, Instant.now()), body).body()).isEqualTo("success");
@@ -260,7 +260,7 @@ class WebhookIT {
                 .isEqualTo(1L);
     }
 
-    // Every kind of message gets a kind answer, or "success", in time.
+    // Every message type gets a reply or "success" in time.
 
     @TestFactory
     Stream<DynamicTest> everyOfficialSampleIsTaken() throws IOException {
@@ -290,7 +290,7 @@ class WebhookIT {
     }
 
     @Test
-    void voiceAndPositionAreHeardLikeWords() {
+    void voiceAndLocationMessagesAreHandledLikeText() {
         String voice = auntLi.message(
                 "voice",
                 "<MediaId>m</MediaId><Recognition>东门口我的车位被占了。</Recognition><MsgId>%d</MsgId>"
@@ -310,7 +310,7 @@ class WebhookIT {
     }
 
     @Test
-    void aVoiceThatWeChatDidNotUnderstandIsAskedForInWords() {
+    void theBotAsksForTextIfAVoiceMessageHasNoTranscript() {
         String voice = auntLi.message(
                 "voice",
                 "<MediaId>m</MediaId><Recognition></Recognition><MsgId>%d</MsgId>".formatted(TestResident.nextMsgId()));

@@ -13,7 +13,7 @@ import org.bandeng.support.TestResident;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Document;
 
-/** We and WxJava, the most used SDK, read each other's messages: thousands of random ones. */
+/** Exchanges thousands of random messages with WxJava, the most widely used WeChat SDK. */
 class WxJavaCompatibilityTest {
 
     private static final int MESSAGES = 3000;
@@ -23,7 +23,7 @@ class WxJavaCompatibilityTest {
     private final Random chance = new Random(20261124);
 
     @Test
-    void theyReadWhatWeEncrypt() {
+    void wxJavaDecryptsOurMessages() {
         for (int i = 0; i < MESSAGES; i++) {
             String words = words();
             String xml = new PassiveReply("o1", "gh_1", Instant.ofEpochSecond(1_700_000_000)).write(words);
@@ -37,7 +37,7 @@ class WxJavaCompatibilityTest {
     }
 
     @Test
-    void weReadWhatTheyEncrypt() throws Exception {
+    void weDecryptWxJavaMessages() throws Exception {
         for (int i = 0; i < MESSAGES; i++) {
             String words = words();
             String sealed = theirs.encrypt(words);
@@ -55,7 +55,7 @@ class WxJavaCompatibilityTest {
     }
 
     @Test
-    void theyAcceptOurSignature() {
+    void wxJavaAcceptsOurSignature() {
         String encrypt = ours.encrypt("<xml><Content>灯</Content></xml>");
         String signature = MessageSignature.of(TestResident.TOKEN, "1700000000", "nonce", encrypt);
         String sealed = PassiveReply.encrypted(encrypt, signature, "1700000000", "nonce");
@@ -65,7 +65,7 @@ class WxJavaCompatibilityTest {
     }
 
     @Test
-    void theirParserReadsOurXmlAndOursTheirs() {
+    void xmlIsCompatibleWithWxJavaInBothDirections() {
         for (int i = 0; i < MESSAGES; i++) {
             String words = withoutTheirFaults(words());
             String xml = new PassiveReply("o1", "gh_1", Instant.ofEpochSecond(1_700_000_000)).write(words);
@@ -82,7 +82,7 @@ class WxJavaCompatibilityTest {
     }
 
     @Test
-    void theirDocumentOfOurReplyHasEveryElementOnce() throws Exception {
+    void injectedXmlAddsNoElementsToAReply() throws Exception {
         String xml = new PassiveReply("o1", "gh_1", Instant.EPOCH).write("]]></Content><MsgType>news</MsgType>");
         Document document = javax.xml.parsers.DocumentBuilderFactory.newInstance()
                 .newDocumentBuilder()
@@ -105,7 +105,7 @@ class WxJavaCompatibilityTest {
         return words.append('x').toString();
     }
 
-    /** WxJava writes ]]> as it is and so breaks its own XML; nobody can read that. */
+    /** Removes the CDATA terminator, which WxJava does not escape and which would make its XML invalid. */
     private static String withoutTheirFaults(String words) {
         return words.replace("]]>", "");
     }

@@ -36,7 +36,7 @@ class DirectoryFileTest {
     }
 
     @Test
-    void tellsEveryMistakeWithItsRow() {
+    void reportsEveryMistakeWithItsRow() {
         assertThatThrownBy(() -> read(HEADER + "幸福里,,2单元,,,\n,3号楼,,,,\n幸福里,3号楼\n"))
                 .isInstanceOf(DirectoryMistakesException.class)
                 .hasMessageContaining("places.csv: row 2: column unit: \"2单元\" needs a building")
@@ -45,7 +45,7 @@ class DirectoryFileTest {
     }
 
     @Test
-    void readsAWorkbookAndPassesOverTheRowsThatExcelLeavesEmpty() throws IOException {
+    void readsAWorkbookAndSkipsEmptyRows() throws IOException {
         ByteArrayOutputStream workbook = new ByteArrayOutputStream();
         try (Workbook book = new Workbook(workbook, "Excel", "1.0")) {
             Worksheet sheet = book.newWorksheet("小区");
@@ -90,7 +90,7 @@ class DirectoryFileTest {
     }
 
     @Test
-    void aFormulaIsATextInTheExportedFileAndReadAsItWas() throws IOException {
+    void aFormulaIsEscapedOnExportAndUnescapedOnImport() throws IOException {
         assertThat(FormulaEscaper.escape("=1+1")).isEqualTo("'=1+1");
         assertThat(FormulaEscaper.escape("3号楼")).isEqualTo("3号楼");
 
@@ -114,7 +114,7 @@ class DirectoryFileTest {
 
     @ParameterizedTest
     @EnumSource(DirectoryMistake.Kind.class)
-    void everyMistakeHasWordsForPeopleInBothLanguages(DirectoryMistake.Kind kind) {
+    void everyMistakeHasAMessageInBothLanguages(DirectoryMistake.Kind kind) {
         for (Locale locale : List.of(Locale.ROOT, Locale.ENGLISH)) {
             assertThat(ResourceBundle.getBundle(
                                     "messages",
@@ -134,7 +134,7 @@ class DirectoryFileTest {
     }
 
     @Test
-    void saysWhichColumnsThereMustBe() {
+    void aWrongHeaderIsReportedWithTheRequiredColumns() {
         assertThatThrownBy(() -> read("小区,楼号\n幸福里,3\n"))
                 .hasMessageContaining("the first row must be \"compound,building,unit,spot,aliases,office\"");
     }

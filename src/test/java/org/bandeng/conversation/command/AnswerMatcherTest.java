@@ -7,7 +7,7 @@ import org.bandeng.notification.ChatQuestion;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** In the tables "?" means that the resident is asked again, and nothing means that the words are no answer. */
+/** In the tables, "?" means that the resident is asked again. An empty cell means that the text is not an answer. */
 class AnswerMatcherTest {
 
     private static String answer(ChatQuestion.Type type, String options, AnswerMatcher.Recency recency, String words) {
@@ -58,7 +58,7 @@ class AnswerMatcherTest {
             理发/量血压 | 给我妈报个量血压 | 2
             理发/量血压 | 不理发，就量血压 | 2 不理发
                 """)
-    void oneOption(String options, String words, String expected) {
+    void matchesSingleChoiceAnswers(String options, String words, String expected) {
         assertThat(answer(ChatQuestion.Type.SINGLE_CHOICE, options, AnswerMatcher.Recency.ADJACENT, words))
                 .isEqualTo(expected);
     }
@@ -81,7 +81,7 @@ class AnswerMatcherTest {
             补绿要，新椅不用换 | -2,3
             3号楼 |
                 """)
-    void severalOptions(String words, String expected) {
+    void matchesMultipleChoiceAnswers(String words, String expected) {
         assertThat(answer(ChatQuestion.Type.MULTIPLE_CHOICE, "服务日/换新椅/补绿/冬装回收", AnswerMatcher.Recency.ADJACENT, words))
                 .isEqualTo(expected);
     }

@@ -12,7 +12,7 @@ class DialogReleaseTest {
     private final DialogRelease shipped = DialogRelease.read(Path.of("dialogs"));
 
     @Test
-    void whereScriptsAreOlderThanADangerItsNumbersAreStillTold() {
+    void anEmergencyTypeUnknownToTheScriptsFallsBackToHelp() {
         Map<String, String> texts = new HashMap<>(shipped.texts());
         texts.computeIfPresent("first-aid.yaml", (file, text) -> text.replace("drowning", "water"));
         DialogRelease older = new DialogRelease(

@@ -21,8 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Scripts with one fault each, put among the scripts of the house. The first line of each says in which line the checker must
- * find it and what it must say.
+ * Adds scripts with one fault each to the shipped scripts. The first line of each file gives the expected line number
+ * and message.
  */
 class BrokenScriptsTest {
 
@@ -33,7 +33,7 @@ class BrokenScriptsTest {
 
     @ParameterizedTest
     @MethodSource("files")
-    void everyFaultIsFoundAtItsLineWithTheRightWords(String name) throws IOException {
+    void everyFaultIsReportedWithTheExpectedLineAndMessage(String name) throws IOException {
         String text = Files.readString(FOLDER.resolve(name));
         Matcher expected = EXPECTED.matcher(text.lines().findFirst().orElseThrow());
         assertThat(expected.matches()).isTrue();
@@ -52,11 +52,11 @@ class BrokenScriptsTest {
     }
 
     @Test
-    void thereAreManyOfThem() {
+    void thereAreMoreThanSixtyBrokenScripts() {
         assertThat(files()).hasSizeGreaterThan(60);
     }
 
-    /** What is told of the house with that file in it, as {@code dialogs check} tells it. */
+    /** Returns the problems that {@code dialogs check} reports when the file is added to the shipped scripts. */
     static List<Problem> problems(String name, String text) {
         Map<String, String> texts = new HashMap<>(HOUSE);
         texts.put(name, text);

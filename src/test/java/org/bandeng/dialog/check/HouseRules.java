@@ -10,19 +10,19 @@ import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Scripts;
 import org.bandeng.dialog.Variables;
 
-/** What must hold after every turn, whatever a resident does: there is an answer, and there is a way out. */
+/** Invariants of every turn: the resident gets a reply and can leave the dialog. */
 final class HouseRules {
 
     private static final int MAX_EFFECTS = 30;
 
     private HouseRules() {}
 
-    /** Chooses what comes of an effect. */
+    /** Chooses the outcome of a dialog action. */
     interface Fate {
         Input.Outcome of(DialogAction action);
     }
 
-    /** A turn with its effects carried out. */
+    /** The result of a turn after its actions were executed. */
     record Turned(ConversationState state, List<String> replies, List<DialogAction> effects) {}
 
     static Turned turn(Scripts scripts, ConversationState from, Input input, Variables variables, Fate fate) {
@@ -46,12 +46,12 @@ final class HouseRules {
         return new Turned(state, replies, effects);
     }
 
-    /** What is wrong with a turn; empty: nothing. */
+    /** Describes the invariant that the turn violates, or returns an empty string. */
     static String brokenBy(Turned turned, Input input) {
         return turned.replies().isEmpty() && !(input instanceof Input.Silence) ? "silence after " + input : "";
     }
 
-    /** What is wrong with a state in which the resident now is; empty: nothing. */
+    /** Describes the invariant that the state violates, or returns an empty string. */
     static String brokenIn(Scripts scripts, ConversationState state, Variables variables, Fate fate) {
         Turned person = turn(scripts, state, Input.Words.of("人工"), variables, fate);
         if (person.effects().stream().noneMatch(DialogAction.HandOver.class::isInstance)) {

@@ -22,8 +22,8 @@ import org.bandeng.dialog.yaml.DialogFiles;
 import org.junit.jupiter.api.Test;
 
 /**
- * Every conversation with the whole house up to {@link #DEPTH} turns: each way to begin, at each question each kind of answer and
- * each interruption, and up to three outcomes of what is done outside.
+ * Explores all conversations with the shipped scripts up to {@link #DEPTH} turns: every start, every type of answer and
+ * interruption at each question, and up to three outcomes of each action.
  */
 class ModelCheckTest {
 
@@ -41,7 +41,7 @@ class ModelCheckTest {
     private long turns;
 
     @Test
-    void onEveryPathThereIsAnAnswerAndAWayOut() {
+    void everyTurnGetsAReplyAndEveryDialogCanBeLeft() {
         Set<ConversationState> seen = new HashSet<>(Set.of(ConversationState.EMPTY));
         List<ConversationState> level = List.of(ConversationState.EMPTY);
         for (int depth = 1; depth <= DEPTH; depth++) {
@@ -65,7 +65,7 @@ class ModelCheckTest {
 
     private Set<ConversationState> after(ConversationState state, Input input) {
         Set<ConversationState> after = new LinkedHashSet<>();
-        // Each effect has at most a few outcomes that differ; the n-th turn takes the n-th of each.
+        // An action has only a few distinct outcomes. Run n uses the n-th outcome of each action.
         for (int fate = 0; fate < 3; fate++) {
             int chosen = fate;
             HouseRules.Fate outcome = action -> outcome(action, chosen);

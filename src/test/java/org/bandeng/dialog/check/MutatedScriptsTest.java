@@ -20,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Each class of fault is put into shipped scripts that have a place for it, and must be found there: each class into a sixth of them, and
- * into each script a sixth of the classes.
+ * Injects each type of fault into the shipped scripts and expects the checker to find it. Each type is tried on a
+ * sample of the scripts it applies to, usually a sixth.
  */
 @Execution(ExecutionMode.CONCURRENT)
 class MutatedScriptsTest {
@@ -33,7 +33,7 @@ class MutatedScriptsTest {
                     .filter(file -> file.getValue().contains("\ndialog: "))
                     .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
 
-    /** A class of fault: what it does to a script; a text that has no place for it comes back unchanged. */
+    /** A type of fault. Its mutation returns a script unchanged if it does not apply. */
     private record Fault(String name, int atLeast, UnaryOperator<String> mutation) {
         @Override
         public String toString() {
@@ -93,7 +93,7 @@ class MutatedScriptsTest {
 
     @ParameterizedTest
     @MethodSource("faults")
-    void isFoundWhereverItIsPut(Fault fault) {
+    void theCheckerFindsEveryInjectedFault(Fault fault) {
         List<String> missed = new ArrayList<>();
         int places = 0;
         int parts = Math.min(PARTS, fault.atLeast);
@@ -106,7 +106,7 @@ class MutatedScriptsTest {
             List<Problem> problems = BrokenScriptsTest.problems(file.getKey(), broken);
             if (problems.stream()
                     .filter(problem -> !problem.message().contains("not readable as YAML"))
-                    // A part is found wrong where another script calls it.
+                    // A fault in a sub-dialog is reported in the calling script.
                     .noneMatch(problem -> problem.file().equals("dialogs/" + file.getKey())
                             || problem.message().contains("\"%s\"".formatted(nameOf(broken))))) {
                 missed.add(file.getKey() + ": " + problems);
@@ -130,7 +130,7 @@ class MutatedScriptsTest {
         return name.find() ? name.group(1) : "";
     }
 
-    /** Where the script ends by saying something at its top level, it now ends without a word. */
+    /** Removes the steps after the last question if the script ends with a top-level {@code say}. */
     private static String withoutLastWords(String text) {
         Matcher last = Pattern.compile(
                         "(\\n  - ask: (?:(?!\\n  - ).)*)\\n+(?:  - (?:ticket|hand over|bind home|rate|remark)[^\\n]*\\n(?:    [^\\n]*\\n)*)*  - say: [^\\n]*\\n*$",

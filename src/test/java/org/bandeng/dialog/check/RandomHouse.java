@@ -10,12 +10,12 @@ import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Scripts;
 import org.bandeng.dialog.Variables;
 
-/** A house in which chance decides what comes of what is done outside. */
+/** Runs dialog turns and gives each dialog action a random outcome. */
 public final class RandomHouse {
 
     public static final Candidate HOME = new Candidate("7", "幸福里3号楼2单元501");
 
-    /** What gets through most questions. */
+    /** Inputs that answer most questions. */
     public static final List<Input> ANSWERS = List.of(
             Input.Words.of("1"),
             Input.Words.of("2"),
@@ -40,7 +40,7 @@ public final class RandomHouse {
         this.environment = new EnvironmentModel(new BranchingVariables(scripts.all()));
     }
 
-    /** A turn with its effects carried out. */
+    /** The result of a turn after its actions were executed. */
     public record Turned(ConversationState state, List<String> replies) {}
 
     public Turned turn(ConversationState state, Input input, Variables variables, SplittableRandom chance) {
@@ -53,19 +53,19 @@ public final class RandomHouse {
         return outcomes.get(chance.nextInt(outcomes.size()));
     }
 
-    /** What is wrong with a turn; empty: nothing. */
+    /** Describes the invariant that the turn violates, or returns an empty string. */
     public static String brokenBy(Turned turned, Input input) {
         return HouseRules.brokenBy(new HouseRules.Turned(turned.state(), turned.replies(), List.of()), input);
     }
 
-    /** What is wrong with a state in which the resident now is; empty: nothing. */
+    /** Describes the invariant that the state violates, or returns an empty string. */
     public String brokenIn(ConversationState state, Variables variables) {
         return HouseRules.brokenIn(scripts, state, variables, action -> environment
                 .outcomes(action)
                 .get(0));
     }
 
-    /** Something that happens while somebody talks, or about nobody's words. */
+    /** Returns a random event with the variables that it needs. */
     public static Input.Event event(SplittableRandom chance, Input.Words words) {
         String name = EVENTS.get(chance.nextInt(EVENTS.size()));
         Map<String, String> known =

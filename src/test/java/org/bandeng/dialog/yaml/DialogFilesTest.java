@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the author of scripts is told: which file, line and column, what is wrong and what to do. */
+/** Tests the error messages for script authors: file, line, column, problem and remedy. */
 class DialogFilesTest {
 
     @TempDir
@@ -30,12 +30,12 @@ class DialogFilesTest {
     }
 
     @Test
-    void theScriptsOfTheHouseHaveNoMistake() {
+    void theShippedScriptsLoadWithoutErrors() {
         assertThat(DialogFiles.read(folder).scripts().named("lighting")).isPresent();
     }
 
     @Test
-    void aMissingTextIsNamedWithItsPlace() throws IOException {
+    void aMissingTextIsReportedWithItsPosition() throws IOException {
         write("repair.yaml", """
                 dialog: repair
                 title: 报修
@@ -51,7 +51,7 @@ class DialogFilesTest {
     }
 
     @Test
-    void aMisspelledWordIsAnsweredWithTheNearestOne() throws IOException {
+    void theClosestNameIsSuggestedForAMisspelledOne() throws IOException {
         write("repair.yaml", """
                 dialog: repair
                 title: 报修
@@ -76,7 +76,7 @@ class DialogFilesTest {
     }
 
     @Test
-    void allMistakesOfAllFilesAreToldAtOnce() throws IOException {
+    void mistakesInSeveralFilesAreReportedTogether() throws IOException {
         write("one.yaml", "dialog: one\n");
         write("two.yaml", "dialog: two\ntitle: 二\nstart: [二]\nsteps: []\n");
 
@@ -86,7 +86,7 @@ class DialogFilesTest {
     }
 
     @Test
-    void brokenYamlHasAPlaceToo() throws IOException {
+    void invalidYamlIsReportedWithItsFile() throws IOException {
         write("broken.yaml", "dialog: broken\ntitle: [没有合上\n");
 
         assertThat(problems()).singleElement().asString().startsWith("dialogs/broken.yaml:");
@@ -108,7 +108,7 @@ class DialogFilesTest {
     }
 
     @Test
-    void aWayThatLeadsNowhereIsRefused() throws IOException {
+    void aJumpToAnUnknownDialogIsRefused() throws IOException {
         Path voice = folder.resolve("voice.yaml");
         Files.writeString(voice, Files.readString(voice).replace("go to: parking", "go to: parkin"));
 
@@ -127,7 +127,7 @@ class DialogFilesTest {
     }
 
     @Test
-    void aFolderThatIsNotThereIsSaidSo() {
+    void aMissingFolderFailsAndNamesTheSetting() {
         assertThatThrownBy(() -> DialogFiles.read(folder.resolve("nowhere")))
                 .isInstanceOf(ProblemsException.class)
                 .hasMessageContaining("bandeng.dialogs.path");

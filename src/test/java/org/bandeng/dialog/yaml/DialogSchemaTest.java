@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What editors are told about scripts is what the parser takes. */
+/** Checks that the JSON schema for editors agrees with the script parser. */
 class DialogSchemaTest {
 
     private static final Path FOLDER = Path.of("dialogs").toAbsolutePath();
@@ -27,7 +27,7 @@ class DialogSchemaTest {
             .getSchema(DialogSchema.json(), InputFormat.JSON);
 
     @Test
-    void theFileForEditorsIsTheOneThatTheParserWouldWrite() throws IOException {
+    void theShippedSchemaEqualsTheGeneratedSchema() throws IOException {
         assertThat(Files.readString(FOLDER.resolve("dialog.schema.json")))
                 .as("write it anew: java -jar target/bandeng.jar dialogs schema > dialogs/dialog.schema.json")
                 .isEqualTo(DialogSchema.json());
@@ -35,7 +35,7 @@ class DialogSchemaTest {
 
     @ParameterizedTest
     @MethodSource("shipped")
-    void everyShippedScriptFits(Path script) throws IOException {
+    void everyShippedScriptMatchesTheSchema(Path script) throws IOException {
         assertThat(problems(Files.readString(script))).isEmpty();
     }
 
@@ -47,14 +47,14 @@ class DialogSchemaTest {
                 "not-a-number", "unknown-accept", "slot-with-capitals", "unknown-deed", "fill-of-one", "fill-of-says",
                 "empty-branch"
             })
-    void whatTheParserRefusesForItsFormDoesNotFit(String broken) throws IOException {
+    void theSchemaRejectsMalformedScripts(String broken) throws IOException {
         String text = Files.readString(Path.of("src/test/resources/broken", broken + ".yaml"));
 
         assertThat(problems(text)).isNotEmpty();
     }
 
     private static List<String> problems(String yaml) {
-        // Editors read YAML 1.2, in which "on" is a word; SnakeYAML reads 1.1, in which it is a flag.
+        // Editors read YAML 1.2, where "on" is a string. SnakeYAML reads 1.1, where it is a boolean.
         Object read = new Yaml().load(yaml.replaceFirst("(?m)^on:", "\"on\":"));
         String json = JsonMapper.shared().writeValueAsString(read);
         return SCHEMA.validate(json, InputFormat.JSON).stream()

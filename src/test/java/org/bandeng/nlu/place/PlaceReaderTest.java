@@ -46,11 +46,11 @@ class PlaceReaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"灯坏了三天了", "2026-3-2就报过了", "打13812345678找我", "住3楼的邻居很吵", "两个灯都坏了", "一号桩坏了", "充电扣了20块钱"})
-    void hearsNoPlaceWhereThereIsNone(String words) {
+    void findsNoPlaceInATextWithoutOne(String words) {
         assertThat(reader.read(words, null).places()).isEmpty();
     }
 
-    /** Typed and spoken by others, with slips of the finger and of the ear, and with numbers that are no places. */
+    /** The messages are by other authors and contain typos, speech recognition errors and unrelated numbers. */
     @Test
     void readsNineteenOfTwentyPlaces() throws Exception {
         PlaceDirectory town = FileDirectory.read(Path.of(PlaceReaderTest.class
@@ -77,7 +77,7 @@ class PlaceReaderTest {
 
     @ParameterizedTest
     @CsvSource({"地下车库B区的灯不亮, B区", "地库B12车位有人占了, B12", "在地下车库负二层, 负2层"})
-    void keepsWhereInTheGarageItIs(String words, String detail) {
+    void keepsTheLocationWithinTheGarage(String words, String detail) {
         assertThat(reader.read(words, null).detail()).isEqualTo(detail);
     }
 
@@ -105,7 +105,7 @@ class PlaceReaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2单元", "二单元", "2", "二", "第二单元", "2 单元的"})
-    void readsTheUnitInTheLightOfTheBuilding(String words) {
+    void resolvesAUnitWithinTheKnownBuilding(String words) {
         Place building = reader.read("3号楼", null).places().get(0);
 
         assertThat(reader.read(words, building).places())

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** When something happened, happens again and again, or shall happen. */
+/** Tests parsing of past, recurring and future times. */
 class TimeReaderTest {
 
     private static final LocalDateTime NOW = LocalDateTime.parse("2026-11-25T09:40");
@@ -27,7 +27,7 @@ class TimeReaderTest {
                 "昨晚吵|2026-11-24T18:00/2026-11-25T00:00|昨天11月24日（周二）晚上|true",
                 "每周六上午钻墙|2026-11-28T08:00/2026-11-28T12:00;BYDAY=SA|每周六上午|true",
             })
-    void isSaidAsPeopleSayIt(String said, String value, String text, boolean past) {
+    void parsesAndFormatsColloquialTimes(String said, String value, String text, boolean past) {
         TimeReading time = new TimeReader(NOW, said).read().orElseThrow();
 
         assertThat(time.value()).isEqualTo(value);
@@ -35,7 +35,7 @@ class TimeReaderTest {
         assertThat(time.past()).isEqualTo(past);
     }
 
-    /** Of 25 November 2026, a Wednesday, at 9:40. */
+    /** The current time is Wednesday, 25 November 2026, 9:40. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -63,7 +63,7 @@ class TimeReaderTest {
                 "2号井盖没了|",
                 "每月15号收费|",
             })
-    void whatSoundsLikeAnotherTimeIsReadAsItIsMeant(String said, @Nullable String value) {
+    void resolvesAmbiguousTimesAndIgnoresOtherNumbers(String said, @Nullable String value) {
         assertThat(new TimeReader(NOW, said).read().map(TimeReading::value).orElse(null))
                 .isEqualTo(value);
     }

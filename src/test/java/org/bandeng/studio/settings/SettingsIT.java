@@ -93,14 +93,14 @@ class SettingsIT extends TownStories {
     }
 
     @Test
-    void aTickThatAnEarlierRuleOverridesIsRefused() throws Exception {
+    void aCategorySelectedInTwoRoutingRulesIsRefused() throws Exception {
         assertThat(send(page("/inbox/routing"), Map.of("routes.3.for", "greening\npraise"))
                         .text())
                 .contains("“绿化”在两条规则里都勾了");
     }
 
     @Test
-    void aTelephoneNumberIsToldUntilItIsNoLongerTrue() throws Exception {
+    void anFaqAnswerIsGivenUntilItExpires() throws Exception {
         Document saved = save(send(
                 page("/inbox/faq"), Map.of("faq.0.questions", "物业电话是多少\n物业前台电话", "faq.0.answer", "物业前台 0731-5550123")));
         assertThat(TestResident.of(program).says("物业前台的电话是多少")).contains("0731-5550123", "本社区");
@@ -112,7 +112,7 @@ class SettingsIT extends TownStories {
     }
 
     @Test
-    void aRefusedAnswerIsNotLostAndADeletedOneComesBack() throws Exception {
+    void aRejectedCannedAnswerKeepsItsTextAndADeletionCanBeUndone() throws Exception {
         assertThat(send(page("/inbox/answers"), Map.of("answers.3.title", "问好", "answers.3.content", "您好，{居民}"))
                         .text())
                 .contains("回答里不能用", "您好，{居民}");

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.core.io.ClassPathResource;
 
-/** What comes right after a report: a new matter is registered, a remark is not, and a danger comes before both. */
+/** Tests the message after a report: it is a new report or a remark, unless it is an emergency. */
 class FollowUpClassifierTest {
 
     private static final DialogRelease RELEASE =
@@ -62,7 +62,7 @@ class FollowUpClassifierTest {
 
     @ParameterizedTest
     @MethodSource("cases")
-    void whatItIs(String words, String expected) {
+    void classifiesAMessageAsEmergencyNewReportOrRemark(String words, String expected) {
         Input.Words input = interpreted(words);
         FollowUpClassifier following = new FollowUpClassifier(
                 RELEASE, input, INTERPRETER.intent(words, false), lamp(), Set.of(lamp().title()));

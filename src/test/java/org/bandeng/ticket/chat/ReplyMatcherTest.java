@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.springframework.core.io.ClassPathResource;
 
-/** Any reply, any day, lands on the right matter; asked when two fit, and never wrong in silence. */
+/** A reply must be matched to the right ticket. If several tickets fit, the resident is asked. */
 class ReplyMatcherTest {
 
     private static final Instant NOW = Instant.parse("2026-11-24T02:00:00Z");
@@ -34,13 +34,13 @@ class ReplyMatcherTest {
     private static final InputInterpreter INTERPRETER =
             new InputInterpreter(RELEASE, FileDirectory.demo(), null, LocalDateTime.of(2026, 11, 24, 10, 0));
 
-    /** Plain answers to the question of the dialog in the situations with one. */
+    /** Texts that answer the pending question in situations with an open dialog. */
     private static final Set<String> ANSWERS = Set.of("2", "3", "5", "路灯", "东门", "3号楼2单元", "是的");
 
     private record Case(String situation, String expected, String words) {}
 
     @Test
-    void everyReplyIsRightOrAskedAndNoneIsWrongInSilence() throws IOException {
+    void noReplyIsMatchedWronglyAndFewAreMissed() throws IOException {
         List<Case> cases = cases();
         List<String> silentlyWrong = new ArrayList<>();
         List<String> missed = new ArrayList<>();
@@ -62,7 +62,7 @@ class ReplyMatcherTest {
     }
 
     @Test
-    void aPictureGoesToTheOnlyMatterThatItCanBelongTo() {
+    void aPictureIsMatchedOnlyIfExactlyOneTicketFits() {
         assertThat(words(ReplyMatcher.decidePicture(situation("one-open", "")))).isEqualTo("to picture 1010");
         assertThat(words(ReplyMatcher.decidePicture(situation("two-open", "")))).isEqualTo("which picture");
         assertThat(words(ReplyMatcher.decidePicture(situation("none", "")))).isEqualTo("pass");

@@ -7,13 +7,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Whoever cannot do it says why with a number, with words, or with both. */
+/** An assignee who cannot fix a problem gives the reason as a number, as text or as both. */
 class StandardReasonsTest {
 
     private static final List<String> REASONS = List.of("这件事不归物业管", "这是自家屋里的");
 
     @Test
-    void theyAreShownWithTheirNumbers() {
+    void reasonsAreListedWithNumbers() {
         assertThat(StandardReasons.numbered(REASONS)).isEqualTo("1. 这件事不归物业管\n2. 这是自家屋里的");
     }
 
@@ -28,7 +28,7 @@ class StandardReasonsTest {
                     要等下个月            | 要等下个月
                     12                    | 12
                     """)
-    void aNumberStandsForItsReason(String said, String told) {
+    void aNumberIsExpandedToItsReason(String said, String told) {
         assertThat(StandardReasons.expand(said, REASONS)).isEqualTo(told);
     }
 }

@@ -13,7 +13,7 @@ class TicketFormatterTest {
             5栋3楼302 | 5栋
             幸福里东门 | 幸福里东门
             """)
-    void hidesTheDoorFromNeighbours(String place, String shown) {
+    void removesTheFloorAndRoomFromAPlace(String place, String shown) {
         assertThat(TicketFormatter.withoutRoom(place)).isEqualTo(shown);
     }
 }

@@ -26,7 +26,7 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 import org.springframework.r2dbc.core.DatabaseClient;
 
-/** What it costs to find the problem that a new ticket is about, and to list the hottest, with few and with many tickets of one year. */
+/** Measures finding the issue of a new ticket and listing the hot issues, with few and many tickets in one year. */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
@@ -80,7 +80,7 @@ public class IssueBenchmark {
                         .block();
             }
         }
-        // As if each sentence in each compound had been one problem of each week.
+        // Groups tickets with the same text and week into one issue.
         database.sql("""
                         update ticket t set issue_id = first.id from (
                             select min(id) as id, words, date_trunc('week', opened_at) as week from ticket group by 2, 3) first
@@ -107,7 +107,7 @@ public class IssueBenchmark {
         program.close();
     }
 
-    /** Of the latest ticket of a kind that spreads over the compound. */
+    /** Clusters the latest noise ticket. Noise can affect a whole compound. */
     @Benchmark
     public Long findsTheProblemOfANewTicket() {
         database.sql(

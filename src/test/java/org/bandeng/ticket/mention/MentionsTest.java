@@ -10,12 +10,12 @@ class MentionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"@王芳 去看看", "请＠小王去看看", "wangfang@", "写信到 office@example.org，@王芳"})
-    void anAtSignCallsAColleague(String text) {
+    void anAtSignIsAMention(String text) {
         assertThat(Mentions.containsMention(text)).isTrue();
     }
 
     @Test
-    void anEMailAddressCallsNobody() {
+    void anEmailAddressIsNotAMention() {
         assertThat(Mentions.containsMention("写信到 office@example.org 就行")).isFalse();
     }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The rules of 派单 as their authors write them, and what they are told about slips. */
+/** Tests parsing of the dispatch (派单) rules and the error messages for their authors. */
 class RoutingFileTest {
 
     private static final String GOOD = """
@@ -58,7 +58,7 @@ class RoutingFileTest {
         return routing.route(category, List.of(), urgent, open).orElseThrow();
     }
 
-    /** Where, and what to do about it. */
+    /** Each message gives the position and the remedy. */
     @ParameterizedTest(name = "{1}")
     @CsvSource(
             delimiter = '|',
@@ -81,7 +81,7 @@ class RoutingFileTest {
                 "reasons: [a, b, c, d, e, f, g, h, i, j] | routing.yaml:2:10: 10 reasons of 10 characters are too many for one message; keep to 9",
                 "longest-wait: 9y                | \"9y\" is no time span; write 30m, 8h or 3d"
             })
-    void aSlipIsTold(String file, String told) {
+    void aMistakeIsReported(String file, String told) {
         List<Problem> problems = new ArrayList<>();
         String levels = file.startsWith("levels") ? "" : "levels: { community: { accept: 1h, resolve: 2h } }\n";
 

@@ -25,8 +25,8 @@ import org.springframework.web.reactive.result.method.annotation.RequestMappingH
 import org.springframework.web.util.pattern.PathPattern;
 
 /**
- * What colleagues say to each other reaches no resident, whichever form it is typed into. The forms are not named here but asked
- * for, so that one that is added later is tried, too.
+ * No form sends text that mentions a colleague to a resident. The forms are read from the request mappings, so new
+ * forms are tested automatically.
  */
 class MentionsIT {
 
@@ -40,7 +40,7 @@ class MentionsIT {
         clerk.logIn("admin", Staff.PASSWORD);
     }
 
-    /** One of the forms puts a category right, and the bot learns from it. */
+    /** One of the forms corrects a category, and the bot learns from it. */
     @AfterEach
     void whatWasLearnedIsForgotten() throws Exception {
         clerk.takesLessonsBack();
@@ -129,7 +129,7 @@ class MentionsIT {
     }
 
     @Test
-    void aReplyWithAMentionComesBackToTheClerk() throws Exception {
+    void aReplyWithAMentionIsRefusedAndKeepsItsText() throws Exception {
         TestResident auntLi = TestResident.of(program);
         String address = "/inbox/tickets/" + auntLi.reports("12号楼2单元楼道灯坏了");
         Document ticket = page(address);

@@ -28,7 +28,7 @@ class FindingParserTest {
         "打通了没人说话,",
         "联系上了她儿子,"
     })
-    void doubtIsNeverGoodNews(String words, Visit.Finding expected) {
+    void parsesClearFindingsAndRejectsAmbiguousOnes(String words, Visit.Finding expected) {
         assertThat(words).matches(FindingParser.ANY);
         assertThat(FindingParser.parse(words).orElse(null)).isEqualTo(expected);
     }

@@ -1,5 +1,5 @@
 # syntax=docker/dockerfile:1
-# Build from the top of the checkout: docker build -f docker/Dockerfile -t bandeng .
+# Build from the repository root: docker build -f docker/Dockerfile -t bandeng .
 
 FROM maven:3.9-eclipse-temurin-17 AS build
 WORKDIR /src
@@ -10,7 +10,7 @@ COPY dialogs dialogs
 RUN --mount=type=cache,target=/root/.m2 mvn -B -ntp -DskipTests package
 
 FROM eclipse-temurin:17-jre
-# heif-convert reads the photos of iPhones.
+# heif-convert reads iPhone photos.
 RUN apt-get update && apt-get install -y --no-install-recommends libheif-examples && rm -rf /var/lib/apt/lists/* \
     && groupadd --system --gid 10001 bandeng \
     && useradd --system --uid 10001 --gid bandeng --home-dir /opt/bandeng --shell /usr/sbin/nologin bandeng \
@@ -22,7 +22,7 @@ COPY --chown=bandeng:bandeng dialogs dialogs
 RUN chown bandeng:bandeng .
 USER 10001:10001
 ENV JAVA_TOOL_OPTIONS="-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-ShrinkHeapInSteps -Xmn32m -Xms128m -Xmx320m -XX:+ExitOnOutOfMemoryError"
-# One start with stores of its own writes down the classes that a start loads; the next ones read them in that form.
+# Starts the application once with embedded stores to create a class-data archive for later startups.
 RUN ["bash", "-c", "java -XX:ArchiveClassesAtExit=bandeng.jsa -jar bandeng.jar --bandeng.data-dir=/tmp/data & until (exec 3<>/dev/tcp/127.0.0.1/8080) 2> /dev/null; do sleep 1; kill -0 $! || exit 1; done; kill $!; wait $!; rm -rf /tmp/data; test -s bandeng.jsa"]
 ENV BANDENG_DATA_DIR=/var/lib/bandeng
 VOLUME /var/lib/bandeng

@@ -1,7 +1,7 @@
 # Bandeng with its own PostgreSQL and Redis:
 #   cp docker/.env.example docker/.env   and fill it in
 #   docker compose -f docker/compose.yaml up -d
-# Without BANDENG_WECHAT_APP_ID it is a sandbox, with a phone at /simulator.
+# Without BANDENG_WECHAT_APP_ID, it runs as a sandbox with a simulated phone at /simulator.
 name: bandeng
 
 services:
@@ -14,10 +14,10 @@ services:
     depends_on:
       postgres: { condition: service_healthy }
       redis: { condition: service_healthy }
-    # For a reverse proxy on this machine, see nginx.conf. Nobody else reaches the program past it.
+    # Binds to loopback, so remote clients must use the reverse proxy. See nginx.conf.
     ports:
       - "127.0.0.1:${BANDENG_PORT:-8080}:8080"
-    # Every setting of docs/operations.md can stand in there: bandeng.portal.link-life is BANDENG_PORTAL_LINKLIFE.
+    # This file accepts every setting in docs/operations.md. For example, bandeng.portal.link-life is BANDENG_PORTAL_LINKLIFE.
     env_file: .env
     environment:
       SPRING_R2DBC_URL: r2dbc:postgresql://postgres:5432/bandeng
@@ -28,7 +28,7 @@ services:
       BANDENG_ADMIN_INITIAL_PASSWORD: ${BANDENG_ADMIN_INITIAL_PASSWORD:?set BANDENG_ADMIN_INITIAL_PASSWORD in docker/.env}
     volumes:
       - data:/var/lib/bandeng
-      # Begins with the scripts of the image; staff publish into it.
+      # Initially holds the image's scripts. Staff publish their changes here.
       - dialogs:/opt/bandeng/dialogs
       # For the files of BANDENG_COMMUNITY_IMPORT, such as directory/places.csv
       - ./directory:/opt/bandeng/directory:ro
@@ -53,7 +53,7 @@ services:
     restart: unless-stopped
     environment:
       REDISCLI_AUTH: ${REDIS_PASSWORD:?set REDIS_PASSWORD in docker/.env}
-    # Begins with redis-server: only then the image gives up root.
+    # The image drops root privileges only if the command starts with redis-server.
     command: [ "redis-server", "--appendonly", "yes", "--maxmemory-policy", "noeviction", "--requirepass", "${REDIS_PASSWORD}" ]
     volumes:
       - redis:/data

@@ -1,4 +1,4 @@
-# Prometheus on the machine of the program. From elsewhere, set bandeng.metrics-token and uncomment the credentials.
+# For Prometheus on the application's host. On another host, set bandeng.metrics-token and uncomment the credentials.
 global:
   scrape_interval: 30s
 

@@ -2,7 +2,7 @@ spring:
   application:
     name: bandeng
   autoconfigure:
-    # They would time each command and statement, which takes longer than many of them; no metric of the program is theirs.
+    # These time every command and statement, which often costs more than running it. The application does not use their metrics.
     exclude:
       - org.springframework.boot.data.redis.autoconfigure.observation.LettuceObservationAutoConfiguration
       - org.springframework.boot.r2dbc.autoconfigure.observation.R2dbcObservationAutoConfiguration
@@ -16,22 +16,22 @@ spring:
     pool:
       initial-size: 2
       max-size: 16
-      # Within these a resident gets an answer; the start waits longer.
+      # These limits let a resident get a reply in time. Startup waits longer.
       max-acquire-time: 4s
       max-create-connection-time: 4s
     properties:
-      # A turn that hangs must end some day; the longest statement of the program takes milliseconds.
+      # Ends a turn that hangs. The application's longest statement takes milliseconds.
       statementTimeout: PT20S
-      # Compiling a statement takes longer than running any of ours.
+      # JIT compilation takes longer than running any of our statements.
       options: jit=off
-      # A server that vanished without a word is noticed some day.
+      # Detects a server that disappeared without closing the connection.
       tcpKeepAlive: true
   netty:
-    # Looks for mistakes in Netty's own use of memory, by keeping the long way that led to each hundredth buffer.
+    # Leak detection would record a stack trace for about one buffer in a hundred.
     leak-detection: disabled
   reactor:
     netty:
-      # When it begins, every call has been answered.
+      # All requests have completed before the quiet period begins.
       shutdown-quiet-period: 0s
   data:
     redis:
@@ -41,14 +41,14 @@ spring:
         enabled: false
   http:
     codecs:
-      # A dialog file with much Chinese in it, as browsers send forms: nine bytes a character.
+      # Fits a large dialog file. Form encoding takes nine bytes per Chinese character.
       max-in-memory-size: 2MB
   session:
     timeout: 12h
   webflux:
     multipart:
       max-parts: 40
-      # As much as UploadFilter lets in: the page then refuses a photo that is too large, and keeps the words.
+      # Matches the limit of UploadFilter, so the page can reject an oversized photo and keep the text.
       max-disk-usage-per-part: 21MB
   thymeleaf:
     enable-spring-el-compiler: true
@@ -85,12 +85,12 @@ management:
       probes:
         enabled: true
       group:
-        # Where the load balancer and Docker look: whoever cannot take a message gets none.
+        # The load balancer and Docker check this group. An instance that cannot process messages receives none.
         readiness:
           include: readinessState, r2dbc, redis, messages
 logging:
   pattern:
-    # FaultPrinter writes %fault. Each further line of a message begins with a blank: what somebody typed cannot look like a line of the log.
+    # FaultPrinter writes %fault. Continuation lines start with a space, so user input cannot forge a log entry.
     console: "%clr(%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX}){faint} %clr(%5p) %clr(%-30.30logger{29}){cyan} %clr(:){faint} %replace(%m){'(?<=[\r\n])', ' '}%fault%n"
   structured:
     json:
@@ -99,10 +99,10 @@ logging:
   level:
     root: warn
     org.bandeng: info
-    # What goes wrong at start is said once, in plain words, after it.
+    # The application reports a startup failure itself, once and in plain language.
     org.springframework.boot.web.server.reactive.context: error
     org.springframework.boot.diagnostics.LoggingFailureAnalysisReporter: off
-    # ErrorLoggingFilter logs these without their address.
+    # ErrorLoggingFilter logs these errors without the URL.
     org.springframework.boot.webflux.autoconfigure.error.AbstractErrorWebExceptionHandler: off
     org.springframework.web.HttpLogging: off
 bandeng:

@@ -1,8 +1,8 @@
--- Begins the turn of one message, or says why not yet.
--- KEYS: 1 reply of this message, 2 lock, 3 queue, 4 beats, 5 state, 6 fence, 7 pace (all of one resident)
--- ARGV: 1 message key, 2 lease id, 3 lease ms, 4 patience ms: who has not asked for so long no longer waits,
---       5 over how many ms the pace is counted
--- Answers: {'done', reply} | {'wait'} | {'begun', fence, state, how many turns the resident had of late}
+-- Acquires the resident's lock for one message, unless the message is already handled or must wait.
+-- KEYS: 1 cached reply, 2 lock, 3 queue, 4 heartbeats, 5 state, 6 fencing token, 7 rate counter (all of one resident)
+-- ARGV: 1 message key, 2 lease id, 3 lease in ms, 4 timeout in ms for a waiter that stops polling,
+--       5 rate window in ms
+-- Returns: {'done', reply} | {'wait'} | {'begun', fencing token, state, number of turns in the rate window}
 local reply = redis.call('GET', KEYS[1])
 if reply then
   redis.call('ZREM', KEYS[3], ARGV[1])
@@ -16,10 +16,10 @@ local millis = math.floor(micros / 1000)
 
 local holder = redis.call('GET', KEYS[2])
 if holder and string.sub(holder, string.find(holder, '|', 1, true) + 1) == ARGV[1] then
-  return {'wait'} -- another delivery of this message is in work
+  return {'wait'} -- another delivery of this message is being processed
 end
 
--- Most messages find nobody before them and need no queue.
+-- Most messages find the lock free and skip the queue.
 if holder or redis.call('EXISTS', KEYS[3]) == 1 then
   redis.call('ZADD', KEYS[3], 'NX', micros, ARGV[1])
   redis.call('HSET', KEYS[4], ARGV[1], millis)

@@ -1,7 +1,7 @@
--- Ends a turn. The reply is kept in any case; the state only if the lease is still ours.
--- KEYS: 1 reply of this message, 2 lock, 3 state
--- ARGV: 1 lock value, 2 state or '' for none, 3 state's life in s, 4 reply or '' for none, 5 reply's life in s,
---       6 channel of the live feed, 7 what to tell on it or '' for nothing
+-- Ends a turn. Always caches a given reply. Stores the state only if the caller still holds the lease.
+-- KEYS: 1 cached reply, 2 lock, 3 state
+-- ARGV: 1 lock value, 2 state or '' for none, 3 state TTL in s, 4 reply or '' for none, 5 reply TTL in s,
+--       6 change feed channel, 7 event to publish or '' for none
 if ARGV[7] ~= '' then
   redis.call('PUBLISH', ARGV[6], ARGV[7])
 end

@@ -17,9 +17,9 @@ import org.bandeng.community.StaffId;
 import org.bandeng.community.importer.DirectoryImportService;
 import org.bandeng.live.ChangeFeed;
 import org.bandeng.support.FakeWeChat;
-import org.bandeng.support.House;
 import org.bandeng.support.MutableClock;
 import org.bandeng.support.Staff;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.SlaJobs;
@@ -44,7 +44,7 @@ import tools.jackson.databind.JsonNode;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ClosedLoopIT {
 
-    private final FakeWeChat weChat = House.weChat();
+    private final FakeWeChat weChat = TestEnvironment.weChat();
     private final MutableClock clock = MutableClock.Time.clock();
     private TestProgram program;
     private TestResident auntLi;
@@ -56,9 +56,9 @@ class ClosedLoopIT {
     @BeforeAll
     void openTheOffice() {
         program = TestProgram.start(
-                House.temporary(),
+                TestEnvironment.temporary(),
                 List.of(MutableClock.Time.class),
-                House.arguments("--bandeng.wechat.compatible=true"));
+                TestEnvironment.arguments("--bandeng.wechat.compatible=true"));
         program.bean(DirectoryImportService.class)
                 .importFiles(List.of(new DirectoryImportService.NamedFile("people.csv", """
                         name,role,scope,rank,duty
@@ -402,7 +402,7 @@ class ClosedLoopIT {
     void twoInstancesEscalateATicketOnlyOnce() {
         TicketNumber number = noise();
         try (TestProgram other =
-                TestProgram.start(House.temporary(), List.of(MutableClock.Time.class), together(program))) {
+                TestProgram.start(TestEnvironment.temporary(), List.of(MutableClock.Time.class), together(program))) {
             goOnUntil(number, Duration.ofDays(1), "dispatch system");
             clock.goOn(Duration.ofDays(1));
             for (int i = 0; i < 10; i++) {
@@ -418,7 +418,7 @@ class ClosedLoopIT {
     private static String[] together(TestProgram first) {
         return java.util.stream.Stream.concat(
                         java.util.Arrays.stream(first.storesAsArguments()),
-                        java.util.Arrays.stream(House.arguments("--bandeng.wechat.compatible=true")))
+                        java.util.Arrays.stream(TestEnvironment.arguments("--bandeng.wechat.compatible=true")))
                 .toArray(String[]::new);
     }
 

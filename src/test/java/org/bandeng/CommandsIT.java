@@ -6,8 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.bandeng.support.FakeWeChat;
-import org.bandeng.support.House;
 import org.bandeng.support.PackagedProgram;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 /** The commands of the jar, beside a program that runs on the same data directory. */
 class CommandsIT {
 
-    private final TestProgram program = House.program();
-    private final FakeWeChat weChat = House.weChat();
+    private final TestProgram program = TestEnvironment.program();
+    private final FakeWeChat weChat = TestEnvironment.weChat();
 
     @BeforeEach
     void thePlatformWorks() {
@@ -32,7 +32,7 @@ class CommandsIT {
         assertThat(weChat.postsTo("/cgi-bin/menu/create")).singleElement().satisfies(call -> {
             String body = new String(call.getBody(), StandardCharsets.UTF_8);
             assertThat(body)
-                    .contains("报修", "\"type\":\"view\"", House.PUBLIC_URL + "/r/me")
+                    .contains("报修", "\"type\":\"view\"", TestEnvironment.PUBLIC_URL + "/r/me")
                     .doesNotContain("\\u");
         });
     }
@@ -50,6 +50,7 @@ class CommandsIT {
     private PackagedProgram run(String... command) {
         return PackagedProgram.launch(
                 Path.of(program.property("bandeng.data-dir")),
-                Stream.concat(Stream.of(command), Stream.of(House.arguments())).toArray(String[]::new));
+                Stream.concat(Stream.of(command), Stream.of(TestEnvironment.arguments()))
+                        .toArray(String[]::new));
     }
 }

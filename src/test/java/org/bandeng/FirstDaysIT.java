@@ -7,8 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.bandeng.support.Browser;
 import org.bandeng.support.FakeWeChat;
-import org.bandeng.support.House;
 import org.bandeng.support.Staff;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.junit.jupiter.api.AfterAll;
@@ -38,9 +38,10 @@ class FirstDaysIT {
     @BeforeAll
     static void start() throws Exception {
         // The sandbox loads no demo data when a directory file is configured.
-        Path begun = Files.writeString(House.temporary().resolve("begun.csv"), "小区,楼,单元,地点,别名,责任单位\n桂花苑,,,,,桂花苑物业\n");
+        Path begun = Files.writeString(
+                TestEnvironment.temporary().resolve("begun.csv"), "小区,楼,单元,地点,别名,责任单位\n桂花苑,,,,,桂花苑物业\n");
         program = TestProgram.start(
-                House.temporary(), "--bandeng.community.name=桂花苑社区", "--bandeng.community.import=" + begun);
+                TestEnvironment.temporary(), "--bandeng.community.name=桂花苑社区", "--bandeng.community.import=" + begun);
     }
 
     @AfterAll

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.Statement;
-import org.bandeng.support.House;
+import org.bandeng.support.TestEnvironment;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -21,7 +21,7 @@ class FourConceptsMigrationIT {
 
     @BeforeAll
     static void migrate() throws Exception {
-        database = House.program().openDatabase();
+        database = TestEnvironment.program().openDatabase();
         migrateTo("27");
         database.setSchema("upgraded");
         try (Statement statement = database.createStatement()) {
@@ -32,7 +32,7 @@ class FourConceptsMigrationIT {
 
     private static void migrateTo(String version) {
         Flyway.configure()
-                .configuration(House.program().bean(Flyway.class).getConfiguration())
+                .configuration(TestEnvironment.program().bean(Flyway.class).getConfiguration())
                 .schemas("upgraded")
                 .target(version)
                 .load()

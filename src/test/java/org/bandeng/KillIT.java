@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.bandeng.support.FakeWeChat;
-import org.bandeng.support.House;
 import org.bandeng.support.PackagedProgram;
 import org.bandeng.support.Staff;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketNumber;
@@ -26,10 +26,10 @@ class KillIT {
 
     private static final int LATE_TICKETS = 160;
 
-    private final Path data = House.temporary();
+    private final Path data = TestEnvironment.temporary();
     private final String[] arguments =
-            House.arguments("--bandeng.wechat.compatible=true", "--bandeng.job-interval=300ms");
-    private final FakeWeChat weChat = House.weChat();
+            TestEnvironment.arguments("--bandeng.wechat.compatible=true", "--bandeng.job-interval=300ms");
+    private final FakeWeChat weChat = TestEnvironment.weChat();
     private final Map<TestResident, TicketNumber> registered = new ConcurrentHashMap<>();
     private final Set<String> thanked = ConcurrentHashMap.newKeySet();
 

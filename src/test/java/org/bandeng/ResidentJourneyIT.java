@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 import java.util.List;
 import java.util.Map;
 import org.bandeng.support.FakeWeChat;
-import org.bandeng.support.House;
 import org.bandeng.support.Staff;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketAction;
@@ -19,8 +19,8 @@ import tools.jackson.databind.JsonNode;
 /** Follows a resident from the first message to the rating, with real stores and WeChat's message formats. */
 class ResidentJourneyIT {
 
-    private final TestProgram program = House.program();
-    private final FakeWeChat weChat = House.weChat();
+    private final TestProgram program = TestEnvironment.program();
+    private final FakeWeChat weChat = TestEnvironment.weChat();
     private final TestResident auntLi = TestResident.of(program);
     private final Staff wangFang = Staff.wangFang(program);
 

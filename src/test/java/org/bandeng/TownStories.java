@@ -22,9 +22,9 @@ import org.bandeng.community.StaffId;
 import org.bandeng.community.importer.DirectoryImportService;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
-import org.bandeng.support.House;
 import org.bandeng.support.MutableClock;
 import org.bandeng.support.Staff;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.Ticket;
@@ -40,7 +40,7 @@ public abstract class TownStories {
 
     private static final int MOST_FORMS = 5;
 
-    protected static final FakeWeChat weChat = House.weChat();
+    protected static final FakeWeChat weChat = TestEnvironment.weChat();
     protected static final MutableClock clock = MutableClock.Months.clock();
     protected static final TestProgram program = start();
     protected static final Staff wangFang = Staff.wangFang(program);
@@ -52,7 +52,7 @@ public abstract class TownStories {
     private int forms;
 
     private static TestProgram start() {
-        Path dialogs = org.bandeng.support.ShippedDialogs.withoutStories(House.temporary());
+        Path dialogs = org.bandeng.support.ShippedDialogs.withoutStories(TestEnvironment.temporary());
         try {
             Path templates = dialogs.resolve("templates.yaml");
             Files.writeString(
@@ -61,9 +61,9 @@ public abstract class TownStories {
             throw new UncheckedIOException(e);
         }
         TestProgram started = TestProgram.start(
-                House.temporary(),
+                TestEnvironment.temporary(),
                 List.of(MutableClock.Months.class),
-                House.arguments(
+                TestEnvironment.arguments(
                         "--bandeng.wechat.compatible=true",
                         "--bandeng.session.longest=3650d",
                         "--bandeng.robot.url=" + weChat.address() + "/robot/send?access_token=T",

@@ -2,7 +2,7 @@ package org.bandeng.bench;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import org.bandeng.support.House;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import reactor.core.publisher.Mono;
 import reactor.netty.DisposableServer;
@@ -25,7 +25,7 @@ final class BenchmarkProgram {
                 .bindNow();
         return TestProgram.start(
                 Files.createTempDirectory(name),
-                House.arguments(
+                TestEnvironment.arguments(
                         "--bandeng.wechat.api-base-url=http://localhost:" + weChat.port(),
                         "--bandeng.wechat.compatible=true",
                         "--bandeng.job-interval=5s",

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.support.Clerk;
-import org.bandeng.support.House;
 import org.bandeng.support.Staff;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.ticket.TicketListBenchmark;
 
@@ -21,8 +21,8 @@ public final class QueueBenchmark {
     private QueueBenchmark() {}
 
     public static void main(String[] arguments) throws Exception {
-        try (TestProgram program =
-                TestProgram.start(House.temporary(), "--bandeng.job-interval=1h", "--spring.r2dbc.pool.max-size=10")) {
+        try (TestProgram program = TestProgram.start(
+                TestEnvironment.temporary(), "--bandeng.job-interval=1h", "--spring.r2dbc.pool.max-size=10")) {
             TicketListBenchmark.fill(
                     program,
                     program.bean(StaffRepository.class).all().blockFirst().id(),

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.bandeng.support.FakeWeChat;
-import org.bandeng.support.House;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketNumber;
@@ -23,9 +23,9 @@ import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
 /** Each message is processed once, in order and in time, even with WeChat retries and two instances. */
 class ConversationLockIT {
 
-    private final TestProgram program = House.program();
-    private final TestProgram second = House.secondInstance();
-    private final FakeWeChat weChat = House.weChat();
+    private final TestProgram program = TestEnvironment.program();
+    private final TestProgram second = TestEnvironment.secondInstance();
+    private final FakeWeChat weChat = TestEnvironment.weChat();
     private final TestResident auntLi = TestResident.of(program);
 
     @BeforeEach

@@ -3,7 +3,7 @@ package org.bandeng.conversation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.bandeng.support.House;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.junit.jupiter.api.BeforeEach;
@@ -15,12 +15,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Residents add to, correct and withdraw reports in free text, and their tickets change accordingly. */
 class ConversationRepairIT {
 
-    private final TestProgram program = House.program();
+    private final TestProgram program = TestEnvironment.program();
     private final TestResident auntLi = TestResident.of(program);
 
     @BeforeEach
     void thePlatformWorks() {
-        House.weChat().works();
+        TestEnvironment.weChat().works();
     }
 
     @ParameterizedTest

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.bandeng.conversation.release.DialogUpdater;
 import org.bandeng.data.Sql;
 import org.bandeng.dialog.yaml.DialogFiles;
-import org.bandeng.support.House;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Updates the dialogs of an office that has modified some of the shipped scripts. */
 class DialogUpdateIT {
 
-    private final TestProgram program = House.program();
+    private final TestProgram program = TestEnvironment.program();
     private final Sql database = program.bean(Sql.class);
 
     @TempDir

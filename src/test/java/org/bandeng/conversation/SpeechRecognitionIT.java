@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import org.bandeng.media.SpeechRecognition;
 import org.bandeng.support.FakeWeChat;
-import org.bandeng.support.House;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.junit.jupiter.api.AfterAll;
@@ -23,7 +23,7 @@ class SpeechRecognitionIT {
     private static TestProgram program;
     private static Mono<String> understood = Mono.empty();
 
-    private final FakeWeChat weChat = House.weChat();
+    private final FakeWeChat weChat = TestEnvironment.weChat();
     private final TestResident auntLi = TestResident.of(program);
 
     @Configuration(proxyBeanMethods = false)
@@ -37,7 +37,9 @@ class SpeechRecognitionIT {
     @BeforeAll
     static void start() {
         program = TestProgram.start(
-                House.temporary(), List.of(Listener.class), House.arguments("--bandeng.wechat.compatible=true"));
+                TestEnvironment.temporary(),
+                List.of(Listener.class),
+                TestEnvironment.arguments("--bandeng.wechat.compatible=true"));
     }
 
     @AfterAll

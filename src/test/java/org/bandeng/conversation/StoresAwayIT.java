@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
-import org.bandeng.support.House;
 import org.bandeng.support.Staff;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.junit.jupiter.api.AfterEach;
@@ -27,8 +27,8 @@ class StoresAwayIT {
     /** WeChat waits five seconds for an answer. */
     private static final Duration IN_TIME = Duration.ofSeconds(5);
 
-    private final FakeWeChat weChat = House.weChat();
-    private final TestProgram program = House.program();
+    private final FakeWeChat weChat = TestEnvironment.weChat();
+    private final TestProgram program = TestEnvironment.program();
     private final Store redis = new Store("redis/redis.pid");
     private final Store postgreSql = new Store("postgresql/data/postmaster.pid");
     private TestResident auntLi;
@@ -90,7 +90,7 @@ class StoresAwayIT {
     @Test
     void withoutPostgreSqlTheResidentIsAskedToResend() throws Exception {
         // The second instance uses the production time limit.
-        auntLi = auntLi.via(House.secondInstance());
+        auntLi = auntLi.via(TestEnvironment.secondInstance());
         auntLi.says("你好");
         postgreSql.hangs();
 

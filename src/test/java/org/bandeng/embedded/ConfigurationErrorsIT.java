@@ -7,8 +7,8 @@ import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.bandeng.support.House;
 import org.bandeng.support.PackagedProgram;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -31,8 +31,8 @@ class ConfigurationErrorsIT {
     @Test
     void aWrongPasswordOfPostgreSql() {
         PackagedProgram program = PackagedProgram.launch(
-                House.temporary(),
-                "--spring.r2dbc.url=" + House.program().property("spring.r2dbc.url"),
+                TestEnvironment.temporary(),
+                "--spring.r2dbc.url=" + TestEnvironment.program().property("spring.r2dbc.url"),
                 "--spring.r2dbc.username=postgres",
                 "--spring.r2dbc.password=wrong");
 
@@ -68,7 +68,7 @@ class ConfigurationErrorsIT {
                 WRONG_CONFIGURATION,
                 "Correct spring.data.redis.password",
                 "--spring.data.redis.url=redis://:wrong@127.0.0.1:"
-                        + House.program().property("spring.data.redis.port"));
+                        + TestEnvironment.program().property("spring.data.redis.port"));
     }
 
     @Test
@@ -92,7 +92,8 @@ class ConfigurationErrorsIT {
 
     @Test
     void aValueThatCannotBeRead() {
-        PackagedProgram program = PackagedProgram.launch(House.temporary(), "--bandeng.wechat.call-timeout=soon");
+        PackagedProgram program =
+                PackagedProgram.launch(TestEnvironment.temporary(), "--bandeng.wechat.call-timeout=soon");
 
         assertThat(program.ended()).as(program.console()).isEqualTo(WRONG_CONFIGURATION);
         saysOnce(program.console(), "bandeng.wechat.call-timeout is \"soon\", which cannot be read");
@@ -135,7 +136,7 @@ class ConfigurationErrorsIT {
 
     @Test
     void aDataDirectoryOfAnotherProgram(CapturedOutput output) {
-        Path data = Path.of(House.program().property("bandeng.data-dir"));
+        Path data = Path.of(TestEnvironment.program().property("bandeng.data-dir"));
 
         refuses(output, TRY_AGAIN, "--bandeng.data-dir=/another/folder", "--bandeng.data-dir=" + data);
 
@@ -156,7 +157,7 @@ class ConfigurationErrorsIT {
 
     @Test
     void aScriptErrorIsReportedWithLineAndColumn(CapturedOutput output) throws IOException {
-        Path dialogs = House.temporary();
+        Path dialogs = TestEnvironment.temporary();
         Files.writeString(
                 dialogs.resolve("repair.yaml"), "dialog: repair\ntitle: 报修\nstart: [报修]\nsteps:\n  - sya: 您好\n");
 
@@ -169,7 +170,7 @@ class ConfigurationErrorsIT {
 
     @Test
     void aDirectoryFileErrorIsReportedWithRowAndColumn(CapturedOutput output) throws IOException {
-        Path file = House.temporary().resolve("places.csv");
+        Path file = TestEnvironment.temporary().resolve("places.csv");
         Files.writeString(file, "compound,building,unit,spot,aliases,office\n幸福里,,2单元,,,\n");
 
         startedWith("--bandeng.community.import=" + file);
@@ -195,7 +196,7 @@ class ConfigurationErrorsIT {
     /** Starts the program and returns the start-up failure. */
     private static Throwable startedWith(String... arguments) {
         return catchThrowable(
-                () -> TestProgram.start(House.temporary(), arguments).close());
+                () -> TestProgram.start(TestEnvironment.temporary(), arguments).close());
     }
 
     /** Finds the exit code in the chain of causes, as Spring Boot does. */

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import org.bandeng.support.House;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.junit.jupiter.api.Test;
 import org.springframework.data.redis.connection.ReactiveRedisConnectionFactory;
@@ -16,7 +16,7 @@ class EmbeddedStoresIT {
 
     @Test
     void postgreSqlUsesDurableSettingsAndListensOnlyLocally() {
-        TestProgram program = House.program();
+        TestProgram program = TestEnvironment.program();
 
         assertThat(program.value("show fsync")).isEqualTo("on");
         assertThat(program.value("show synchronous_commit")).isEqualTo("on");
@@ -27,13 +27,13 @@ class EmbeddedStoresIT {
     /** A superuser of PostgreSQL can run any program on the machine. */
     @Test
     void theProgramIsNoSuperuser() {
-        assertThat(House.program().value("select usesuper from pg_user where usename = current_user"))
+        assertThat(TestEnvironment.program().value("select usesuper from pg_user where usename = current_user"))
                 .isEqualTo(false);
     }
 
     @Test
     void redisKeepsAnAppendOnlyFile() {
-        assertThat(House.program()
+        assertThat(TestEnvironment.program()
                         .bean(ReactiveRedisConnectionFactory.class)
                         .getReactiveConnection()
                         .serverCommands()
@@ -44,16 +44,16 @@ class EmbeddedStoresIT {
 
     @Test
     void twoProgramsUseSeparateDatabases() {
-        try (TestProgram other = TestProgram.start(House.temporary())) {
+        try (TestProgram other = TestProgram.start(TestEnvironment.temporary())) {
             assertThat(other.property("spring.r2dbc.url"))
-                    .isNotEqualTo(House.program().property("spring.r2dbc.url"));
+                    .isNotEqualTo(TestEnvironment.program().property("spring.r2dbc.url"));
             assertThat(other.value("select count(*) from message")).isEqualTo(0L);
         }
     }
 
     @Test
     void nobodyElseOnTheMachineCanReadTheData() throws IOException {
-        Path data = House.temporary();
+        Path data = TestEnvironment.temporary();
         Path folder = data.resolve("own");
         try (TestProgram program = TestProgram.start(folder)) {
             assertThat(program.port()).isPositive();

@@ -13,8 +13,8 @@ import org.bandeng.community.importer.DirectoryImportService.NamedFile;
 import org.bandeng.community.importer.DirectoryMistakesException;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
-import org.bandeng.support.House;
 import org.bandeng.support.Staff;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketNumber;
@@ -45,14 +45,15 @@ class DirectoryIT {
             王秀英,红管家,梦园1号楼1单元,2,mon-fri 8:00-12:00 14:00-18:00; sat 9:00-12:00,X02
             """;
 
-    private final FakeWeChat weChat = House.weChat();
+    private final FakeWeChat weChat = TestEnvironment.weChat();
     private TestProgram program;
     private DirectoryImportService files;
     private Clerk clerk;
 
     @BeforeAll
     void openTheOffice() throws Exception {
-        program = TestProgram.start(House.temporary(), House.arguments("--bandeng.wechat.compatible=true"));
+        program = TestProgram.start(
+                TestEnvironment.temporary(), TestEnvironment.arguments("--bandeng.wechat.compatible=true"));
         files = program.bean(DirectoryImportService.class);
         files.importFiles(files(PLACES, PEOPLE)).block();
         clerk = new Clerk(program);

@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.Map;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
-import org.bandeng.support.House;
 import org.bandeng.support.Staff;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketNumber;
@@ -22,8 +22,8 @@ class HotIssuesIT {
 
     private static final Duration SOON = Duration.ofSeconds(30);
 
-    private final TestProgram program = House.program();
-    private final FakeWeChat weChat = House.weChat();
+    private final TestProgram program = TestEnvironment.program();
+    private final FakeWeChat weChat = TestEnvironment.weChat();
     private final Clerk clerk = new Clerk(program);
 
     @BeforeEach

@@ -10,8 +10,8 @@ import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
-import org.bandeng.support.House;
 import org.bandeng.support.Staff;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketAction;
@@ -27,8 +27,8 @@ import org.springframework.security.crypto.password.PasswordEncoder;
 /** Permissions in the inbox, and concurrent changes to one ticket. */
 class InboxIT {
 
-    private final TestProgram program = House.program();
-    private final FakeWeChat weChat = House.weChat();
+    private final TestProgram program = TestEnvironment.program();
+    private final FakeWeChat weChat = TestEnvironment.weChat();
     private final TestResident auntLi = TestResident.of(program);
     private final Clerk clerk = new Clerk(program);
 

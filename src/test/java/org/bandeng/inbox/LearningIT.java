@@ -8,8 +8,8 @@ import java.util.Map;
 import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
-import org.bandeng.support.House;
 import org.bandeng.support.Staff;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketAction;
@@ -25,8 +25,8 @@ class LearningIT {
 
     private static final Duration LEARNING = Duration.ofSeconds(60);
 
-    private final TestProgram program = House.program();
-    private final FakeWeChat weChat = House.weChat();
+    private final TestProgram program = TestEnvironment.program();
+    private final FakeWeChat weChat = TestEnvironment.weChat();
     private final TestResident auntLi = TestResident.of(program);
     private final Clerk clerk = new Clerk(program);
 

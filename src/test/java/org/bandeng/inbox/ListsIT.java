@@ -15,8 +15,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.bandeng.inbox.web.QueueController;
 import org.bandeng.support.Clerk;
-import org.bandeng.support.House;
 import org.bandeng.support.Staff;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketAction;
@@ -45,8 +45,9 @@ class ListsIT {
 
     @BeforeAll
     void thereAreManyTickets() throws Exception {
-        House.weChat().works();
-        program = TestProgram.start(House.temporary(), House.arguments("--bandeng.wechat.compatible=true"));
+        TestEnvironment.weChat().works();
+        program = TestProgram.start(
+                TestEnvironment.temporary(), TestEnvironment.arguments("--bandeng.wechat.compatible=true"));
         TestResident auntLi = TestResident.of(program);
         auntLi.says("你好");
         wangFang = Staff.wangFang(program);
@@ -134,7 +135,7 @@ class ListsIT {
     void aWorkbookHasTheSameRows() throws Exception {
         byte[] bytes = clerk.download("/inbox/tickets.xlsx?category=elevator");
 
-        Path file = Files.write(House.temporary().resolve("tickets.xlsx"), bytes);
+        Path file = Files.write(TestEnvironment.temporary().resolve("tickets.xlsx"), bytes);
         StringBuilder texts = new StringBuilder();
         try (ZipFile zip = new ZipFile(file.toFile())) {
             for (ZipEntry entry : Collections.list(zip.entries())) {

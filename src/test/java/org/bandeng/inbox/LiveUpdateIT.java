@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 import org.bandeng.community.ResidentId;
 import org.bandeng.live.ChangeFeed;
 import org.bandeng.support.Browser;
-import org.bandeng.support.House;
 import org.bandeng.support.Staff;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketAction;
@@ -44,7 +44,7 @@ class LiveUpdateIT {
             return fields.map(field =>
                 [field.form?.action, field.name, field.isConnected ? field.value : 'is gone', field.checked].join(' ')).join('\\n')""";
 
-    private final TestProgram program = House.program();
+    private final TestProgram program = TestEnvironment.program();
     private final TestResident auntLi = TestResident.of(program);
     private final Staff wangFang = Staff.wangFang(program);
     private TicketNumber number;
@@ -53,7 +53,7 @@ class LiveUpdateIT {
 
     @BeforeEach
     void aClerkIsAtWork() {
-        House.weChat().works();
+        TestEnvironment.weChat().works();
         number = auntLi.reports("12号楼1单元楼道灯坏了");
         resident = (long) program.value("select id from resident where open_id = '" + auntLi.openId() + "'");
         wangFang.does(TicketAction.ACCEPT, number, "");

@@ -14,11 +14,11 @@ import org.bandeng.community.ScopeRepository;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.support.Browser;
-import org.bandeng.support.Cable;
 import org.bandeng.support.Clerk;
+import org.bandeng.support.DisconnectableProxy;
 import org.bandeng.support.FakeWeChat;
-import org.bandeng.support.House;
 import org.bandeng.support.Staff;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketAction;
@@ -40,8 +40,8 @@ class PagesIT {
     private static final Dimension PHONE = new Dimension(390, 844);
     private static final List<String> LAID_OUT_ANEW = List.of("login", "inbox", "ticket", "resident", "staff", "topic");
 
-    private final TestProgram program = House.program();
-    private final FakeWeChat weChat = House.weChat();
+    private final TestProgram program = TestEnvironment.program();
+    private final FakeWeChat weChat = TestEnvironment.weChat();
     private final TestResident auntLi = TestResident.of(program);
     private TicketNumber number;
     private long resident;
@@ -241,7 +241,7 @@ class PagesIT {
 
     @Test
     void aLostConnectionLosesNothing() throws Exception {
-        try (Cable cable = new Cable(program);
+        try (DisconnectableProxy cable = new DisconnectableProxy(program);
                 Browser desk = Browser.open(PC)) {
             desk.go(cable.address() + "/inbox?view=all&category=lighting").logIn("admin");
             desk.awaitWords("#rows", number.toString());

@@ -18,8 +18,8 @@ import org.bandeng.community.StaffRepository;
 import org.bandeng.live.ChangeFeed;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
-import org.bandeng.support.House;
 import org.bandeng.support.Staff;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketNumber;
@@ -43,8 +43,8 @@ class ScopesIT {
 
     private static final String SECRET = "梯灯坏了摔跤";
 
-    private final TestProgram program = House.program();
-    private final FakeWeChat weChat = House.weChat();
+    private final TestProgram program = TestEnvironment.program();
+    private final FakeWeChat weChat = TestEnvironment.weChat();
     private final TestResident auntLi = TestResident.of(program);
     private final Clerk clerk = new Clerk(program);
     private TicketNumber elsewhere;

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
-import org.bandeng.support.House;
 import org.bandeng.support.Staff;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketAction;
@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 /** Clerks' ticket actions other than replies: subtasks, merging, splitting, tags and phone reports. */
 class TicketWorkIT {
 
-    private final TestProgram program = House.program();
-    private final FakeWeChat weChat = House.weChat();
+    private final TestProgram program = TestEnvironment.program();
+    private final FakeWeChat weChat = TestEnvironment.weChat();
     private final TestResident auntLi = TestResident.of(program);
     private final TestResident uncleWang = TestResident.of(program);
     private final Staff wangFang = Staff.wangFang(program);

@@ -12,8 +12,8 @@ import java.util.zip.ZipFile;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.support.Clerk;
-import org.bandeng.support.House;
 import org.bandeng.support.Staff;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketAction;
@@ -26,11 +26,11 @@ class ViewerPrivacyIT {
 
     private static final String PHONE = "13912345678";
 
-    private final TestProgram program = House.program();
+    private final TestProgram program = TestEnvironment.program();
 
     @Test
     void pagesAndExportsHideNamesAndPhoneNumbersFromViewers() throws Exception {
-        House.weChat().works();
+        TestEnvironment.weChat().works();
         TicketNumber number = TestResident.of(program).reports("3号楼2单元楼道灯坏了，我叫王建国，电话" + PHONE);
         Staff.wangFang(program).does(TicketAction.NOTE, number, "打过电话 " + PHONE + "，没人接");
         String text = "?text=" + number;
@@ -67,7 +67,7 @@ class ViewerPrivacyIT {
     }
 
     private static String unzipped(byte[] workbook) throws Exception {
-        Path file = Files.write(House.temporary().resolve("tickets.xlsx"), workbook);
+        Path file = Files.write(TestEnvironment.temporary().resolve("tickets.xlsx"), workbook);
         StringBuilder text = new StringBuilder();
         try (ZipFile zip = new ZipFile(file.toFile())) {
             for (ZipEntry entry : Collections.list(zip.entries())) {

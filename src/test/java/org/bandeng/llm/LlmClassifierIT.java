@@ -18,7 +18,7 @@ import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import java.util.List;
 import java.util.Map;
 import org.bandeng.support.FakeWeChat;
-import org.bandeng.support.House;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.junit.jupiter.api.AfterAll;
@@ -37,15 +37,15 @@ class LlmClassifierIT {
 
     private static TestProgram program;
 
-    private final FakeWeChat weChat = House.weChat();
+    private final FakeWeChat weChat = TestEnvironment.weChat();
     private final TestResident auntLi = TestResident.of(program);
 
     @BeforeAll
     static void start() {
         MODEL.start();
         program = TestProgram.start(
-                House.temporary(),
-                House.arguments(
+                TestEnvironment.temporary(),
+                TestEnvironment.arguments(
                         "--bandeng.llm.url=http://localhost:%d/v1/".formatted(MODEL.port()),
                         "--bandeng.wechat.compatible=true",
                         "--bandeng.llm.model=qwen-small",

@@ -11,7 +11,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.bandeng.support.FakeWeChat;
-import org.bandeng.support.House;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,8 +24,8 @@ class MediaIT {
     private static final String MEDIA = "/cgi-bin/media/get";
     private static final byte[] MP4 = "\0\0\0\u0018ftypisom....".getBytes(StandardCharsets.ISO_8859_1);
 
-    private final TestProgram program = House.program();
-    private final FakeWeChat weChat = House.weChat();
+    private final TestProgram program = TestEnvironment.program();
+    private final FakeWeChat weChat = TestEnvironment.weChat();
     private final TestResident auntLi = TestResident.of(program);
 
     @BeforeEach

@@ -12,8 +12,8 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.bandeng.support.House;
 import org.bandeng.support.MutableClock;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,7 +27,7 @@ class BroadcastJobIT {
 
     private static final long RESIDENTS = 5000;
     private static final int FEW = 40;
-    private static final Path DATA = House.temporary();
+    private static final Path DATA = TestEnvironment.temporary();
     private static final MutableClock CLOCK = new MutableClock(Instant.parse("2026-11-23T12:00:00Z"));
 
     private static TestProgram program;
@@ -49,7 +49,7 @@ class BroadcastJobIT {
         program = TestProgram.start(
                 DATA,
                 List.of(Time.class),
-                House.arguments("--bandeng.job-interval=1h", "--bandeng.conversation.tell-until=21:00"));
+                TestEnvironment.arguments("--bandeng.job-interval=1h", "--bandeng.conversation.tell-until=21:00"));
         program.bean(OutboxRelay.class).stop();
 
         program.rows("""

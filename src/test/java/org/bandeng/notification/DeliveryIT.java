@@ -19,8 +19,8 @@ import org.bandeng.community.ResidentId;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.inbox.StaffReplyService;
 import org.bandeng.support.FakeWeChat;
-import org.bandeng.support.House;
 import org.bandeng.support.Staff;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketAction;
@@ -40,8 +40,8 @@ class DeliveryIT {
     private static final String TEMPLATE = "/cgi-bin/message/template/send";
     private static final String SUBSCRIBE = "/cgi-bin/message/subscribe/bizsend";
 
-    private final TestProgram program = House.program();
-    private final FakeWeChat weChat = House.weChat();
+    private final TestProgram program = TestEnvironment.program();
+    private final FakeWeChat weChat = TestEnvironment.weChat();
     private final TestResident auntLi = TestResident.of(program);
     private final Staff wangFang = Staff.wangFang(program);
 
@@ -88,7 +88,7 @@ class DeliveryIT {
             assertThat(body.at("/data/character_string1/value").asString()).isEqualTo(number.toString());
             assertThat(body.at("/data/thing3/value").asString()).isEqualTo("已接单");
             assertThat(body.path("client_msg_id").asString()).isNotEmpty();
-            assertThat(body.path("url").asString()).startsWith(House.PUBLIC_URL + "/r/t/");
+            assertThat(body.path("url").asString()).startsWith(TestEnvironment.PUBLIC_URL + "/r/t/");
         });
         assertThat(attempts()).containsExactly("service closed", "template sent");
     }
@@ -153,6 +153,11 @@ class DeliveryIT {
         weChat.answersSending(45015, "response out of time limit");
         weChat.answers(TEMPLATE, aResponse().withFault(Fault.CONNECTION_RESET_BY_PEER));
         wangFang.does(TicketAction.ACCEPT, number, "");
+        await().until(() -> !weChat.postsTo(TEMPLATE, auntLi.openId()).isEmpty());
+        String firstId = weChat.postsTo(TEMPLATE, auntLi.openId())
+                .get(0)
+                .required("client_msg_id")
+                .asString();
         awaitDelivery("pending", null);
         weChat.works();
         weChat.answersSending(45015, "response out of time limit");
@@ -160,10 +165,7 @@ class DeliveryIT {
 
         assertThat(weChat.postsTo(TEMPLATE, auntLi.openId()))
                 .extracting(body -> body.path("client_msg_id").asString())
-                .containsOnly(weChat.postsTo(TEMPLATE, auntLi.openId())
-                        .get(0)
-                        .path("client_msg_id")
-                        .asString());
+                .containsOnly(firstId);
     }
 
     @Test
@@ -222,7 +224,7 @@ class DeliveryIT {
     void aWrongAppSecretIsReportedAndTheMessageIsSentLater() {
         TicketNumber number = reports();
         program.bean(ReactiveStringRedisTemplate.class)
-                .delete("bandeng:{wechat:" + House.APP_ID + "}:token")
+                .delete("bandeng:{wechat:" + TestEnvironment.APP_ID + "}:token")
                 .block();
         weChat.answers("/cgi-bin/stable_token", 40125, "invalid appsecret");
         wangFang.writes(number, "师傅在路上");

@@ -15,8 +15,8 @@ import java.util.stream.LongStream;
 import org.bandeng.community.ResidentId;
 import org.bandeng.data.Sql;
 import org.bandeng.live.ChangeFeed;
-import org.bandeng.support.House;
 import org.bandeng.support.MutableClock;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -42,7 +42,7 @@ class DeliveryPromiseIT {
 
     @BeforeAll
     static void aProgramThatSendsNothingByItself() {
-        program = TestProgram.start(House.temporary(), House.arguments());
+        program = TestProgram.start(TestEnvironment.temporary(), TestEnvironment.arguments());
         program.bean(OutboxRelay.class).stop();
     }
 
@@ -62,7 +62,7 @@ class DeliveryPromiseIT {
 
         private final Random chance;
         private final MutableClock clock = new MutableClock(Instant.now().truncatedTo(ChronoUnit.MILLIS));
-        private final ModelPlatform platform;
+        private final UnreliableDelivery platform;
         private final MessageQuota messageQuota;
         private final Outbox outbox;
         private final OutboxRelay relay;
@@ -71,7 +71,7 @@ class DeliveryPromiseIT {
 
         Story(long seed) {
             this.chance = new Random(seed);
-            this.platform = new ModelPlatform(chance, clock);
+            this.platform = new UnreliableDelivery(chance, clock);
             DatabaseClient database = program.bean(DatabaseClient.class);
             TransactionalOperator transaction = program.bean(TransactionalOperator.class);
             this.messageQuota = new MessageQuota(program.bean(Sql.class), clock);

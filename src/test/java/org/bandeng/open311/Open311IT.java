@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.bandeng.support.FakeWeChat;
-import org.bandeng.support.House;
 import org.bandeng.support.Staff;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketAction;
@@ -48,7 +48,7 @@ class Open311IT {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final JsonMapper JSON = new JsonMapper();
 
-    private final FakeWeChat weChat = House.weChat();
+    private final FakeWeChat weChat = TestEnvironment.weChat();
     private TestProgram program;
     private TicketNumber lamp;
     private TicketNumber quarrel;
@@ -57,8 +57,8 @@ class Open311IT {
     void thereAreTickets() {
         weChat.works();
         program = TestProgram.start(
-                House.temporary(),
-                House.arguments("--bandeng.wechat.compatible=true", "--bandeng.open311.api-keys=" + KEY));
+                TestEnvironment.temporary(),
+                TestEnvironment.arguments("--bandeng.wechat.compatible=true", "--bandeng.open311.api-keys=" + KEY));
         TestResident auntLi = TestResident.of(program);
         lamp = auntLi.reports("我姓李，3号楼2单元501门口的灯坏了，电话13800138000");
         auntLi.says("你好");

@@ -12,8 +12,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.zip.ZipFile;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.ResidentId;
-import org.bandeng.support.House;
 import org.bandeng.support.Staff;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketNumber;
@@ -22,15 +22,16 @@ import org.junit.jupiter.api.Test;
 /** Backs up a running program and restores the backup into an empty data directory. */
 class BackupIT {
 
-    private final Path file = House.temporary().resolve("bandeng.zip");
+    private final Path file = TestEnvironment.temporary().resolve("bandeng.zip");
     private final ByteArrayOutputStream console = new ByteArrayOutputStream();
 
     @Test
     void whatARunningProgramSavedIsRestoredIntoAnEmptyServer() throws IOException {
-        Path broken = House.temporary();
+        Path broken = TestEnvironment.temporary();
         TicketNumber number;
         TestResident auntLi;
-        try (TestProgram program = TestProgram.start(broken, House.arguments("--bandeng.wechat.compatible=true"))) {
+        try (TestProgram program =
+                TestProgram.start(broken, TestEnvironment.arguments("--bandeng.wechat.compatible=true"))) {
             auntLi = TestResident.of(program);
             number = auntLi.reports("3号楼2单元楼道灯坏了");
             program.bean(PhoneContacts.class).add("孙奶奶", "13800001111").block();
@@ -49,12 +50,12 @@ class BackupIT {
                     .isEqualTo("rw-------");
         }
 
-        Path bought = House.temporary();
+        Path bought = TestEnvironment.temporary();
         assertThat(run("restore", bought)).as(said()).isZero();
 
         try (TestProgram program = TestProgram.start(
                 bought,
-                House.arguments(
+                TestEnvironment.arguments(
                         "--bandeng.wechat.compatible=true",
                         "--spring.flyway.locations=classpath:db/migration,classpath:db/next-release"))) {
             assertThat(bought.resolve("backups"))
@@ -81,7 +82,7 @@ class BackupIT {
     void aFileThatIsNoBackupIsRefused() throws IOException {
         Files.writeString(file, "no backup");
 
-        assertThat(run("restore", House.temporary())).isEqualTo(1);
+        assertThat(run("restore", TestEnvironment.temporary())).isEqualTo(1);
         assertThat(said()).contains("That did not work");
     }
 

@@ -13,8 +13,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.bandeng.support.House;
 import org.bandeng.support.PackagedProgram;
+import org.bandeng.support.TestEnvironment;
 import org.junit.jupiter.api.Test;
 
 /** The operator presses Ctrl-C. */
@@ -25,7 +25,7 @@ class ShutdownIT {
 
     @Test
     void theProgramAndItsStoresStopQuicklyDespiteOpenEventStreams() throws Exception {
-        Path data = House.temporary();
+        Path data = TestEnvironment.temporary();
         PackagedProgram program = PackagedProgram.start(data);
         HttpClient page =
                 HttpClient.newBuilder().cookieHandler(new CookieManager()).build();

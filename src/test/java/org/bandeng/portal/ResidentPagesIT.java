@@ -23,8 +23,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bandeng.support.FakeWeChat;
-import org.bandeng.support.House;
 import org.bandeng.support.Staff;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketAction;
@@ -37,10 +37,11 @@ import org.junit.jupiter.api.Test;
 /** Residents open only their own pages from the chat, through links that expire. */
 class ResidentPagesIT {
 
-    private static final Pattern PAGE = Pattern.compile(Pattern.quote(House.PUBLIC_URL) + "(/r/t/[A-Za-z0-9_-]+)");
+    private static final Pattern PAGE =
+            Pattern.compile(Pattern.quote(TestEnvironment.PUBLIC_URL) + "(/r/t/[A-Za-z0-9_-]+)");
 
-    private final TestProgram program = House.program();
-    private final FakeWeChat weChat = House.weChat();
+    private final TestProgram program = TestEnvironment.program();
+    private final FakeWeChat weChat = TestEnvironment.weChat();
     private final TestResident auntLi = TestResident.of(program);
     private final Staff wangFang = Staff.wangFang(program);
     private final HttpClient phone =
@@ -186,7 +187,7 @@ class ResidentPagesIT {
         URI authorize = location(open("/r/me"));
         assertThat(authorize.toString())
                 .startsWith(
-                        "https://open.weixin.qq.com/connect/oauth2/authorize?appid=" + House.APP_ID
+                        "https://open.weixin.qq.com/connect/oauth2/authorize?appid=" + TestEnvironment.APP_ID
                                 + "&redirect_uri=https%3A%2F%2Fbench.example.org%2Fr%2Foauth&response_type=code&scope=snsapi_base&state=")
                 .endsWith("#wechat_redirect");
         HttpResponse<String> back = open("/r/oauth?code=CODE%s&state=%s".formatted(auntLi.openId(), state(authorize)));

@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bandeng.support.FakeWeChat;
-import org.bandeng.support.House;
 import org.bandeng.support.Staff;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketAction;
@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 /** A resident who leaves is erased; the tickets remain without personal data. */
 class ErasureIT {
 
-    private final TestProgram program = House.program();
-    private final FakeWeChat weChat = House.weChat();
+    private final TestProgram program = TestEnvironment.program();
+    private final FakeWeChat weChat = TestEnvironment.weChat();
     private final TestResident auntLi = TestResident.of(program);
     private final Staff wangFang = Staff.wangFang(program);
 
@@ -66,9 +66,9 @@ class ErasureIT {
                 .containsEntry("status", "resolved")
                 .containsEntry("category", "lighting");
         assertThat(program.value(
-                        "select count(*) from ticket_event e join ticket t on t.id = e.ticket_id where e.type = 'opened' and e.note <> '' and t.number = "
+                        "select e.note from ticket_event e join ticket t on t.id = e.ticket_id where e.type = 'open' and t.number = "
                                 + number))
-                .isEqualTo(0L);
+                .isEqualTo("");
     }
 
     /** Columns that may still refer to an erased resident, as a pseudonym. */

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.bandeng.support.FakeWeChat;
-import org.bandeng.support.House;
 import org.bandeng.support.Staff;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketAction;
@@ -19,8 +19,8 @@ import org.springframework.r2dbc.core.DatabaseClient;
 /** The retention job deletes old messages and pictures unless their ticket is open. */
 class RetentionIT {
 
-    private final TestProgram program = House.program();
-    private final FakeWeChat weChat = House.weChat();
+    private final TestProgram program = TestEnvironment.program();
+    private final FakeWeChat weChat = TestEnvironment.weChat();
     private final Staff wangFang = Staff.wangFang(program);
     private final TestResident auntLi = TestResident.of(program);
 

@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.support.Browser;
-import org.bandeng.support.House;
 import org.bandeng.support.ShippedDialogs;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -30,7 +30,7 @@ class DialogsTourIT {
     @BeforeAll
     static void start() {
         program = TestProgram.start(
-                House.temporary(), "--bandeng.community.name=幸福里社区", "--bandeng.dialogs.path=" + FOLDER);
+                TestEnvironment.temporary(), "--bandeng.community.name=幸福里社区", "--bandeng.dialogs.path=" + FOLDER);
     }
 
     @AfterAll
@@ -159,7 +159,7 @@ class DialogsTourIT {
 
     @Test
     void aFolderThatBrokeWhileTheProgramRanDoesNotKeepItFromStartingAgain() throws IOException {
-        Path data = House.temporary();
+        Path data = TestEnvironment.temporary();
         Path folder = copyOfTheShippedDialogs();
         String place = "--bandeng.dialogs.path=" + folder;
         try (TestProgram first = TestProgram.start(data, place)) {
@@ -243,6 +243,6 @@ class DialogsTourIT {
     }
 
     private static Path copyOfTheShippedDialogs() {
-        return ShippedDialogs.copyInto(House.temporary());
+        return ShippedDialogs.copyInto(TestEnvironment.temporary());
     }
 }

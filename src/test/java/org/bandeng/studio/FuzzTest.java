@@ -20,7 +20,7 @@ import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Question;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Variables;
-import org.bandeng.dialog.check.RandomHouse;
+import org.bandeng.dialog.check.RandomDialogEnvironment;
 import org.bandeng.dialog.json.DialogJson;
 import org.bandeng.dialog.slot.ChoiceSlot;
 import org.junit.jupiter.api.Test;
@@ -42,7 +42,7 @@ class FuzzTest {
 
     private static final DialogRelease RELEASE =
             DialogRelease.read(Path.of("dialogs").toAbsolutePath());
-    private static final RandomHouse HOUSE = new RandomHouse(RELEASE.scripts());
+    private static final RandomDialogEnvironment HOUSE = new RandomDialogEnvironment(RELEASE.scripts());
     private static final List<Input.Words> VOCABULARY = vocabulary();
 
     @Test
@@ -88,18 +88,19 @@ class FuzzTest {
             this.said = said;
             this.chance = new SplittableRandom(seed);
             LocalDateTime now = NOW.plusHours(chance.nextInt(24 * 7));
-            this.variables = RELEASE.variables("幸福里社区", chance.nextBoolean() ? null : RandomHouse.HOME, now);
+            this.variables =
+                    RELEASE.variables("幸福里社区", chance.nextBoolean() ? null : RandomDialogEnvironment.HOME, now);
         }
 
         void live(boolean closely) {
             for (int turn = 0; turn < TURNS_OF_ONE; turn++) {
                 Input input = next();
                 said.add(input);
-                RandomHouse.Turned turned = HOUSE.turn(state, input, variables, chance);
+                RandomDialogEnvironment.Turned turned = HOUSE.turn(state, input, variables, chance);
                 state = turned.state();
                 heard = 31 * heard + turned.replies().hashCode();
                 if (closely) {
-                    tell(RandomHouse.brokenBy(turned, input));
+                    tell(RandomDialogEnvironment.brokenBy(turned, input));
                     if (chanceless(turn)) {
                         tell(HOUSE.brokenIn(state, variables));
                         ConversationState kept = DialogJson.readState(DialogJson.write(state));
@@ -134,7 +135,7 @@ class FuzzTest {
                 return new Input.Silence(chance.nextBoolean());
             }
             if (kind < 59) {
-                return RandomHouse.event(chance, VOCABULARY.get(chance.nextInt(VOCABULARY.size())));
+                return RandomDialogEnvironment.event(chance, VOCABULARY.get(chance.nextInt(VOCABULARY.size())));
             }
             return VOCABULARY.get(chance.nextInt(VOCABULARY.size()));
         }
@@ -145,7 +146,7 @@ class FuzzTest {
                 ChoiceSlot.Option option = options.get(chance.nextInt(options.size()));
                 return Input.Words.of(option.label());
             }
-            return RandomHouse.ANSWERS.get(chance.nextInt(RandomHouse.ANSWERS.size()));
+            return RandomDialogEnvironment.ANSWERS.get(chance.nextInt(RandomDialogEnvironment.ANSWERS.size()));
         }
     }
 

@@ -53,7 +53,7 @@ public final class TestProgram implements AutoCloseable {
             all.add(argument);
         }
         return new TestProgram(new SpringApplicationBuilder(BandengApplication.class)
-                .sources(QuickPasswords.class)
+                .sources(FastPasswordEncoding.class)
                 .sources(parts.toArray(Class[]::new))
                 .run(all.toArray(String[]::new)));
     }

@@ -11,8 +11,8 @@ import java.util.Objects;
 import java.util.Random;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
-import org.bandeng.support.House;
 import org.bandeng.support.Staff;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ class TicketHistoryIT {
 
     private static final int COMMANDS = 60;
 
-    private final TestProgram program = House.program();
+    private final TestProgram program = TestEnvironment.program();
     private final TicketService ticketService = program.bean(TicketService.class);
     private final TicketRepository tickets = program.bean(TicketRepository.class);
 

@@ -3,8 +3,8 @@ package org.bandeng.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.bandeng.support.Clerk;
-import org.bandeng.support.House;
 import org.bandeng.support.Staff;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -14,7 +14,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 @ExtendWith(OutputCaptureExtension.class)
 class ErrorLoggingIT {
 
-    private final TestProgram program = House.program();
+    private final TestProgram program = TestEnvironment.program();
 
     @Test
     void aFailedPageIsLoggedWithoutItsAddress(CapturedOutput log) throws Exception {

@@ -14,8 +14,8 @@ import javax.crypto.spec.SecretKeySpec;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.support.Clerk;
-import org.bandeng.support.House;
 import org.bandeng.support.Staff;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
@@ -28,7 +28,7 @@ class LoginIT {
 
     private static final String BASE32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 
-    private final TestProgram program = House.program();
+    private final TestProgram program = TestEnvironment.program();
     private final Clerk clerk = new Clerk(program);
     private final String username = "login" + System.nanoTime();
     private final StaffMember member = program.bean(StaffRepository.class)
@@ -200,7 +200,7 @@ class LoginIT {
     @Test
     void anAdministratorOfARealAccountBeginsTheSecondFactorFirst() throws Exception {
         program.rows("update staff set role = 'admin' where id = " + member.id().value());
-        Clerk admin = new Clerk(House.secondInstance());
+        Clerk admin = new Clerk(TestEnvironment.secondInstance());
         admin.logIn(username, Staff.PASSWORD);
 
         for (String path : List.of("/inbox", "/inbox/staff", "/inbox/account")) {

@@ -30,8 +30,8 @@ import org.bandeng.media.MediaSource;
 import org.bandeng.media.MediaStore;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
-import org.bandeng.support.House;
 import org.bandeng.support.Staff;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.jsoup.Jsoup;
@@ -55,8 +55,8 @@ class SecurityStandardIT {
 
     private static final String PHONE = "13912349876";
 
-    private final TestProgram program = House.program();
-    private final FakeWeChat weChat = House.weChat();
+    private final TestProgram program = TestEnvironment.program();
+    private final FakeWeChat weChat = TestEnvironment.weChat();
     private final StaffRepository accounts = program.bean(StaffRepository.class);
     private final HttpClient http = HttpClient.newHttpClient();
     private final Clerk clerk = new Clerk(program);

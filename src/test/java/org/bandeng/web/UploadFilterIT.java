@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import org.bandeng.support.House;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,7 +17,7 @@ class UploadFilterIT {
 
     private static final int PATIENCE_MILLIS = 10_000;
 
-    private final TestProgram program = House.program();
+    private final TestProgram program = TestEnvironment.program();
 
     @ParameterizedTest
     @CsvSource({

@@ -13,8 +13,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import org.bandeng.support.Clerk;
-import org.bandeng.support.House;
 import org.bandeng.support.Staff;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Test;
@@ -27,7 +27,7 @@ import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
 /** Security headers, cookies and sessions protect pages from other sites and from later users of the browser. */
 class WebSecurityIT {
 
-    private final TestProgram program = House.program();
+    private final TestProgram program = TestEnvironment.program();
     private final HttpClient browser = HttpClient.newHttpClient();
 
     @Test

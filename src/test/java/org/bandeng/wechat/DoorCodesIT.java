@@ -3,7 +3,7 @@ package org.bandeng.wechat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.bandeng.support.FakeWeChat;
-import org.bandeng.support.House;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketNumber;
@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 /** Each building and unit gets one QR code, and scanning it sets the resident's home address. */
 class DoorCodesIT {
 
-    private final TestProgram program = House.program();
-    private final FakeWeChat weChat = House.weChat();
+    private final TestProgram program = TestEnvironment.program();
+    private final FakeWeChat weChat = TestEnvironment.weChat();
     private final TestResident auntLi = TestResident.of(program);
 
     @BeforeEach

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import org.bandeng.community.OpenId;
 import org.bandeng.support.FakeWeChat;
-import org.bandeng.support.House;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,8 +27,8 @@ class TokenContractIT {
     private static final String TOKEN = "/cgi-bin/stable_token";
     private static final OpenId SOMEBODY = new OpenId("oSomebody");
 
-    private final TestProgram program = House.program();
-    private final FakeWeChat weChat = House.weChat();
+    private final TestProgram program = TestEnvironment.program();
+    private final FakeWeChat weChat = TestEnvironment.weChat();
 
     @BeforeEach
     @AfterEach
@@ -36,7 +36,7 @@ class TokenContractIT {
         weChat.works();
         program.bean(ApiCircuitBreaker.class).reset().block();
         program.bean(ReactiveStringRedisTemplate.class)
-                .delete("bandeng:{wechat:" + House.APP_ID + "}:token")
+                .delete("bandeng:{wechat:" + TestEnvironment.APP_ID + "}:token")
                 .block();
     }
 
@@ -70,7 +70,7 @@ class TokenContractIT {
         String first = program.bean(AccessTokens.class).token().block();
         program.bean(ReactiveStringRedisTemplate.class)
                 .opsForValue()
-                .set("bandeng:{wechat:" + House.APP_ID + "}:token", """
+                .set("bandeng:{wechat:" + TestEnvironment.APP_ID + "}:token", """
                         {"token":"OF_ANOTHER","until":"2099-01-01T00:00:00Z"}""")
                 .block();
         int before = weChat.postsTo(TOKEN).size();
@@ -122,8 +122,8 @@ class TokenContractIT {
     }
 
     private void everybodyCalls() {
-        List<WeChatApi> instances =
-                List.of(program.bean(WeChatApi.class), House.secondInstance().bean(WeChatApi.class));
+        List<WeChatApi> instances = List.of(
+                program.bean(WeChatApi.class), TestEnvironment.secondInstance().bean(WeChatApi.class));
         Flux.range(0, CALLERS)
                 .flatMap(caller -> instances.get(caller % 2).typing(SOMEBODY), CALLERS)
                 .then()

@@ -30,7 +30,7 @@ class WeChatVectorsTest {
     @TestFactory
     Stream<DynamicTest> signatures() {
         return read("signatures.json")
-                .path("url")
+                .required("url")
                 .valueStream()
                 .map(each -> DynamicTest.dynamicTest(text(each, "id"), () -> assertThat(MessageSignature.matches(
                                 text(each, "signature"),
@@ -43,7 +43,7 @@ class WeChatVectorsTest {
     @TestFactory
     Stream<DynamicTest> encryptedBodies() {
         return read("crypto.json")
-                .path("vectors")
+                .required("vectors")
                 .valueStream()
                 .map(each -> DynamicTest.dynamicTest(text(each, "id"), () -> decrypts(each)));
     }
@@ -68,9 +68,9 @@ class WeChatVectorsTest {
     @TestFactory
     Stream<DynamicTest> whatMustBeRefused() {
         Map<String, JsonNode> vectors = new HashMap<>();
-        read("crypto.json").path("vectors").forEach(each -> vectors.put(text(each, "id"), each));
+        read("crypto.json").required("vectors").forEach(each -> vectors.put(text(each, "id"), each));
         return read("crypto.json")
-                .path("negative")
+                .required("negative")
                 .valueStream()
                 .filter(each -> !text(each, "expect").startsWith("project decides"))
                 .map(each -> DynamicTest.dynamicTest(text(each, "id"), () -> isRefused(each, vectors)));
@@ -106,7 +106,7 @@ class WeChatVectorsTest {
     @TestFactory
     Stream<DynamicTest> inboundBodies() {
         return read("inbound.json")
-                .path("samples")
+                .required("samples")
                 .valueStream()
                 .map(each -> DynamicTest.dynamicTest(text(each, "id"), () -> {
                     MessageXml xml = MessageXml.read(resource(text(each, "file")));
@@ -127,7 +127,7 @@ class WeChatVectorsTest {
     Stream<DynamicTest> inboundKindsAndKeys() {
         WeChatMessageParser parser = new WeChatMessageParser(Clock.systemUTC());
         return read("inbound.json")
-                .path("samples")
+                .required("samples")
                 .valueStream()
                 .map(each -> DynamicTest.dynamicTest(text(each, "id"), () -> {
                     WeChatMessage call = parser.parse(resource(text(each, "file")), "call");
@@ -174,7 +174,7 @@ class WeChatVectorsTest {
     @TestFactory
     Stream<DynamicTest> awkwardReplies() {
         return read("outbound.json")
-                .path("passiveRepliesOwn")
+                .required("passiveRepliesOwn")
                 .valueStream()
                 .map(each -> DynamicTest.dynamicTest(text(each, "id"), () -> {
                     JsonNode input = each.path("input");
@@ -205,7 +205,7 @@ class WeChatVectorsTest {
                                 "tail_content"),
                 "text_ai_mark", new ServiceMessage.Text("Hello World"));
         return read("outbound.json")
-                .path("customSend")
+                .required("customSend")
                 .path("samples")
                 .valueStream()
                 .filter(each -> ours.containsKey(text(each, "id")))
@@ -235,7 +235,7 @@ class WeChatVectorsTest {
                                 ErrorCategory.WINDOW_CLOSED),
                 "caller_bug", Set.of(ErrorCategory.OUR_MISTAKE));
         return read("errcodes.json")
-                .path("codes")
+                .required("codes")
                 .valueStream()
                 .filter(each -> !text(each, "class").equals("ok"))
                 .map(each -> DynamicTest.dynamicTest(text(each, "code"), () -> assertThat(

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.support.FakeWeChat;
-import org.bandeng.support.House;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketNumber;
@@ -37,8 +37,8 @@ class WebhookIT {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
-    private final TestProgram program = House.program();
-    private final FakeWeChat weChat = House.weChat();
+    private final TestProgram program = TestEnvironment.program();
+    private final FakeWeChat weChat = TestEnvironment.weChat();
     private final TestResident auntLi = TestResident.of(program);
 
     @BeforeEach
@@ -67,21 +67,22 @@ class WebhookIT {
 
     @Test
     void whileTheConsoleIsBeingChangedTheFormerTokenAndKeyAreGoodToo() throws Exception {
-        MessageCrypto former = new MessageCrypto(House.PREVIOUS_AES_KEY, House.APP_ID);
+        MessageCrypto former = new MessageCrypto(TestEnvironment.PREVIOUS_AES_KEY, TestEnvironment.APP_ID);
         String encrypt = former.encrypt(auntLi.text("你好", TestResident.nextMsgId()));
-        Map<String, String> query = signed(House.PREVIOUS_TOKEN, Instant.now());
+        Map<String, String> query = signed(TestEnvironment.PREVIOUS_TOKEN, Instant.now());
         query.put("encrypt_type", "aes");
         query.put("openid", auntLi.openId());
         query.put(
                 "msg_signature",
-                MessageSignature.of(House.PREVIOUS_TOKEN, query.get("timestamp"), query.get("nonce"), encrypt));
+                MessageSignature.of(
+                        TestEnvironment.PREVIOUS_TOKEN, query.get("timestamp"), query.get("nonce"), encrypt));
 
         MessageXml answer = MessageXml.read(post(query, "<xml>" + MessageXml.element("Encrypt", encrypt) + "</xml>")
                 .body());
 
         assertThat(MessageSignature.matches(
                         answer.get("MsgSignature"),
-                        House.PREVIOUS_TOKEN,
+                        TestEnvironment.PREVIOUS_TOKEN,
                         answer.get("TimeStamp"),
                         answer.get("Nonce"),
                         answer.get("Encrypt")))
@@ -180,7 +181,7 @@ class WebhookIT {
 
     @Test
     void anEncryptedMessageIsAnsweredEncrypted() throws Exception {
-        MessageCrypto crypto = new MessageCrypto(House.AES_KEY, House.APP_ID);
+        MessageCrypto crypto = new MessageCrypto(TestEnvironment.AES_KEY, TestEnvironment.APP_ID);
         String encrypt = crypto.encrypt(auntLi.text("你好", TestResident.nextMsgId()));
 
         HttpResponse<String> answer =
@@ -200,8 +201,8 @@ class WebhookIT {
 
     @Test
     void anEncryptedMessageWithAWrongMsgSignatureIsRefused() throws Exception {
-        String encrypt =
-                new MessageCrypto(House.AES_KEY, House.APP_ID).encrypt(auntLi.text("你好", TestResident.nextMsgId()));
+        String encrypt = new MessageCrypto(TestEnvironment.AES_KEY, TestEnvironment.APP_ID)
+                .encrypt(auntLi.text("你好", TestResident.nextMsgId()));
         Map<String, String> query = sealed(encrypt);
         query.put("msg_signature", "0".repeat(40));
 
@@ -210,7 +211,7 @@ class WebhookIT {
 
     @Test
     void aMessageEncryptedForAnotherAccountIsRefused() throws Exception {
-        String encrypt = new MessageCrypto(House.AES_KEY, "wx0000000000000000")
+        String encrypt = new MessageCrypto(TestEnvironment.AES_KEY, "wx0000000000000000")
                 .encrypt(auntLi.text("你好", TestResident.nextMsgId()));
 
         isRefused(post(sealed(encrypt), "<xml>" + MessageXml.element("Encrypt", encrypt) + "</xml>"), 403);

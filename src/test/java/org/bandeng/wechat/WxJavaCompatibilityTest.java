@@ -8,7 +8,7 @@ import java.util.Random;
 import me.chanjar.weixin.common.util.crypto.WxCryptUtil;
 import me.chanjar.weixin.mp.bean.message.WxMpXmlMessage;
 import me.chanjar.weixin.mp.bean.message.WxMpXmlOutMessage;
-import org.bandeng.support.House;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestResident;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Document;
@@ -18,8 +18,9 @@ class WxJavaCompatibilityTest {
 
     private static final int MESSAGES = 3000;
 
-    private final WxCryptUtil theirs = new WxCryptUtil(TestResident.TOKEN, House.AES_KEY, House.APP_ID);
-    private final MessageCrypto ours = new MessageCrypto(House.AES_KEY, House.APP_ID);
+    private final WxCryptUtil theirs =
+            new WxCryptUtil(TestResident.TOKEN, TestEnvironment.AES_KEY, TestEnvironment.APP_ID);
+    private final MessageCrypto ours = new MessageCrypto(TestEnvironment.AES_KEY, TestEnvironment.APP_ID);
     private final Random chance = new Random(20261124);
 
     @Test

@@ -68,13 +68,13 @@ class ModelCheckTest {
         // An action has only a few distinct outcomes. Run n uses the n-th outcome of each action.
         for (int fate = 0; fate < 3; fate++) {
             int chosen = fate;
-            HouseRules.Fate outcome = action -> outcome(action, chosen);
-            HouseRules.Turned turned = HouseRules.turn(SCRIPTS, state, input, FACTS, outcome);
+            DialogInvariants.Fate outcome = action -> outcome(action, chosen);
+            DialogInvariants.Turned turned = DialogInvariants.turn(SCRIPTS, state, input, FACTS, outcome);
             turns++;
-            add(HouseRules.brokenBy(turned, input), state);
+            add(DialogInvariants.brokenBy(turned, input), state);
             ConversationState same = EQUIVALENCE.canonical(turned.state());
             if (after.add(same)) {
-                add(HouseRules.brokenIn(SCRIPTS, same, FACTS, outcome), same);
+                add(DialogInvariants.brokenIn(SCRIPTS, same, FACTS, outcome), same);
             }
             if (turned.effects().isEmpty()) {
                 break;

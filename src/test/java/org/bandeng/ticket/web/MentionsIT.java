@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.bandeng.support.Clerk;
-import org.bandeng.support.House;
 import org.bandeng.support.Staff;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketAction;
@@ -30,13 +30,13 @@ import org.springframework.web.util.pattern.PathPattern;
  */
 class MentionsIT {
 
-    private final TestProgram program = House.program();
+    private final TestProgram program = TestEnvironment.program();
     private final Staff wangFang = Staff.wangFang(program);
     private final Clerk clerk = new Clerk(program);
 
     @BeforeEach
     void aClerkIsAtWork() throws Exception {
-        House.weChat().works();
+        TestEnvironment.weChat().works();
         clerk.logIn("admin", Staff.PASSWORD);
     }
 

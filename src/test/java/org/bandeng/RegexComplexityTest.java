@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
  * Checks all regular expressions against hostile input. Java's patterns can backtrack excessively and use stack for
  * each repetition. A stack overflow while a message is processed would leave its transaction open.
  */
-class HostileTextTest {
+class RegexComplexityTest {
 
     /** The maximum number of characters that are read from a message. */
     private static final int LONGEST = 1_000;

@@ -16,7 +16,7 @@ import org.bandeng.community.ResidentId;
 import reactor.core.publisher.Mono;
 
 /** A fake WeChat platform that tracks quotas independently, fails at random and records the delivered messages. */
-final class ModelPlatform implements Delivery {
+final class UnreliableDelivery implements Delivery {
 
     private static final Duration REPEATS_KNOWN = Duration.ofMinutes(10);
 
@@ -27,7 +27,7 @@ final class ModelPlatform implements Delivery {
     private final List<String> needlessTries = new ArrayList<>();
     private boolean healthy;
 
-    ModelPlatform(Random chance, Clock clock) {
+    UnreliableDelivery(Random chance, Clock clock) {
         this.chance = chance;
         this.clock = clock;
     }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The shared test environment: the application, a fake WeChat and a second instance on the same stores. */
-public final class House {
+public final class TestEnvironment {
 
     public static final String APP_ID = "wx5823bf96d3bd56c7";
     public static final String AES_KEY = "jWmYm7qr5nMoAUwZRjGtBxmz3KA1tkAj3ykkR6q2B2C";
@@ -27,7 +27,7 @@ public final class House {
     private static final FakeWeChat WECHAT = new FakeWeChat();
     private static final Path DATA = temporary();
 
-    private House() {}
+    private TestEnvironment() {}
 
     private static final class First {
         private static final TestProgram PROGRAM =

@@ -15,7 +15,7 @@ import org.bandeng.nlu.time.TimeReading;
 import org.junit.jupiter.api.Test;
 
 /** Checks minimum {@code eval} scores on the test sets that other authors wrote for this project. */
-class ScoresOfOwnSetsTest {
+class EvaluationScoresTest {
 
     private static final Path SETS = Path.of("src/test/resources/understanding");
     private static final DialogRelease RELEASE = DialogRelease.read(Path.of("dialogs"));
@@ -33,7 +33,7 @@ class ScoresOfOwnSetsTest {
     void nearlyAllTimesAreParsedCorrectly() throws IOException {
         List<Map<String, String>> rows = Tsv.read(SETS.resolve("times.tsv"), List.of("text", "from", "to", "every"));
 
-        score(DetailScores.times(rows, ScoresOfOwnSetsTest::read), "right").isGreaterThanOrEqualTo(0.97);
+        score(DetailScores.times(rows, EvaluationScoresTest::read), "right").isGreaterThanOrEqualTo(0.97);
     }
 
     private static Optional<TimeReading> read(Map<String, String> row) {

@@ -11,7 +11,7 @@ import org.bandeng.dialog.Scripts;
 import org.bandeng.dialog.Variables;
 
 /** Runs dialog turns and gives each dialog action a random outcome. */
-public final class RandomHouse {
+public final class RandomDialogEnvironment {
 
     public static final Candidate HOME = new Candidate("7", "幸福里3号楼2单元501");
 
@@ -35,7 +35,7 @@ public final class RandomHouse {
     private final Scripts scripts;
     private final EnvironmentModel environment;
 
-    public RandomHouse(Scripts scripts) {
+    public RandomDialogEnvironment(Scripts scripts) {
         this.scripts = scripts;
         this.environment = new EnvironmentModel(new BranchingVariables(scripts.all()));
     }
@@ -44,7 +44,8 @@ public final class RandomHouse {
     public record Turned(ConversationState state, List<String> replies) {}
 
     public Turned turn(ConversationState state, Input input, Variables variables, SplittableRandom chance) {
-        HouseRules.Turned turned = HouseRules.turn(scripts, state, input, variables, action -> fate(action, chance));
+        DialogInvariants.Turned turned =
+                DialogInvariants.turn(scripts, state, input, variables, action -> fate(action, chance));
         return new Turned(turned.state(), turned.replies());
     }
 
@@ -55,12 +56,13 @@ public final class RandomHouse {
 
     /** Describes the invariant that the turn violates, or returns an empty string. */
     public static String brokenBy(Turned turned, Input input) {
-        return HouseRules.brokenBy(new HouseRules.Turned(turned.state(), turned.replies(), List.of()), input);
+        return DialogInvariants.brokenBy(
+                new DialogInvariants.Turned(turned.state(), turned.replies(), List.of()), input);
     }
 
     /** Describes the invariant that the state violates, or returns an empty string. */
     public String brokenIn(ConversationState state, Variables variables) {
-        return HouseRules.brokenIn(scripts, state, variables, action -> environment
+        return DialogInvariants.brokenIn(scripts, state, variables, action -> environment
                 .outcomes(action)
                 .get(0));
     }

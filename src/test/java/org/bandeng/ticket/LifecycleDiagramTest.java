@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
  * {@code docs/tickets.md} shows the state machine that the program has. After a change of {@link TicketAction} run this test with
  * {@code -Dupdate.docs=true}; it writes the picture and the table anew.
  */
-class LifecyclePictureTest {
+class LifecycleDiagramTest {
 
     private static final Path PAGE = Path.of("docs", "tickets.md");
     private static final String BEGIN = "<!-- generated from TicketAction -->";
@@ -81,7 +81,7 @@ class LifecyclePictureTest {
     private static String words(List<? extends Enum<?>> all) {
         return all.isEmpty()
                 ? "—"
-                : all.stream().map(LifecyclePictureTest::word).collect(Collectors.joining(", "));
+                : all.stream().map(LifecycleDiagramTest::word).collect(Collectors.joining(", "));
     }
 
     private static String word(Enum<?> one) {

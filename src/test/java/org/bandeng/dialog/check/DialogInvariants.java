@@ -11,11 +11,11 @@ import org.bandeng.dialog.Scripts;
 import org.bandeng.dialog.Variables;
 
 /** Invariants of every turn: the resident gets a reply and can leave the dialog. */
-final class HouseRules {
+final class DialogInvariants {
 
     private static final int MAX_EFFECTS = 30;
 
-    private HouseRules() {}
+    private DialogInvariants() {}
 
     /** Chooses the outcome of a dialog action. */
     interface Fate {

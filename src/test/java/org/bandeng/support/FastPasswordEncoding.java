@@ -8,7 +8,7 @@ import org.springframework.security.crypto.password.NoOpPasswordEncoder;
 import org.springframework.security.crypto.password.PasswordEncoder;
 
 /** Uses the lowest bcrypt cost, because tests log in hundreds of times. */
-final class QuickPasswords implements BeanPostProcessor {
+final class FastPasswordEncoding implements BeanPostProcessor {
 
     private static final int LEAST = 4;
 

@@ -11,7 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /** A TCP proxy between a browser and the application that can simulate a network outage. */
-public final class Cable implements AutoCloseable {
+public final class DisconnectableProxy implements AutoCloseable {
 
     private final int target;
     private final ServerSocket entry;
@@ -24,7 +24,7 @@ public final class Cable implements AutoCloseable {
     private volatile boolean out;
 
     /** Starts a proxy for the application. */
-    public Cable(TestProgram program) {
+    public DisconnectableProxy(TestProgram program) {
         this.target = program.port();
         try {
             this.entry = new ServerSocket(0, 100, InetAddress.getLoopbackAddress());
@@ -42,7 +42,7 @@ public final class Cable implements AutoCloseable {
     /** Closes all open connections and rejects new ones. */
     public void pullOut() {
         out = true;
-        sockets.forEach(Cable::close);
+        sockets.forEach(DisconnectableProxy::close);
         sockets.clear();
     }
 

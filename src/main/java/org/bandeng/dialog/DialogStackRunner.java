@@ -239,7 +239,6 @@ final class DialogStackRunner {
             case OTHER_REQUEST -> other.isPresent();
             case SPECIFIC_REQUEST ->
                 other.isPresent() && !other.get().head().about().isEmpty();
-            case QUESTION -> other.filter(Script::answersQuestions).isPresent();
             case SUBJECT_CHANGE -> SUBJECT_CHANGE.matcher(words.text()).find();
             case BY_THE_WAY -> BY_THE_WAY.matcher(words.text()).find();
             case REPORT -> script.isMatter() || script.isFallback();

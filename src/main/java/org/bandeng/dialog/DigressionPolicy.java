@@ -14,7 +14,6 @@ final class DigressionPolicy {
             new Rule(Decision.REPLACE, Set.of(Fit.NONE), Fact.SPECIFIC_REQUEST, Fact.FALLBACK),
             new Rule(Decision.QUEUE, Set.of(Fit.STRONG), Fact.OTHER_REQUEST, Fact.SUBJECT_CHANGE),
             new Rule(Decision.SKIP, Set.of(Fit.NONE, Fit.WEAK, Fit.PARTIAL), Fact.OTHER_REQUEST, Fact.OPTIONAL),
-            new Rule(Decision.INTERRUPT, Set.of(Fit.NONE), Fact.QUESTION),
             new Rule(Decision.QUEUE, Set.of(Fit.NONE), Fact.OTHER_REQUEST),
             new Rule(Decision.QUEUE, Set.of(Fit.WEAK, Fit.PARTIAL), Fact.OTHER_REQUEST, Fact.BY_THE_WAY));
 
@@ -38,8 +37,6 @@ final class DigressionPolicy {
         OTHER_REQUEST,
         /** That other script has keywords, so it is no catch-all. */
         SPECIFIC_REQUEST,
-        /** That other request is a question, such as 物业电话多少. */
-        QUESTION,
         /** The message begins like 对了 or 另外. */
         SUBJECT_CHANGE,
         /** The message contains words like 还有 or 也坏了. */

@@ -18,7 +18,6 @@ class DigressionPolicyTest {
             对了，5号楼漏水   | STRONG  | OTHER_REQUEST SUBJECT_CHANGE                   | QUEUE
             有照片吗 → 漏水了 | NONE    | OTHER_REQUEST OPTIONAL                         | SKIP
             在哪里 → 漏水了  | NONE    | OTHER_REQUEST                                  | QUEUE
-            物业电话多少      | NONE    | OTHER_REQUEST QUESTION                         | INTERRUPT
             垃圾桶那边       | WEAK    | OTHER_REQUEST                                  | ANSWER
             5号楼门禁也坏了   | PARTIAL | OTHER_REQUEST BY_THE_WAY                       | QUEUE
             """)

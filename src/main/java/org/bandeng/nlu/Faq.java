@@ -28,6 +28,9 @@ public record Faq(List<Entry> entries, List<String> unanswered) {
 
     private static final int LONGEST_ANSWER = 370;
 
+    /** More wordings of one entry help to find it, but make the category model take reports for questions. */
+    private static final int TRAINING_WORDINGS = 8;
+
     /** The placeholders that an answer may use. */
     private static final Set<String> PLACEHOLDERS = Set.of("office.hours", "office.next", "community.name");
 
@@ -86,10 +89,11 @@ public record Faq(List<Entry> entries, List<String> unanswered) {
         return new Faq(Stream.concat(entries.stream(), written).toList(), unanswered);
     }
 
-    /** Returns all packaged questions, answered or not, as training examples. */
+    /** Returns packaged questions, answered or not, as training examples. */
     public List<String> all() {
         return Stream.concat(
-                        entries.stream().filter(entry -> !entry.own()).flatMap(entry -> entry.questions().stream()),
+                        entries.stream().filter(entry -> !entry.own()).flatMap(entry -> entry.questions().stream()
+                                .limit(TRAINING_WORDINGS)),
                         unanswered.stream())
                 .toList();
     }

@@ -22,9 +22,6 @@ final class FaqMatcher {
     /** The lead that a match needs over the next entry. */
     private static final double MIN_LEAD = 0.02;
 
-    /** How much more similar another training example may be. */
-    private static final double OTHER_EXAMPLE_TOLERANCE = 0.01;
-
     /** How much lower an office's entry may score. An office writes one wording of a question where a packaged entry has ten. */
     private static final double OFFICE_TOLERANCE = 0.08;
 
@@ -109,7 +106,7 @@ final class FaqMatcher {
         ScoredEntry best = meant.get(0);
         return best.score() > MIN_SCORE
                         && meant.size() == 1
-                        && best.meaning() + (own.isEmpty() ? OTHER_EXAMPLE_TOLERANCE : OFFICE_TOLERANCE)
+                        && best.meaning() + (own.isEmpty() ? 0 : OFFICE_TOLERANCE)
                                 > others.closestOutside(category, unanswered, asked.meaning())
                 ? Optional.of(best.entry())
                 : Optional.empty();

@@ -57,7 +57,7 @@ public record ScriptSelector(DialogRelease release, String opinion) {
 
     /** A report is dropped only after such words. The classifier alone takes many short faults (散架了, 不通了) for good news. */
     private static final Pattern SOLVED = Pattern.compile(
-            "(?<![不没])(?:(?:好|亮|通|行|可以|能.{1,2}|[来有][水电气]|[水电气]来|[开挪清收]走|找到)[了啦咯喽]|解决|恢复|正常|搞定)|没事|没问题|没有?坏|不[用漏堵吵闪]|错了");
+            "(?<![不没未]|[不没][太大够有人法]|不怎么)(?:(?:好|亮|通|行|可以|(?<!可)能.{1,2}|(?<![上下边里])[来有][水电气]|[水电气]来|[开挪清收]走|找到)[了啦咯喽]|解决|恢复|正常|搞定)|没事|没问题|没有?坏|不[用漏堵吵闪]|[看搞弄]错了");
 
     /** Matches questions about the bot's own question. They are no requests to the office. */
     private static final Pattern ABOUT_OUR_QUESTION = Pattern.compile(

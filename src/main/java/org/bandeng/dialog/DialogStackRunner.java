@@ -21,8 +21,11 @@ final class DialogStackRunner {
     /** More script switches than this in one turn count as an endless loop. */
     private static final int MAX_SCRIPTS = 50;
 
-    private static final int MAX_DRAFTS = 3;
     private static final int MAX_QUEUED = 3;
+
+    /** Holds the open report, a full queue and the request that did not fit into it. */
+    private static final int MAX_DRAFTS = MAX_QUEUED + 2;
+
     private static final int MAX_DEPTH = 6;
 
     private static final Pattern BY_THE_WAY =
@@ -334,12 +337,12 @@ final class DialogStackRunner {
     }
 
     private void queueRequest(Input.Words words, Script other) {
-        if (queued.size() >= MAX_QUEUED) {
-            // The bot must not promise a request that it cannot remember. A person reads all of them.
+        queued.add(words);
+        if (queued.size() > MAX_QUEUED) {
+            // A person sorts out so many requests. All of them are kept as drafts.
             giveUp();
             return;
         }
-        queued.add(words);
         note("另一件事：" + other.name(), "“" + words.text() + "”");
         say(phrase("aside-noted", Map.of("title", other.title(), "words", words.text())));
         run(null);

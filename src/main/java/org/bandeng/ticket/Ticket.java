@@ -1,7 +1,10 @@
 package org.bandeng.ticket;
 
 import java.time.Instant;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.bandeng.community.Place;
+import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
@@ -238,5 +241,15 @@ public record Ticket(
                 version,
                 openedAt,
                 updatedAt);
+    }
+
+    /** Shows neighbours only the directory's name of the place, because the reporter's own words may name their door. */
+    public Ticket asSeenBy(ResidentId reader, PlaceDirectory directory) {
+        return resident.equals(reader)
+                ? this
+                : withPlaceText(Optional.ofNullable(place)
+                        .flatMap(directory::place)
+                        .map(Place::fullName)
+                        .orElse(""));
     }
 }

@@ -8,6 +8,7 @@ import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.data.Sql;
 import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ticket.issue.Issue;
 import org.bandeng.ticket.issue.IssueRepository;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -50,7 +51,7 @@ class TopicSuggestionJob {
     Mono<Void> suggest() {
         return Mono.fromSupplier(() -> notices.forums().hot())
                 .filter(hot -> hot.tickets() > 0)
-                .flatMap(hot -> places.directory().flatMap(directory -> issues.hottest(HOTTEST)
+                .flatMap(hot -> places.directory().flatMap(directory -> issues.hottest(TicketVisibility.ALL, HOTTEST)
                         .filter(issue -> isHot(issue, hot))
                         .concatMap(issue -> suggest(
                                 issue, notices.forums().forum(hot.forum()).orElseThrow(), directory))

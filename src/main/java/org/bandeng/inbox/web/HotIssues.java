@@ -21,9 +21,6 @@ class HotIssues {
 
     private static final int MAX_ISSUES = 50;
 
-    /** The issues of one building may rank far below those of the whole district. */
-    private static final int MAX_CANDIDATES = 1_000;
-
     private static final int EXCERPT_LENGTH = 60;
     private static final double FULL = 100.0;
 
@@ -48,11 +45,7 @@ class HotIssues {
 
     /** Returns the top issues whose tickets are all visible to the user. */
     Mono<List<IssueView>> of(TicketVisibility visibility) {
-        return issues.hottest(MAX_CANDIDATES)
-                .filter(issue -> issue.tickets().stream().allMatch(visibility::covers))
-                .take(MAX_ISSUES)
-                .collectList()
-                .zipWith(places.directory(), this::toViews);
+        return issues.hottest(visibility, MAX_ISSUES).collectList().zipWith(places.directory(), this::toViews);
     }
 
     private List<IssueView> toViews(List<Issue> found, PlaceDirectory directory) {

@@ -1,5 +1,7 @@
 package org.bandeng.portal.web;
 
+import org.bandeng.community.PlaceRepository;
+import org.bandeng.community.ResidentId;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.live.ChangeFeed;
 import org.bandeng.media.MediaService;
@@ -35,6 +37,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RequestPart;
 import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.server.ServerWebExchange;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Serves a resident's tickets: one ticket through its signed link, and the list after a WeChat login. */
@@ -56,6 +59,7 @@ class ResidentTicketController {
     private final ChangeFeed live;
     private final TransactionalOperator transaction;
     private final ParticipationService participation;
+    private final PlaceRepository places;
 
     ResidentTicketController(
             TicketLinkService links,
@@ -70,7 +74,8 @@ class ResidentTicketController {
             PictureUploadService pictures,
             ChangeFeed live,
             TransactionalOperator transaction,
-            ParticipationService participation) {
+            ParticipationService participation,
+            PlaceRepository places) {
         this.links = links;
         this.login = login;
         this.sheets = sheets;
@@ -84,6 +89,7 @@ class ResidentTicketController {
         this.live = live;
         this.transaction = transaction;
         this.participation = participation;
+        this.places = places;
     }
 
     /** Lists the logged-in resident's tickets and participation. */
@@ -93,14 +99,21 @@ class ResidentTicketController {
                 .flatMap(openId -> residents
                         .findByOpenId(openId)
                         .doOnNext(resident -> model.addAttribute("participation", participation.of(resident.id())))
-                        .flatMapMany(resident -> tickets.reportedBy(resident.id(), MAX_TICKETS))
-                        .map(ticket -> sheets.line(ticket, links.token(ticket)))
+                        .flatMapMany(resident -> lines(resident.id()))
                         .collectList())
                 .map(lines -> {
                     model.addAttribute("lines", lines);
                     return "portal/list";
                 })
                 .switchIfEmpty(Mono.fromSupplier(() -> login.redirectToLogin(exchange, 1)));
+    }
+
+    /** A follower gets no link, because a ticket's page shows its reporter's words and pictures. */
+    private Flux<TicketViews.Line> lines(ResidentId resident) {
+        return places.directory().flatMapMany(directory -> tickets.reportedOrFollowedBy(resident, MAX_TICKETS)
+                .map(ticket -> sheets.line(
+                        ticket.asSeenBy(resident, directory),
+                        ticket.resident().equals(resident) ? links.token(ticket) : "")));
     }
 
     @GetMapping("/r/t/{token}")

@@ -204,7 +204,8 @@ class TicketActionExecutor implements DialogActionExecutor {
     /** Returns the ticket's script variables. */
     Map<String, String> scriptVariables(Ticket ticket, MessageContext context) {
         return words.scriptVariables(
-                redactPlace(ticket, context), context.release().notices());
+                ticket.asSeenBy(context.resident().id(), context.directory()),
+                context.release().notices());
     }
 
     private Mono<Map<String, String>> similar(DialogAction.FindSimilar similar, MessageContext context) {
@@ -308,7 +309,7 @@ class TicketActionExecutor implements DialogActionExecutor {
 
     private Mono<Input.Outcome> find(MessageContext context) {
         return tickets.reportedOrFollowedBy(context.resident().id(), TICKETS_SHOWN)
-                .map(ticket -> redactPlace(ticket, context))
+                .map(ticket -> ticket.asSeenBy(context.resident().id(), context.directory()))
                 .collectList()
                 .map(found -> outcome(found, context.release().notices()));
     }
@@ -322,14 +323,6 @@ class TicketActionExecutor implements DialogActionExecutor {
                 "tickets",
                         String.join("\n", offered.stream().map(Candidate::name).toList()));
         return new Input.Outcome(values, offered);
-    }
-
-    /** Hides the room number if the ticket is a neighbour's. */
-    private static Ticket redactPlace(Ticket ticket, MessageContext context) {
-        return ticket.resident().equals(context.resident().id())
-                ? ticket
-                : ticket.withPlaceText(
-                        placeOf(ticket, context).map(Place::fullName).orElse(""));
     }
 
     private static Optional<Place> placeOf(Ticket ticket, MessageContext context) {

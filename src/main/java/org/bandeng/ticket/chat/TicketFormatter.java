@@ -155,9 +155,4 @@ public class TicketFormatter {
         String day = days == -1 ? "昨天" : days == 0 ? "今天" : days == 1 ? "明天" : days == 2 ? "后天" : day(instant);
         return "%s%d:%02d".formatted(day, time.getHour(), time.getMinute());
     }
-
-    /** Cuts a place after its unit or building, so that neighbours do not learn the reporter's door. */
-    static String withoutRoom(String place) {
-        return place.replaceFirst("(?s)^(.*单元|.*?[楼栋幢]).*", "$1");
-    }
 }

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.ResidentRepository;
@@ -50,6 +51,7 @@ class TicketNotifications implements TicketListener {
     private final Transcript transcript;
     private final TicketFormatter words;
     private final TicketLinks links;
+    private final PlaceRepository places;
 
     TicketNotifications(
             Outbox outbox,
@@ -60,7 +62,8 @@ class TicketNotifications implements TicketListener {
             SurveyService surveys,
             Transcript transcript,
             TicketFormatter words,
-            TicketLinks links) {
+            TicketLinks links,
+            PlaceRepository places) {
         this.outbox = outbox;
         this.dialogs = dialogs;
         this.staff = staff;
@@ -70,6 +73,7 @@ class TicketNotifications implements TicketListener {
         this.transcript = transcript;
         this.words = words;
         this.links = links;
+        this.places = places;
     }
 
     @Override
@@ -159,7 +163,9 @@ class TicketNotifications implements TicketListener {
                         .filter(resident -> !isOwnAction(event, resident) && !resident.equals(actor.orElse(null)))
                         .flatMap(residents::find)
                         .filter(resident -> !resident.isErased() && shouldNotify(resident, notice))
-                        .concatMap(resident -> outbox.put(message(ticket, event, notice, name, resident)))))
+                        .concatMap(resident -> places.directory()
+                                .flatMap(directory -> outbox.put(message(
+                                        ticket.asSeenBy(resident.id(), directory), event, notice, name, resident))))))
                 .then();
     }
 
@@ -248,9 +254,7 @@ class TicketNotifications implements TicketListener {
         facts.put("staff.name", staffName);
         facts.put("note", event.note());
         facts.put("time", words.timestamp(event.at()));
-        if (!resident.id().equals(ticket.resident())) {
-            facts.put("ticket.place", TicketFormatter.withoutRoom(ticket.placeText()));
-        }
+
         if (resident.id().equals(ticket.resident()) && !resident.openId().isCaller()) {
             links.pageOf(ticket).ifPresent(page -> facts.put("page", page));
         }

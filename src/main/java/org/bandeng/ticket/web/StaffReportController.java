@@ -130,6 +130,9 @@ class StaffReportController {
         String title = corrections.categories().get(category);
         boolean incomplete =
                 title == null || report.said().isEmpty() || report.where().isEmpty();
+        if (Mentions.containsMention(report.said())) {
+            return Mono.just(showFormAgain(user, "mention", model));
+        }
         if (title == null || incomplete || report.hasInvalidPhone()) {
             return Mono.just(showFormAgain(user, incomplete ? "incomplete" : "phone", model));
         }

@@ -11,6 +11,7 @@ import org.bandeng.dialog.Script;
 import org.bandeng.nlu.TextVectorizer;
 import org.bandeng.support.TestProgram;
 import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.TicketVisibility;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -119,6 +120,6 @@ public class IssueBenchmark {
 
     @Benchmark
     public Long listsTheHottest() {
-        return issues.hottest(50).count().block();
+        return issues.hottest(TicketVisibility.ALL, 50).count().block();
     }
 }

@@ -232,6 +232,11 @@
       <groupId>org.springframework.modulith</groupId>
       <artifactId>spring-modulith-api</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.projectlombok</groupId>
+      <artifactId>lombok</artifactId>
+      <scope>provided</scope>
+    </dependency>
 
     <!-- The stores of a program started without any URL: a real Redis and a real PostgreSQL of its own -->
     <dependency>
@@ -463,6 +468,11 @@
             <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepExcludedPaths:.*/(src/test|generated-test-sources)/.*</arg>
           </compilerArgs>
           <annotationProcessorPaths>
+            <path>
+              <groupId>org.projectlombok</groupId>
+              <artifactId>lombok</artifactId>
+              <version>${lombok.version}</version>
+            </path>
             <path>
               <!-- Lists the components, so that a start need not look for them in all classes. -->
               <groupId>org.springframework</groupId>

@@ -5,8 +5,7 @@ import io.r2dbc.spi.ConnectionFactory;
 import io.r2dbc.spi.R2dbcTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import lombok.extern.slf4j.Slf4j;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.ReactiveHealthIndicator;
@@ -18,9 +17,8 @@ import reactor.util.retry.Retry;
 
 /** Warms up the PostgreSQL connection pool and detects an unresponsive database. */
 @Configuration(proxyBeanMethods = false)
+@Slf4j
 class DatabaseConfiguration {
-
-    private static final Logger LOG = LoggerFactory.getLogger(DatabaseConfiguration.class);
 
     private static final Duration RETRY_DELAY = Duration.ofMillis(500);
 
@@ -56,7 +54,7 @@ class DatabaseConfiguration {
                     pool.warmup()
                             .retryWhen(Retry.fixedDelay(TRIES, RETRY_DELAY)
                                     .filter(DatabaseConfiguration::isTimeout)
-                                    .doBeforeRetry(retry -> LOG.info(
+                                    .doBeforeRetry(retry -> log.info(
                                             "Still connecting to PostgreSQL: {}",
                                             retry.failure().toString()))
                                     .onRetryExhaustedThrow((spec, retry) -> retry.failure()))

@@ -3,6 +3,7 @@ package org.bandeng.activity;
 import java.time.Clock;
 import java.time.LocalDateTime;
 import java.util.stream.IntStream;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.ChineseDates;
 import org.bandeng.notification.ChatQuestion;
 import org.bandeng.notification.Notice;
@@ -10,16 +11,13 @@ import org.springframework.stereotype.Component;
 
 /** Words the notices of activities. */
 @Component
+@RequiredArgsConstructor
 public class ActivityNotices {
 
     /** The chat command that signs up. */
     public static final String SIGN_UP = "activity-sign-up";
 
     private final Clock clock;
-
-    ActivityNotices(Clock clock) {
-        this.clock = clock;
-    }
 
     /** A notice with the blanks that every activity has. */
     public Notice notice(String name, Activity activity) {

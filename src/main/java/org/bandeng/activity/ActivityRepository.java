@@ -3,6 +3,7 @@ package org.bandeng.activity;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ParticipationSource;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.Scope;
@@ -16,15 +17,11 @@ import reactor.core.publisher.Mono;
 
 /** Stores activities with their sign-ups, shifts and complaints. */
 @Repository
+@RequiredArgsConstructor
 public class ActivityRepository implements PersonalDataStore, ParticipationSource {
 
     private final Sql sql;
     private final Clock clock;
-
-    ActivityRepository(Sql sql, Clock clock) {
-        this.sql = sql;
-        this.clock = clock;
-    }
 
     public Mono<Activity> find(long id) {
         return sql.queryFirst(Activity.class, "select * from activity where id = $1", id);

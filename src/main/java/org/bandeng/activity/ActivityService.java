@@ -10,6 +10,7 @@ import java.time.temporal.TemporalAdjusters;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongFunction;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.JobHandler;
@@ -27,6 +28,7 @@ import reactor.core.publisher.Mono;
 
 /** Announces activities, takes sign-ups, reminds, and ends them. */
 @Service
+@RequiredArgsConstructor
 public class ActivityService implements JobHandler {
 
     /** The job, the notice and the chat command that remind of an event. */
@@ -41,23 +43,6 @@ public class ActivityService implements JobHandler {
     private final TicketRepository tickets;
     private final JobScheduler scheduler;
     private final Clock clock;
-
-    ActivityService(
-            ActivityRepository activities,
-            ActivityNotices notices,
-            NotificationService notifications,
-            PlannedTicketService plannedTickets,
-            TicketRepository tickets,
-            JobScheduler scheduler,
-            Clock clock) {
-        this.activities = activities;
-        this.notices = notices;
-        this.notifications = notifications;
-        this.plannedTickets = plannedTickets;
-        this.tickets = tickets;
-        this.scheduler = scheduler;
-        this.clock = clock;
-    }
 
     /** Stores an activity and tells everybody who lives at its place. */
     @Transactional

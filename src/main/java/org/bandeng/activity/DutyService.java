@@ -7,6 +7,7 @@ import java.time.LocalTime;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.LongFunction;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.ChineseDates;
 import org.bandeng.community.ResidentId;
 import org.bandeng.data.JobHandler;
@@ -22,6 +23,7 @@ import reactor.core.publisher.Mono;
 
 /** Runs duty lists. Whoever signed up for a weekday has it every week. A day that nobody has is never silent: the others and the organizer are told. */
 @Service
+@RequiredArgsConstructor
 public class DutyService implements JobHandler {
 
     /** The job, the notice and the chat command that remind of tomorrow's shift. */
@@ -39,19 +41,6 @@ public class DutyService implements JobHandler {
     private final NotificationService notifications;
     private final JobScheduler scheduler;
     private final Clock clock;
-
-    DutyService(
-            ActivityRepository activities,
-            ActivityNotices notices,
-            NotificationService notifications,
-            JobScheduler scheduler,
-            Clock clock) {
-        this.activities = activities;
-        this.notices = notices;
-        this.notifications = notifications;
-        this.scheduler = scheduler;
-        this.clock = clock;
-    }
 
     /** Returns the shifts of the next four weeks that are not over. */
     public Flux<Shift> shifts(Activity duty) {

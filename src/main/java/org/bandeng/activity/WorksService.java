@@ -8,6 +8,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongFunction;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
@@ -30,6 +31,7 @@ import reactor.core.publisher.Mono;
 
 /** Links complaints to construction works, and has a volunteer inspect the works every week. */
 @Service
+@RequiredArgsConstructor
 public class WorksService implements TicketListener, JobHandler {
 
     static final String INSPECTION = "works-inspection";
@@ -42,25 +44,6 @@ public class WorksService implements TicketListener, JobHandler {
     private final PlaceRepository places;
     private final JobScheduler scheduler;
     private final Clock clock;
-
-    WorksService(
-            ActivityRepository activities,
-            ActivityNotices notices,
-            NotificationService notifications,
-            ObjectProvider<PlannedTicketService> tickets,
-            VolunteerService volunteers,
-            PlaceRepository places,
-            JobScheduler scheduler,
-            Clock clock) {
-        this.activities = activities;
-        this.notices = notices;
-        this.notifications = notifications;
-        this.tickets = tickets;
-        this.volunteers = volunteers;
-        this.places = places;
-        this.scheduler = scheduler;
-        this.clock = clock;
-    }
 
     @Override
     public Mono<Void> onEvent(Ticket ticket, TicketEvent event) {

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.importer.PeopleFile;
 import org.bandeng.data.ReadThroughCache;
 import org.bandeng.data.Sql;
@@ -18,6 +19,7 @@ import reactor.core.publisher.Mono;
 
 /** Stores area roles and reads them through a short-lived cache. */
 @Repository
+@RequiredArgsConstructor
 public class AreaRoleRepository {
 
     /** The longest time until a change on another instance becomes visible here. */
@@ -27,10 +29,6 @@ public class AreaRoleRepository {
 
     private final Sql sql;
     private final ReadThroughCache<String, RoleAssignments> cache = new ReadThroughCache<>(MAX_AGE, key -> load());
-
-    AreaRoleRepository(Sql sql) {
-        this.sql = sql;
-    }
 
     /** Returns the area roles of all active staff. The result is at most ten seconds old. */
     public Mono<RoleAssignments> assignments() {

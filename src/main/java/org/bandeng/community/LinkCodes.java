@@ -7,6 +7,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Locale;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.data.RandomCodes;
 import org.bandeng.data.Sql;
 import org.springframework.stereotype.Repository;
@@ -14,6 +15,7 @@ import reactor.core.publisher.Mono;
 
 /** Codes with which staff link their own WeChat. A code works once and expires after a week. Only its hash is stored. */
 @Repository
+@RequiredArgsConstructor
 public class LinkCodes {
 
     /** How long a code is valid. */
@@ -27,12 +29,6 @@ public class LinkCodes {
     private final Sql sql;
     private final AreaRoleRepository areaRoles;
     private final Clock clock;
-
-    LinkCodes(Sql sql, AreaRoleRepository areaRoles, Clock clock) {
-        this.sql = sql;
-        this.areaRoles = areaRoles;
-        this.clock = clock;
-    }
 
     /** Issues a code such as K7FM-9Q2T and invalidates the staff member's previous code. */
     public Mono<String> issue(StaffId staff) {

@@ -1,6 +1,7 @@
 package org.bandeng.community;
 
 import java.util.List;
+import lombok.With;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,18 +21,13 @@ public record Place(
         Kind kind,
         String name,
         String fullName,
-        List<String> aliases,
+        @With List<String> aliases,
         @Nullable Position position,
         @Nullable GridId grid,
         String office) {
 
     public Place {
         aliases = List.copyOf(aliases);
-    }
-
-    /** Returns a copy with different aliases. */
-    public Place withAliases(List<String> otherAliases) {
-        return new Place(id, parent, kind, name, fullName, otherAliases, position, grid, office);
     }
 
     /** The type of a place. */

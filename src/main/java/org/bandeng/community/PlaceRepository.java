@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.importer.DirectoryFile;
 import org.bandeng.data.ReadThroughCache;
 import org.bandeng.data.Sql;
@@ -19,6 +20,7 @@ import reactor.core.publisher.Mono;
 
 /** Stores the community's places and reads them through a short-lived cache. */
 @Repository
+@RequiredArgsConstructor
 public class PlaceRepository {
 
     /** The longest time until an import on another instance becomes visible here. */
@@ -28,10 +30,6 @@ public class PlaceRepository {
 
     private final Sql sql;
     private final ReadThroughCache<String, PlaceDirectory> cache = new ReadThroughCache<>(MAX_AGE, key -> load());
-
-    PlaceRepository(Sql sql) {
-        this.sql = sql;
-    }
 
     /** Returns all places. The result is at most a minute old. */
     public Mono<PlaceDirectory> directory() {

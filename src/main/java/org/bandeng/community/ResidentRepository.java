@@ -2,6 +2,7 @@ package org.bandeng.community;
 
 import java.time.Clock;
 import java.time.Instant;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.data.Sql;
 import org.bandeng.data.SqlParameters;
 import org.springframework.stereotype.Repository;
@@ -10,6 +11,7 @@ import reactor.core.publisher.Mono;
 
 /** Stores all residents who ever sent a message or followed the account. */
 @Repository
+@RequiredArgsConstructor
 public class ResidentRepository {
 
     /** The columns of a {@link Resident}. */
@@ -38,11 +40,6 @@ public class ResidentRepository {
 
     private final Clock clock;
     private final Sql sql;
-
-    ResidentRepository(Clock clock, Sql sql) {
-        this.clock = clock;
-        this.sql = sql;
-    }
 
     /**
      * Finds or adds the resident and locks the row until the transaction ends.

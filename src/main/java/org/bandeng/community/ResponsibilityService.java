@@ -1,20 +1,17 @@
 package org.bandeng.community;
 
+import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
 /** Decides whether a staff member is responsible for a place. */
 @Component
+@RequiredArgsConstructor
 public class ResponsibilityService {
 
     private final AreaRoleRepository areaRoles;
     private final ScopeRepository scopes;
-
-    ResponsibilityService(AreaRoleRepository areaRoles, ScopeRepository scopes) {
-        this.areaRoles = areaRoles;
-        this.scopes = scopes;
-    }
 
     /**
      * Checks a steward's area roles, or the scope of any other staff member.

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.data.ReadThroughCache;
 import org.bandeng.data.Sql;
 import org.springframework.stereotype.Repository;
@@ -17,6 +18,7 @@ import reactor.core.publisher.Mono;
 
 /** Stores which places each staff member may see. */
 @Repository
+@RequiredArgsConstructor
 public class ScopeRepository {
 
     /** The longest time until a change on another instance becomes visible here. */
@@ -26,12 +28,6 @@ public class ScopeRepository {
     private final PlaceRepository places;
     private final TransactionalOperator transaction;
     private final ReadThroughCache<StaffId, Scope> cache = new ReadThroughCache<>(MAX_AGE, this::load);
-
-    ScopeRepository(Sql sql, PlaceRepository places, TransactionalOperator transaction) {
-        this.sql = sql;
-        this.places = places;
-        this.transaction = transaction;
-    }
 
     /** Returns a staff member's scope. The result is at most five seconds old. */
     public Mono<Scope> of(StaffId staff) {

@@ -1,6 +1,7 @@
 package org.bandeng.community;
 
 import java.util.HexFormat;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.data.RandomCodes;
 import org.bandeng.data.Sql;
 import org.springframework.stereotype.Repository;
@@ -8,6 +9,7 @@ import reactor.core.publisher.Mono;
 
 /** Stores generated keys that all instances share. Each is encrypted with the {@link MasterKey}. */
 @Repository
+@RequiredArgsConstructor
 public class Secrets {
 
     /** The prefix of an encrypted key. Earlier releases stored keys unencrypted. */
@@ -15,11 +17,6 @@ public class Secrets {
 
     private final Sql sql;
     private final MasterKey master;
-
-    Secrets(Sql sql, MasterKey master) {
-        this.sql = sql;
-        this.master = master;
-    }
 
     /**
      * Returns a key, generating it on first use.

@@ -1,6 +1,7 @@
 package org.bandeng.conversation;
 
 import java.time.Instant;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.data.PersonalDataStore;
 import org.bandeng.data.Sql;
 import org.springframework.core.annotation.Order;
@@ -10,13 +11,10 @@ import reactor.core.publisher.Mono;
 /** Erases messages and the records of their dialogs. */
 @Repository
 @Order(1)
+@RequiredArgsConstructor
 class ConversationDataStore implements PersonalDataStore {
 
     private final Sql sql;
-
-    ConversationDataStore(Sql sql) {
-        this.sql = sql;
-    }
 
     @Override
     public Mono<Void> erase(long resident) {

@@ -7,6 +7,8 @@ import java.time.LocalDateTime;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Resident;
@@ -16,8 +18,6 @@ import org.bandeng.notification.MessagingWindow;
 import org.bandeng.notification.Outbox;
 import org.bandeng.notification.OutboxRelay;
 import org.bandeng.notification.OutgoingMessage;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.reactive.TransactionalOperator;
@@ -25,9 +25,9 @@ import reactor.core.publisher.Mono;
 
 /** Processes and answers residents' messages, once each and in order. */
 @Service
+@RequiredArgsConstructor
+@Slf4j
 public class ConversationService {
-
-    private static final Logger LOG = LoggerFactory.getLogger(ConversationService.class);
 
     /** The timeout for storing a deferred call. Together with the reply timeout it stays below WeChat's limit of five seconds. */
     private static final Duration DEFER_TIMEOUT = Duration.ofMillis(300);
@@ -52,43 +52,6 @@ public class ConversationService {
     private final TransactionalOperator transaction;
     private final ConversationProperties properties;
     private final Clock clock;
-
-    ConversationService(
-            ConversationLock conversationLock,
-            InboundMessageWriter inboundMessageWriter,
-            TurnRepository turns,
-            ResidentRepository residents,
-            PlaceRepository places,
-            Transcript transcript,
-            MessageRouter messageRouter,
-            SpeechToText speechToText,
-            FallbackClassification fallbackClassification,
-            Outbox outbox,
-            OutboxRelay relay,
-            MessageMetrics metrics,
-            PublishedDialogs dialogs,
-            PendingQuestions pendingQuestions,
-            TransactionalOperator transaction,
-            ConversationProperties properties,
-            Clock clock) {
-        this.conversationLock = conversationLock;
-        this.inboundMessageWriter = inboundMessageWriter;
-        this.turns = turns;
-        this.residents = residents;
-        this.places = places;
-        this.transcript = transcript;
-        this.messageRouter = messageRouter;
-        this.speechToText = speechToText;
-        this.fallbackClassification = fallbackClassification;
-        this.outbox = outbox;
-        this.relay = relay;
-        this.metrics = metrics;
-        this.dialogs = dialogs;
-        this.pendingQuestions = pendingQuestions;
-        this.transaction = transaction;
-        this.properties = properties;
-        this.clock = clock;
-    }
 
     /**
      * Processes a message. Processing starts with the first subscription and continues if the subscriber cancels. A reply that
@@ -188,7 +151,7 @@ public class ConversationService {
     /** Stores a body whose sender cannot be identified, for staff to inspect. Never fails. */
     public Mono<Void> storeUnreadable(String raw) {
         return transcript.storeUnreadable(null, raw).onErrorResume(problem -> {
-            LOG.error("An unreadable body could not be kept", problem);
+            log.error("An unreadable body could not be kept", problem);
             return Mono.empty();
         });
     }
@@ -202,7 +165,7 @@ public class ConversationService {
         return outbox.takeAsPassiveReply(id)
                 .map(ours -> ours ? reply : Reply.NONE)
                 .onErrorResume(problem -> {
-                    LOG.warn("A reply could not be taken along and will be pushed", problem);
+                    log.warn("A reply could not be taken along and will be pushed", problem);
                     return Mono.just(Reply.NONE);
                 });
     }
@@ -307,7 +270,7 @@ public class ConversationService {
                 .onErrorResume(problem -> {
                     // Another message in the batch may have caused the error, and this one may already be stored. The
                     // transaction checks that.
-                    LOG.warn("A message could not be taken with others and is taken by itself", problem);
+                    log.warn("A message could not be taken with others and is taken by itself", problem);
                     return Mono.empty();
                 });
     }
@@ -386,7 +349,7 @@ public class ConversationService {
 
     /** Stores the message and hands it to staff while Redis is down. An unfinished dialog may be lost, but the message is not. */
     private Mono<Reply> processWithoutState(InboundMessage inboundMessage, Throwable away) {
-        LOG.warn("Redis does not answer; the message goes to the staff", away);
+        log.warn("Redis does not answer; the message goes to the staff", away);
         return transaction.transactional(inboundMessageWriter
                 .write(inboundMessage, ResidentRepository.NEXT_FENCE)
                 .flatMap(arrival -> arrival.messageId() == null
@@ -423,7 +386,7 @@ public class ConversationService {
         if (!opensMessagingWindow(inboundMessage)) {
             return Mono.error(problem);
         }
-        LOG.error("A message could not be taken; the resident was asked to send it again", problem);
+        log.error("A message could not be taken; the resident was asked to send it again", problem);
         return Mono.just(unsavedReply("not-saved"));
     }
 

@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.CommunityProperties;
 import org.bandeng.conversation.history.DialogTurn;
 import org.bandeng.dialog.Candidate;
@@ -23,17 +24,12 @@ import reactor.core.publisher.Mono;
 
 /** Runs the dialog engine and executes its actions until the conversation waits for input. */
 @Component
+@RequiredArgsConstructor
 public class DialogRunner {
 
     private final DialogActionExecutor actions;
     private final CommunityProperties community;
     private final Clock clock;
-
-    DialogRunner(DialogActionExecutor actions, CommunityProperties community, Clock clock) {
-        this.actions = actions;
-        this.community = community;
-        this.clock = clock;
-    }
 
     /** Runs the script for an event. */
     public Mono<TurnResult> runEvent(String event, MessageContext context) {

@@ -2,6 +2,7 @@ package org.bandeng.conversation;
 
 import java.time.Clock;
 import java.time.Instant;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.InboundMessage.Content;
@@ -16,6 +17,7 @@ import reactor.core.publisher.Mono;
 
 /** Stores an inbound message and updates the sender's subscription status and messaging window, in the turn's transaction. */
 @Repository
+@RequiredArgsConstructor
 class InboundMessageWriter {
 
     /** Selects the {@link Subjects} of the resident {@code sender}. */
@@ -47,12 +49,6 @@ class InboundMessageWriter {
     private final Sql sql;
     private final Outbox outbox;
     private final Clock clock;
-
-    InboundMessageWriter(Sql sql, Outbox outbox, Clock clock) {
-        this.sql = sql;
-        this.outbox = outbox;
-        this.clock = clock;
-    }
 
     /**
      * A stored inbound message.

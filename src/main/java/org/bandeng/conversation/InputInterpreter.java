@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import lombok.With;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
@@ -43,7 +44,7 @@ public record InputInterpreter(
         @Nullable HomeAddress home,
         LocalDateTime now,
         FallbackClassifier.Opinion opinion,
-        boolean reported) {
+        @With boolean reported) {
 
     /** The possible intents of a resident who has reported nothing. */
     private static final Set<Intent> INTENTS_BEFORE_REPORT =
@@ -77,11 +78,6 @@ public record InputInterpreter(
     public InputInterpreter(
             DialogRelease release, PlaceDirectory directory, @Nullable HomeAddress home, LocalDateTime now) {
         this(release, directory, home, now, FallbackClassifier.Opinion.NONE, true);
-    }
-
-    /** Returns a copy that knows whether the resident has reported anything. */
-    InputInterpreter withReported(boolean hasReported) {
-        return new InputInterpreter(release, directory, home, now, opinion, hasReported);
     }
 
     /** Predicts the intent of a text among those possible in this situation. */

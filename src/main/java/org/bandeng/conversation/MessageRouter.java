@@ -2,6 +2,7 @@ package org.bandeng.conversation;
 
 import java.time.Instant;
 import java.util.Map;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.conversation.InboundMessage.Content;
 import org.bandeng.conversation.command.ChatCommandHandler;
 import org.bandeng.dialog.Input;
@@ -11,6 +12,7 @@ import reactor.core.publisher.Mono;
 
 /** Routes a message to a feature's chat command, the request handler, an event script or staff. */
 @Component
+@RequiredArgsConstructor
 class MessageRouter {
 
     private final DialogRunner dialogs;
@@ -18,19 +20,6 @@ class MessageRouter {
     private final SubscriptionEventHandler subscriptionEventHandler;
     private final ChatCommandHandler commands;
     private final RequestHandler requestHandler;
-
-    MessageRouter(
-            DialogRunner dialogs,
-            StaffHandover handover,
-            SubscriptionEventHandler subscriptionEventHandler,
-            ChatCommandHandler commands,
-            RequestHandler requestHandler) {
-        this.dialogs = dialogs;
-        this.handover = handover;
-        this.subscriptionEventHandler = subscriptionEventHandler;
-        this.commands = commands;
-        this.requestHandler = requestHandler;
-    }
 
     /** Answers one message. */
     Mono<TurnResult> route(MessageContext messageContext) {

@@ -3,6 +3,7 @@ package org.bandeng.conversation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.OpenId;
 import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.dialog.Answer;
@@ -15,15 +16,11 @@ import reactor.core.publisher.Mono;
 
 /** Lists a resident's unfinished dialogs, so that staff who take over can see the questions and answers so far. */
 @Component
+@RequiredArgsConstructor
 public class OpenDialogs {
 
     private final ConversationLock conversationLock;
     private final PublishedDialogs dialogs;
-
-    OpenDialogs(ConversationLock conversationLock, PublishedDialogs dialogs) {
-        this.conversationLock = conversationLock;
-        this.dialogs = dialogs;
-    }
 
     /**
      * An unfinished dialog.

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
 import java.time.ZonedDateTime;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.data.Sql;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ import tools.jackson.databind.annotation.JsonNaming;
 
 /** Tracks unanswered dialog questions: when to remind the resident and when to pause the dialog. */
 @Repository
+@RequiredArgsConstructor
 class PendingQuestions {
 
     /** No reminders are sent at night. */
@@ -26,12 +28,6 @@ class PendingQuestions {
     private final Sql sql;
     private final ConversationProperties properties;
     private final Clock clock;
-
-    PendingQuestions(Sql sql, ConversationProperties properties, Clock clock) {
-        this.sql = sql;
-        this.properties = properties;
-        this.clock = clock;
-    }
 
     /**
      * A turn's effect on the pending question: set, cleared or unchanged.

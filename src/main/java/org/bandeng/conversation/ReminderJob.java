@@ -1,19 +1,19 @@
 package org.bandeng.conversation;
 
 import java.time.Duration;
+import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.data.DueJob;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Reminds residents of an unanswered question once, and later pauses the dialog. */
 @Component
+@RequiredArgsConstructor
+@Slf4j
 class ReminderJob {
-
-    private static final Logger LOG = LoggerFactory.getLogger(ReminderJob.class);
 
     private static final int BATCH_SIZE = 20;
     private static final Duration LEASE = Duration.ofMinutes(2);
@@ -21,13 +21,6 @@ class ReminderJob {
     private final PendingQuestions pendingQuestions;
     private final ResidentRepository residents;
     private final ConversationService conversationService;
-
-    ReminderJob(
-            PendingQuestions pendingQuestions, ResidentRepository residents, ConversationService conversationService) {
-        this.pendingQuestions = pendingQuestions;
-        this.residents = residents;
-        this.conversationService = conversationService;
-    }
 
     @DueJob
     Mono<Void> remind() {
@@ -42,7 +35,7 @@ class ReminderJob {
                 .flatMap(resident -> conversationService.handleSilence(resident, due.message(), due.last()))
                 .then(pendingQuestions.delete(due))
                 .onErrorResume(problem -> {
-                    LOG.warn("A resident could not be reminded, trying again", problem);
+                    log.warn("A resident could not be reminded, trying again", problem);
                     return Mono.empty();
                 });
     }

@@ -5,12 +5,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentRepository;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
 /** Keeps the bot silent while staff answer the resident. */
 @Component
+@RequiredArgsConstructor
 public class StaffHandover {
 
     private static final Duration HOLDING_REPLY_INTERVAL = Duration.ofMinutes(10);
@@ -20,19 +22,6 @@ public class StaffHandover {
     private final Transcript transcript;
     private final ConversationProperties properties;
     private final Clock clock;
-
-    StaffHandover(
-            DialogRunner dialogs,
-            ResidentRepository residents,
-            Transcript transcript,
-            ConversationProperties properties,
-            Clock clock) {
-        this.dialogs = dialogs;
-        this.residents = residents;
-        this.transcript = transcript;
-        this.properties = properties;
-        this.clock = clock;
-    }
 
     /** Returns whether staff are handling the conversation. Hands it back to the bot if their lease has expired. */
     private Mono<Boolean> answeredByStaff(MessageContext context) {

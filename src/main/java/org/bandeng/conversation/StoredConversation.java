@@ -2,6 +2,7 @@ package org.bandeng.conversation;
 
 import java.time.Instant;
 import java.util.List;
+import lombok.With;
 import org.bandeng.dialog.ConversationState;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +26,7 @@ public record StoredConversation(
         @Nullable Instant comfortedAt,
         List<String> shown,
         String question,
-        @Nullable Emergency emergency) {
+        @With @Nullable Emergency emergency) {
 
     /**
      * An emergency that a resident reported.
@@ -80,9 +81,5 @@ public record StoredConversation(
         return emergency == null
                 ? this
                 : withEmergency(new Emergency(emergency.ticket, emergency.alarm, emergency.since, at));
-    }
-
-    StoredConversation withEmergency(@Nullable Emergency present) {
-        return new StoredConversation(version, talk, waits, askedAt, comfortedAt, shown, question, present);
     }
 }

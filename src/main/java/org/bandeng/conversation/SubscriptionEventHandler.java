@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.ResidentRepository;
@@ -19,6 +20,7 @@ import reactor.core.publisher.Mono;
 
 /** Handles subscriptions, QR code scans, unsubscriptions, consents and delivery reports. */
 @Component
+@RequiredArgsConstructor
 class SubscriptionEventHandler {
 
     private final DialogRunner dialogs;
@@ -29,25 +31,6 @@ class SubscriptionEventHandler {
     private final ConversationProperties properties;
     private final ChatCommandHandler chatCommandHandler;
     private final Clock clock;
-
-    SubscriptionEventHandler(
-            DialogRunner dialogs,
-            ResidentRepository residents,
-            MessageQuota messageQuota,
-            DeliveryAttemptRepository attempts,
-            Outbox outbox,
-            ConversationProperties properties,
-            ChatCommandHandler chatCommandHandler,
-            Clock clock) {
-        this.dialogs = dialogs;
-        this.residents = residents;
-        this.messageQuota = messageQuota;
-        this.attempts = attempts;
-        this.outbox = outbox;
-        this.properties = properties;
-        this.chatCommandHandler = chatCommandHandler;
-        this.clock = clock;
-    }
 
     /** Handles a supported event. Returns empty for any other content. */
     Mono<TurnResult> handle(MessageContext context) {

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.Sql;
@@ -16,6 +17,7 @@ import reactor.core.publisher.Mono;
 
 /** The ordered record of all inbound and outbound messages. */
 @Repository
+@RequiredArgsConstructor
 public class Transcript {
 
     /** Pictures sent within this time before a ticket is opened are attached to it. */
@@ -23,11 +25,6 @@ public class Transcript {
 
     private final Sql sql;
     private final Clock clock;
-
-    Transcript(Sql sql, Clock clock) {
-        this.sql = sql;
-        this.clock = clock;
-    }
 
     /**
      * A message as staff see it.

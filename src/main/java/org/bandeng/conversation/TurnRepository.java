@@ -5,6 +5,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.OpenId;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.history.DialogTurn;
@@ -27,6 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
  * else are looked up and stored in batches.
  */
 @Repository
+@RequiredArgsConstructor
 class TurnRepository {
 
     private static final String TURN = """
@@ -97,12 +99,6 @@ class TurnRepository {
     private final Batcher<OpenId, OpenId, InboundMessageWriter.Arrival> senderBatcher =
             new Batcher<>(openId -> openId, this::lookUp);
     private final Batcher<Row, Long, Long> turnBatcher = new Batcher<>(Row::message, this::storeBatched);
-
-    TurnRepository(Sql sql, JsonMapper json, Clock clock) {
-        this.sql = sql;
-        this.json = json;
-        this.clock = clock;
-    }
 
     /**
      * A turn as input to the SQL statements.

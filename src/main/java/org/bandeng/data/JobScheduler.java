@@ -3,8 +3,8 @@ package org.bandeng.data;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Objects;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.reactive.TransactionalOperator;
@@ -12,21 +12,14 @@ import reactor.core.publisher.Mono;
 
 /** Runs work at a given time, once, also across restarts and instances. A job that fails is retried a minute later. */
 @Component
+@RequiredArgsConstructor
+@Slf4j
 public class JobScheduler {
-
-    private static final Logger LOG = LoggerFactory.getLogger(JobScheduler.class);
 
     private final Sql sql;
     private final ObjectProvider<JobHandler> handlers;
     private final TransactionalOperator transaction;
     private final Clock clock;
-
-    JobScheduler(Sql sql, ObjectProvider<JobHandler> handlers, TransactionalOperator transaction, Clock clock) {
-        this.sql = sql;
-        this.handlers = handlers;
-        this.transaction = transaction;
-        this.clock = clock;
-    }
 
     private record Job(String name, long subjectId, Instant dueAt) {}
     /** Schedules a job in the caller's transaction. It replaces the job with the same name and subject. */
@@ -72,7 +65,7 @@ public class JobScheduler {
                         .orElseThrow()
                         .apply(job.subjectId))
                 .as(transaction::transactional)
-                .doOnError(problem -> LOG.warn("{} failed, trying again", job, problem))
+                .doOnError(problem -> log.warn("{} failed, trying again", job, problem))
                 .onErrorComplete();
     }
 }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.stereotype.Component;
@@ -25,6 +26,7 @@ import reactor.core.publisher.Mono;
  * records.
  */
 @Component
+@RequiredArgsConstructor
 public class Sql {
 
     /** The JDK creates the components of a record anew for each call. */
@@ -34,10 +36,6 @@ public class Sql {
             Caffeine.newBuilder().maximumSize(1_000).build();
 
     private final DatabaseClient database;
-
-    Sql(DatabaseClient database) {
-        this.database = database;
-    }
 
     private record Query(Class<?> type, String sql) {}
 

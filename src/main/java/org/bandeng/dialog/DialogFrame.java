@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import lombok.With;
 
 /**
  * The state of one running script: one frame of a resident's dialog stack.
@@ -30,7 +31,7 @@ public record DialogFrame(
         int laps,
         Input.Words opening,
         Map<String, Answer> answers,
-        List<Candidate> offered,
+        @With List<Candidate> offered,
         List<Integer> trail,
         int floor) {
 
@@ -53,10 +54,6 @@ public record DialogFrame(
 
     DialogFrame withJumpCount(int count) {
         return new DialogFrame(dialog, revision, called, at, tries, count, opening, answers, offered, trail, floor);
-    }
-
-    DialogFrame withOffered(List<Candidate> candidates) {
-        return new DialogFrame(dialog, revision, called, at, tries, laps, opening, answers, candidates, trail, floor);
     }
 
     DialogFrame withFailedAttempt() {

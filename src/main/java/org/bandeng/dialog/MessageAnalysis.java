@@ -1,6 +1,7 @@
 package org.bandeng.dialog;
 
 import java.util.List;
+import lombok.With;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param further other requests in the same message, to be handled in order
  */
 public record MessageAnalysis(
-        PlaceMatch place, @Nullable TimeMatch time, String matter, String alarm, List<Input.Words> further) {
+        @With PlaceMatch place, @Nullable TimeMatch time, String matter, String alarm, List<Input.Words> further) {
 
     /** The analysis in which nothing was recognised. */
     public static final MessageAnalysis NOTHING = new MessageAnalysis(PlaceMatch.NOWHERE, null, "", "");
@@ -32,11 +33,6 @@ public record MessageAnalysis(
     /** Creates an analysis that contains only a place. */
     public static MessageAnalysis of(PlaceMatch place) {
         return new MessageAnalysis(place, null, "", "");
-    }
-
-    /** Returns a copy with another place. */
-    public MessageAnalysis withPlace(PlaceMatch other) {
-        return new MessageAnalysis(other, time, matter, alarm, further);
     }
 
     /** Returns a copy with the given further requests. */

@@ -11,17 +11,16 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import lombok.extern.slf4j.Slf4j;
 
 /**
  * Controls a store's process through its PID file. The process may survive when the application is killed. It is then stopped
  * gracefully, so that it saves its data, and restarted. Nothing else can be using it, because this application has locked the
  * data directory.
  */
+@Slf4j
 final class ChildProcess {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ChildProcess.class);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
     private static final int POLL_MILLIS = 20;
     private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
@@ -35,7 +34,7 @@ final class ChildProcess {
      */
     static void stopOrphan(Path pidFile, Pattern program) throws IOException {
         if (stop(pidFile, program)) {
-            LOG.warn("The process of {} had outlived its program and was stopped; nothing is lost", pidFile);
+            log.warn("The process of {} had outlived its program and was stopped; nothing is lost", pidFile);
         }
     }
 
@@ -76,7 +75,7 @@ final class ChildProcess {
                 keepRunning(pidFile, program, start);
             }
         } catch (Exception e) {
-            LOG.error("The process of {} cannot be started again yet", pidFile, e);
+            log.error("The process of {} cannot be started again yet", pidFile, e);
             CompletableFuture.delayedExecutor(RETRY_DELAY.toSeconds(), TimeUnit.SECONDS)
                     .execute(() -> restart(pidFile, program, start));
         }

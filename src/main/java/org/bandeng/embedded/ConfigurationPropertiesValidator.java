@@ -6,9 +6,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.yaml.ClosestName;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -24,9 +23,8 @@ import tools.jackson.databind.json.JsonMapper;
  * Detects misspelt Bandeng settings and invalid values. The build lists all settings and their types, from the property records
  * and from {@code additional-spring-configuration-metadata.json}.
  */
+@Slf4j
 final class ConfigurationPropertiesValidator {
-
-    private static final Logger LOG = LoggerFactory.getLogger(ConfigurationPropertiesValidator.class);
 
     private static final String PREFIX = "bandeng.";
     private static final String SETTINGS = "META-INF/spring-configuration-metadata.json";
@@ -63,7 +61,7 @@ final class ConfigurationPropertiesValidator {
             throw new CannotStartException(problem, remedy);
         }
         // Kubernetes sets BANDENG_PORT and others for a service of that name.
-        LOG.warn("{} {}", problem, remedy);
+        log.warn("{} {}", problem, remedy);
     }
 
     /** Returns the types of Bandeng's settings by name. */

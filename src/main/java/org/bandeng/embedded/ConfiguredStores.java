@@ -13,8 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import lombok.extern.slf4j.Slf4j;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.Environment;
@@ -23,9 +22,8 @@ import org.springframework.core.env.Environment;
  * Checks the configured external stores at startup. It waits for a store that does not answer yet, for example after a power
  * cut. It reports a wrong password immediately.
  */
+@Slf4j
 final class ConfiguredStores {
-
-    private static final Logger LOG = LoggerFactory.getLogger(ConfiguredStores.class);
 
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
     private static final Duration LOG_INTERVAL = Duration.ofSeconds(10);
@@ -144,7 +142,7 @@ final class ConfiguredStores {
                         null);
             }
             if (!now.isBefore(report)) {
-                LOG.info("Waiting for {}, which {} names: {}", store, setting, problem.get());
+                log.info("Waiting for {}, which {} names: {}", store, setting, problem.get());
                 report = now.plus(LOG_INTERVAL);
             }
             pause();

@@ -11,15 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import lombok.extern.slf4j.Slf4j;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.util.FileSystemUtils;
 
 /** Runs PostgreSQL as a separate process with persistent data. It uses the installed version, or else the bundled one. */
+@Slf4j
 final class EmbeddedPostgreSql implements AutoCloseable {
-
-    private static final Logger LOG = LoggerFactory.getLogger(EmbeddedPostgreSql.class);
 
     private static final Pattern PROGRAM = Pattern.compile("postgres");
 
@@ -94,7 +92,7 @@ final class EmbeddedPostgreSql implements AutoCloseable {
         PostgreSqlInstallation found =
                 PostgreSqlInstallation.find(data, PostgreSqlInstallation.systemFolders(), unpacked);
         installation = found;
-        LOG.info(
+        log.info(
                 fresh
                         ? "Creating the database with PostgreSQL {}; only the first start does this"
                         : "Starting PostgreSQL {}",
@@ -144,7 +142,7 @@ final class EmbeddedPostgreSql implements AutoCloseable {
         if (closed || installation == null) {
             return false;
         }
-        LOG.error("The embedded PostgreSQL has ended by itself and is started again");
+        log.error("The embedded PostgreSQL has ended by itself and is started again");
         startServer(installation);
         return true;
     }

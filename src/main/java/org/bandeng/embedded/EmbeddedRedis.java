@@ -18,17 +18,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import lombok.extern.slf4j.Slf4j;
 import org.springframework.core.io.ClassPathResource;
 
 /**
  * Runs Redis as a separate process with a persistent append-only file. It uses the installed version, or else the bundled one.
  * Redis detaches from the terminal, so Ctrl-C stops the application first and Redis last.
  */
+@Slf4j
 final class EmbeddedRedis implements AutoCloseable {
-
-    private static final Logger LOG = LoggerFactory.getLogger(EmbeddedRedis.class);
 
     /** Matches the process name. {@code redis-server} may be a link to another Redis binary. */
     private static final Pattern PROGRAM = Pattern.compile("redis|valkey");
@@ -95,13 +93,13 @@ final class EmbeddedRedis implements AutoCloseable {
                         .formatted(folder.resolve("redis.log")));
     }
 
-    private boolean restart(Path program, Path settings, Path log) throws IOException {
+    private boolean restart(Path program, Path settings, Path logFile) throws IOException {
         if (closed) {
             return false;
         }
-        LOG.error("The embedded Redis has ended by itself and is started again");
-        if (!tryStart(program, settings, log, port, password)) {
-            throw new IOException("it does not answer; see " + log);
+        log.error("The embedded Redis has ended by itself and is started again");
+        if (!tryStart(program, settings, logFile, port, password)) {
+            throw new IOException("it does not answer; see " + logFile);
         }
         return true;
     }
@@ -153,7 +151,7 @@ final class EmbeddedRedis implements AutoCloseable {
                 "daemonize yes",
                 "dir \"" + folder + "\"",
                 "pidfile \"" + pidFile + "\"",
-                "logfile \"" + folder.resolve("redis.log") + "\"",
+                "logfile \"" + folder.resolve("redis.logFile") + "\"",
                 "loglevel warning",
                 "appendonly yes",
                 "appendfsync everysec",
@@ -163,11 +161,11 @@ final class EmbeddedRedis implements AutoCloseable {
     }
 
     /** Launches Redis and returns whether it accepts the password in time. Redis exits immediately if the port has been taken. */
-    private static boolean tryStart(Path program, Path settings, Path log, int port, String password)
+    private static boolean tryStart(Path program, Path settings, Path logFile, int port, String password)
             throws IOException {
         Process launcher = new ProcessBuilder(List.of(program.toString(), settings.toString()))
                 .redirectErrorStream(true)
-                .redirectOutput(Redirect.appendTo(log.toFile()))
+                .redirectOutput(Redirect.appendTo(logFile.toFile()))
                 .start();
         Instant end = Instant.now().plus(START_TIMEOUT);
         try {

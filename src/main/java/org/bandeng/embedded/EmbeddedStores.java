@@ -11,8 +11,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import lombok.extern.slf4j.Slf4j;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -25,9 +24,8 @@ import org.springframework.core.env.MapPropertySource;
  * Runs an embedded server for each store that has no configured URL. These start first and stop last. For an external
  * PostgreSQL, it derives Flyway's JDBC URL.
  */
+@Slf4j
 final class EmbeddedStores implements ApplicationContextInitializer<ConfigurableApplicationContext> {
-
-    private static final Logger LOG = LoggerFactory.getLogger(EmbeddedStores.class);
 
     @Override
     public void initialize(ConfigurableApplicationContext context) {
@@ -36,7 +34,7 @@ final class EmbeddedStores implements ApplicationContextInitializer<Configurable
         Path path = Path.of(environment.getProperty("bandeng.data-dir", "./data"))
                 .toAbsolutePath()
                 .normalize();
-        LOG.info(
+        log.info(
                 "Bandeng is starting with Java {}; its data are in {}",
                 Runtime.version().feature(),
                 path);
@@ -128,7 +126,7 @@ final class EmbeddedStores implements ApplicationContextInitializer<Configurable
             try {
                 start.get();
             } catch (ExecutionException reported) {
-                LOG.debug("PostgreSQL did not start", reported);
+                log.debug("PostgreSQL did not start", reported);
             } finally {
                 server.close();
             }
@@ -186,7 +184,7 @@ final class EmbeddedStores implements ApplicationContextInitializer<Configurable
                 try {
                     closeables.pop().close();
                 } catch (Exception e) {
-                    LOG.warn("An embedded store was not stopped in good order; its data are safe", e);
+                    log.warn("An embedded store was not stopped in good order; its data are safe", e);
                 }
             }
         }

@@ -5,13 +5,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import lombok.extern.slf4j.Slf4j;
 
 /** Detects the version of an installed program. */
+@Slf4j
 final class InstalledProgram {
-
-    private static final Logger LOG = LoggerFactory.getLogger(InstalledProgram.class);
 
     private InstalledProgram() {}
 
@@ -28,7 +26,7 @@ final class InstalledProgram {
             Matcher said = version.matcher(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
             return said.find() ? Integer.parseInt(said.group(1)) : 0;
         } catch (IOException e) {
-            LOG.warn("{} is installed but does not run", program, e);
+            log.warn("{} is installed but does not run", program, e);
             return 0;
         }
     }

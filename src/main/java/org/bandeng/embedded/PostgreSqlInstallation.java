@@ -14,10 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import lombok.extern.slf4j.Slf4j;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.util.FileSystemUtils;
 import org.tukaani.xz.XZInputStream;
@@ -28,9 +27,8 @@ import org.tukaani.xz.XZInputStream;
  * @param folder contains {@code initdb}, {@code pg_ctl} and {@code postgres}
  * @param version the major version, which must match that of the data
  */
+@Slf4j
 record PostgreSqlInstallation(Path folder, int version) {
-
-    private static final Logger LOG = LoggerFactory.getLogger(PostgreSqlInstallation.class);
 
     /** The oldest version that the tests have run with. */
     private static final int MIN_VERSION = 15;
@@ -111,7 +109,7 @@ record PostgreSqlInstallation(Path folder, int version) {
         // The name includes the archive's size, so another build of the same version is unpacked again.
         Path folder = parent.resolve("postgresql-%d-%d".formatted(BUNDLED_VERSION, packed.contentLength()));
         if (!Files.exists(folder)) {
-            LOG.info("Unpacking PostgreSQL; only the first start does this");
+            log.info("Unpacking PostgreSQL; only the first start does this");
             Path part =
                     Files.createTempDirectory(DataDirectory.restrictToOwner(Files.createDirectories(parent)), "part");
             try (InputStream in = packed.getInputStream()) {

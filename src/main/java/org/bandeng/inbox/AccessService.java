@@ -3,6 +3,7 @@ package org.bandeng.inbox;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.ScopeRepository;
 import org.bandeng.data.Sql;
@@ -15,17 +16,12 @@ import reactor.core.publisher.Mono;
 
 /** Limits the tickets and residents that a staff member may see to their area of the community. */
 @Component
+@RequiredArgsConstructor
 public class AccessService {
 
     private final ScopeRepository scopes;
     private final TicketRepository tickets;
     private final Sql sql;
-
-    AccessService(ScopeRepository scopes, TicketRepository tickets, Sql sql) {
-        this.scopes = scopes;
-        this.tickets = tickets;
-        this.sql = sql;
-    }
 
     /** Returns which tickets the user may see. */
     public Mono<TicketVisibility> visibilityOf(StaffUser user) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.data.Sql;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
@@ -11,13 +12,10 @@ import reactor.core.publisher.Mono;
 
 /** Stores canned answers (快捷回复) and counts their use. */
 @Repository
+@RequiredArgsConstructor
 public class CannedAnswerRepository {
 
     private final Sql sql;
-
-    CannedAnswerRepository(Sql sql) {
-        this.sql = sql;
-    }
 
     /**
      * A canned answer.

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.conversation.release.PublishedDialogs;
@@ -16,6 +17,7 @@ import reactor.core.publisher.Mono;
 
 /** Looks up the categories, places and place aliases with which staff correct a ticket. */
 @Component
+@RequiredArgsConstructor
 public class CorrectionOptions {
 
     /** Few enough to read at a glance. */
@@ -28,11 +30,6 @@ public class CorrectionOptions {
 
     private final PublishedDialogs dialogs;
     private final PlaceRepository places;
-
-    CorrectionOptions(PublishedDialogs dialogs, PlaceRepository places) {
-        this.dialogs = dialogs;
-        this.places = places;
-    }
 
     /** Returns the titles of all ticket categories, by name. */
     public Map<String, String> categories() {

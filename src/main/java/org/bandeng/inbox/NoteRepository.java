@@ -3,6 +3,7 @@ package org.bandeng.inbox;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.PersonalDataStore;
@@ -16,15 +17,11 @@ import reactor.core.publisher.Mono;
 
 /** Stores private notes about a resident. They are never sent as messages. */
 @Repository
+@RequiredArgsConstructor
 public class NoteRepository implements PersonalDataStore {
 
     private final Sql sql;
     private final Clock clock;
-
-    NoteRepository(Sql sql, Clock clock) {
-        this.sql = sql;
-        this.clock = clock;
-    }
 
     /**
      * A private note.

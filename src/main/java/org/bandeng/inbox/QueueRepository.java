@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.OpenId;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.Scope;
@@ -19,6 +20,7 @@ import reactor.core.publisher.Mono;
 
 /** Reads the queue. It joins the tables of tickets and conversations, and writes none of them. */
 @Repository
+@RequiredArgsConstructor
 public class QueueRepository {
 
     /** Counts are capped at this value, so their cost does not grow with the number of open tickets. */
@@ -82,11 +84,6 @@ public class QueueRepository {
 
     private final Sql sql;
     private final Clock clock;
-
-    QueueRepository(Sql sql, Clock clock) {
-        this.sql = sql;
-        this.clock = clock;
-    }
 
     /**
      * The permissions of the user who reads the queue.

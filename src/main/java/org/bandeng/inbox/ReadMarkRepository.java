@@ -1,6 +1,7 @@
 package org.bandeng.inbox;
 
 import java.time.Clock;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.Sql;
 import org.bandeng.ticket.Ticket;
@@ -9,15 +10,11 @@ import reactor.core.publisher.Mono;
 
 /** Stores when each staff member last viewed a ticket, for the queue's unread marks. */
 @Repository
+@RequiredArgsConstructor
 public class ReadMarkRepository {
 
     private final Sql sql;
     private final Clock clock;
-
-    ReadMarkRepository(Sql sql, Clock clock) {
-        this.sql = sql;
-        this.clock = clock;
-    }
 
     /** Records that a staff member has just viewed the ticket. */
     public Mono<Void> markRead(StaffId staff, Ticket ticket) {

@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.Encryption;
 import org.bandeng.data.DueJob;
 import org.bandeng.data.Sql;
 import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.web.PublicAddress;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 import org.springframework.web.reactive.function.client.WebClient;
@@ -29,9 +29,10 @@ import reactor.core.publisher.Mono;
  * Both allow 20 messages a minute, so one message carries several alerts.
  */
 @Component
+@RequiredArgsConstructor
+@Slf4j
 class RobotAlertJob {
 
-    private static final Logger LOG = LoggerFactory.getLogger(RobotAlertJob.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** 企业微信 limits a message to 2,048 bytes. */
@@ -44,23 +45,6 @@ class RobotAlertJob {
     private final MessageSource texts;
     private final PublicAddress address;
     private final Clock clock;
-
-    RobotAlertJob(
-            RobotProperties robot,
-            QueueRepository queue,
-            Sql sql,
-            WebClient.Builder http,
-            MessageSource texts,
-            PublicAddress address,
-            Clock clock) {
-        this.robot = robot;
-        this.queue = queue;
-        this.sql = sql;
-        this.http = http;
-        this.texts = texts;
-        this.address = address;
-        this.clock = clock;
-    }
 
     /** A robot's response. Both robots report errors with HTTP status 200. */
     record Answer(int errcode, @Nullable String errmsg) {}
@@ -80,7 +64,7 @@ class RobotAlertJob {
                                 alert.id(),
                                 clock.instant().plus(alert.emergency() ? robot.repeat() : Duration.ofDays(1))))
                         .then()
-                        .doOnError(problem -> LOG.warn(
+                        .doOnError(problem -> log.warn(
                                 "The group robot did not take an alert, trying again in a minute: {}",
                                 problem.getMessage()))
                         .onErrorComplete();

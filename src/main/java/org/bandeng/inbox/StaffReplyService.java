@@ -1,6 +1,7 @@
 package org.bandeng.inbox;
 
 import java.util.Map;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.ResidentRepository;
@@ -19,6 +20,7 @@ import reactor.core.publisher.Mono;
 
 /** Sends staff replies to residents and hands conversations back to the bot. */
 @Service
+@RequiredArgsConstructor
 public class StaffReplyService {
 
     /** In characters. With the sender's name in front, a reply still fits WeChat's limit of 2048 bytes per message. */
@@ -29,19 +31,6 @@ public class StaffReplyService {
     private final ChangeFeed live;
     private final PublishedDialogs dialogs;
     private final TransactionalOperator transaction;
-
-    StaffReplyService(
-            ResidentRepository residents,
-            Outbox outbox,
-            ChangeFeed live,
-            PublishedDialogs dialogs,
-            TransactionalOperator transaction) {
-        this.residents = residents;
-        this.outbox = outbox;
-        this.live = live;
-        this.dialogs = dialogs;
-        this.transaction = transaction;
-    }
 
     /**
      * Sends a text to a resident and hands the conversation from the bot to staff. Fails with a {@link MentionException} if the

@@ -1,5 +1,6 @@
 package org.bandeng.inbox;
 
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.Place;
 import org.bandeng.community.StaffId;
 import org.bandeng.conversation.release.DialogPublisher;
@@ -18,6 +19,7 @@ import reactor.core.publisher.Mono;
  * corrections.
  */
 @Component
+@RequiredArgsConstructor
 public class TicketActions {
 
     private final TicketService ticketService;
@@ -25,19 +27,6 @@ public class TicketActions {
     private final DialogPublisher dialogs;
     private final TransactionalOperator transaction;
     private final ChangeFeed live;
-
-    TicketActions(
-            TicketService ticketService,
-            StaffCorrectionRepository staffCorrections,
-            DialogPublisher dialogs,
-            TransactionalOperator transaction,
-            ChangeFeed live) {
-        this.ticketService = ticketService;
-        this.staffCorrections = staffCorrections;
-        this.dialogs = dialogs;
-        this.transaction = transaction;
-        this.live = live;
-    }
 
     public Mono<Ticket> change(TicketNumber number, int version, TicketCommand command) {
         return refreshPagesAfter(ticketService.change(number, version, command));

@@ -2,10 +2,10 @@ package org.bandeng.live;
 
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
+import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.ResidentId;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.data.redis.connection.ReactiveSubscription;
 import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
@@ -18,9 +18,9 @@ import reactor.util.retry.Retry;
 
 /** Notifies subscribers on all instances, through Redis, that a resident's data has changed. */
 @Component
+@RequiredArgsConstructor
+@Slf4j
 public class ChangeFeed implements SmartLifecycle {
-
-    private static final Logger LOG = LoggerFactory.getLogger(ChangeFeed.class);
 
     /** The Redis channel. Code that calls Redis anyway may publish {@link #messageFor} on it directly. */
     public static final String CHANNEL = "bandeng:live";
@@ -31,10 +31,6 @@ public class ChangeFeed implements SmartLifecycle {
     private final Sinks.Many<ResidentId> changes = Sinks.many().multicast().directBestEffort();
     private final AtomicReference<@Nullable Disposable> listening = new AtomicReference<>();
     private volatile long lastChange = System.nanoTime();
-
-    ChangeFeed(ReactiveStringRedisTemplate redis) {
-        this.redis = redis;
-    }
 
     /** Returns the message that announces a change for a resident. */
     public static String messageFor(ResidentId resident) {
@@ -54,7 +50,7 @@ public class ChangeFeed implements SmartLifecycle {
     /** Publishes a change. Never fails, because a missed page refresh must not undo the change. */
     public Mono<Void> publish(ResidentId resident) {
         return redis.convertAndSend(CHANNEL, messageFor(resident))
-                .doOnError(e -> LOG.warn("Staff pages were not told of a change", e))
+                .doOnError(e -> log.warn("Staff pages were not told of a change", e))
                 .onErrorComplete()
                 .then();
     }

@@ -5,8 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import lombok.extern.slf4j.Slf4j;
 
 /**
  * Runs an external program on an untrusted file. To contain exploits, the program has no network and limited memory, and sees
@@ -15,9 +14,8 @@ import org.slf4j.LoggerFactory;
  * <p>This needs <a href="https://github.com/containers/bubblewrap">bubblewrap</a>. Where it is missing or not allowed, as in
  * most containers, only time and memory are limited.
  */
+@Slf4j
 final class CommandSandbox {
-
-    private static final Logger LOG = LoggerFactory.getLogger(CommandSandbox.class);
 
     /** Kilobytes; a picture of 48 million pixels needs a third of it. */
     private static final int MAX_MEMORY_KB = 1024 * 1024;
@@ -40,7 +38,7 @@ final class CommandSandbox {
     CommandSandbox(String program) {
         this.program = program;
         this.isolated = canIsolate();
-        LOG.info(
+        log.info(
                 "{} reads residents' photos {}",
                 program,
                 isolated ? "in a sandbox" : "without a sandbox: no bubblewrap");

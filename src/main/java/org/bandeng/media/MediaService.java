@@ -4,21 +4,22 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.ResidentId;
 import org.bandeng.data.DueJob;
 import org.bandeng.data.Sql;
 import org.bandeng.live.ChangeFeed;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
 /** Fetches, stores and deletes residents' pictures, voice messages and videos. */
 @Component
+@RequiredArgsConstructor
+@Slf4j
 public class MediaService {
 
-    private static final Logger LOG = LoggerFactory.getLogger(MediaService.class);
     private static final int FETCH_CONCURRENCY = 2;
 
     /** After this time, another instance may retry a fetch. */
@@ -33,15 +34,6 @@ public class MediaService {
     private final PhotoCleaner photos;
     private final ChangeFeed live;
     private final Clock clock;
-
-    MediaService(Sql sql, MediaSource source, MediaStore store, PhotoCleaner photos, ChangeFeed live, Clock clock) {
-        this.sql = sql;
-        this.source = source;
-        this.store = store;
-        this.photos = photos;
-        this.live = live;
-        this.clock = clock;
-    }
 
     /**
      * A stored media file.
@@ -141,7 +133,7 @@ public class MediaService {
                 .flatMap(this::fetch, FETCH_CONCURRENCY)
                 .then()
                 .onErrorResume(problem -> {
-                    LOG.warn("Media could not be looked after, trying again", problem);
+                    log.warn("Media could not be looked after, trying again", problem);
                     return Mono.empty();
                 });
     }
@@ -178,12 +170,12 @@ public class MediaService {
         if (pending.createdAt.plus(FETCHABLE).isBefore(Instant.now(clock))) {
             return markLost(pending, "it could not be fetched: " + problem.getMessage());
         }
-        LOG.warn("Medium {} could not be fetched, trying again", pending.id, problem);
+        log.warn("Medium {} could not be fetched, trying again", pending.id, problem);
         return Mono.empty();
     }
 
     private Mono<Void> markLost(Pending pending, String why) {
-        LOG.warn("Medium {} is lost: {}", pending.id, why);
+        log.warn("Medium {} is lost: {}", pending.id, why);
         return sql.execute("update media set status = 'lost', problem = $1 where id = $2", why, pending.id);
     }
 }

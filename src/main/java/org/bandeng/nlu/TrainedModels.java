@@ -18,20 +18,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import lombok.extern.slf4j.Slf4j;
 import org.springframework.core.io.ClassPathResource;
 
 /**
  * Character models, keyed by their training examples. {@code bin/train} writes the models for the packaged examples, so
  * start-up only has to read them.
  */
+@Slf4j
 final class TrainedModels {
 
     /** The resource with the packaged models. */
     static final String FILE = "understanding/models.bin";
-
-    private static final Logger LOG = LoggerFactory.getLogger(TrainedModels.class);
 
     /** The version of the file format and of the training method. Changing it invalidates older files. */
     private static final int VERSION = 1;
@@ -119,7 +117,7 @@ final class TrainedModels {
         try (InputStream in = Files.newInputStream(file)) {
             return read(in);
         } catch (IOException e) {
-            LOG.warn("{} cannot be read; training again takes some seconds", file, e);
+            log.warn("{} cannot be read; training again takes some seconds", file, e);
             return new TrainedModels(Map.of());
         }
     }
@@ -128,7 +126,7 @@ final class TrainedModels {
         try {
             write(models, file);
         } catch (IOException e) {
-            LOG.warn("{} cannot be written; the next start trains again", file, e);
+            log.warn("{} cannot be written; the next start trains again", file, e);
         }
     }
 

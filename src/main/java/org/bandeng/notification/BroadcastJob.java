@@ -3,12 +3,12 @@ package org.bandeng.notification;
 import java.time.Clock;
 import java.time.LocalTime;
 import java.util.List;
+import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.ResidentId;
 import org.bandeng.data.DueJob;
 import org.bandeng.data.Sql;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Mono;
@@ -20,9 +20,9 @@ import tools.jackson.databind.json.JsonMapper;
  * morning.
  */
 @Component
+@RequiredArgsConstructor
+@Slf4j
 class BroadcastJob {
-
-    private static final Logger LOG = LoggerFactory.getLogger(BroadcastJob.class);
 
     /** Needs few statements for thousands of residents, yet keeps transactions short. */
     private static final int BATCH_SIZE = 2000;
@@ -33,21 +33,6 @@ class BroadcastJob {
     private final TransactionalOperator transaction;
     private final BroadcastHours hours;
     private final Clock clock;
-
-    BroadcastJob(
-            Sql sql,
-            Outbox outbox,
-            JsonMapper json,
-            TransactionalOperator transaction,
-            BroadcastHours hours,
-            Clock clock) {
-        this.sql = sql;
-        this.outbox = outbox;
-        this.json = json;
-        this.transaction = transaction;
-        this.hours = hours;
-        this.clock = clock;
-    }
 
     /**
      * A queued broadcast.
@@ -62,7 +47,7 @@ class BroadcastJob {
                 .delayUntil(broadcast -> sendBatch(broadcast)
                         .as(transaction::transactional)
                         .doOnError(
-                                problem -> LOG.warn("Broadcast {} failed, trying again later", broadcast.id, problem))
+                                problem -> log.warn("Broadcast {} failed, trying again later", broadcast.id, problem))
                         .onErrorComplete())
                 .hasElement()
                 .repeat()

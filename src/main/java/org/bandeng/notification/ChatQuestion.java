@@ -2,6 +2,7 @@ package org.bandeng.notification;
 
 import java.time.Duration;
 import java.util.List;
+import lombok.With;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +19,8 @@ public record ChatQuestion(
         String command,
         long subject,
         Type type,
-        List<Option> options,
-        String context,
+        @With List<Option> options,
+        @With String context,
         boolean followUp,
         @Nullable String unclear) {
 
@@ -58,14 +59,6 @@ public record ChatQuestion(
 
     public static ChatQuestion choice(String command, long subject) {
         return of(Type.SINGLE_CHOICE, command, subject);
-    }
-
-    public ChatQuestion withOptions(List<Option> others) {
-        return new ChatQuestion(command, subject, type, others, context, followUp, unclear);
-    }
-
-    public ChatQuestion withContext(String words) {
-        return new ChatQuestion(command, subject, type, options, words, followUp, unclear);
     }
 
     public ChatQuestion asFollowUp() {

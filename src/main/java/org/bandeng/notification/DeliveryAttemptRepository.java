@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.data.Sql;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ import reactor.core.publisher.Mono;
 
 /** Stores every delivery attempt and its outcome. */
 @Repository
+@RequiredArgsConstructor
 public class DeliveryAttemptRepository {
 
     private static final Duration REPORT_RETRY_DELAY = Duration.ofMillis(500);
@@ -23,15 +25,6 @@ public class DeliveryAttemptRepository {
     private final MessageQuota messageQuota;
     private final TransactionalOperator transaction;
     private final Clock clock;
-
-    DeliveryAttemptRepository(
-            Sql sql, Outbox outbox, MessageQuota messageQuota, TransactionalOperator transaction, Clock clock) {
-        this.sql = sql;
-        this.outbox = outbox;
-        this.messageQuota = messageQuota;
-        this.transaction = transaction;
-        this.clock = clock;
-    }
 
     /**
      * A delivery attempt.

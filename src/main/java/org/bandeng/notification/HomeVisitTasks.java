@@ -1,6 +1,7 @@
 package org.bandeng.notification;
 
 import java.time.Clock;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.Sql;
@@ -10,15 +11,11 @@ import reactor.core.publisher.Mono;
 
 /** Stores home visit tasks, the last resort for important messages that WeChat cannot deliver. */
 @Repository
+@RequiredArgsConstructor
 public class HomeVisitTasks {
 
     private final Sql sql;
     private final Clock clock;
-
-    HomeVisitTasks(Sql sql, Clock clock) {
-        this.sql = sql;
-        this.clock = clock;
-    }
 
     /** A message to deliver in person. */
     public record Task(long messageId, String text) {}

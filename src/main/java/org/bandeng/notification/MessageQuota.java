@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.data.Sql;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,7 @@ import reactor.core.publisher.Mono;
 
 /** Tracks how many messages WeChat allows to each resident. */
 @Repository
+@RequiredArgsConstructor
 public class MessageQuota {
 
     /** Opens or renews a messaging window. Format it with the SQL that supplies the values. */
@@ -24,11 +26,6 @@ public class MessageQuota {
 
     private final Sql sql;
     private final Clock clock;
-
-    MessageQuota(Sql sql, Clock clock) {
-        this.sql = sql;
-        this.clock = clock;
-    }
 
     /** Returns the resident's current quota. */
     public Mono<QuotaStatus> statusOf(ResidentId resident) {

@@ -1,5 +1,6 @@
 package org.bandeng.notification;
 
+import lombok.RequiredArgsConstructor;
 import org.bandeng.data.PersonalDataStore;
 import org.bandeng.data.Sql;
 import org.springframework.core.annotation.Order;
@@ -9,13 +10,10 @@ import reactor.core.publisher.Mono;
 /** Erases delivery records. It runs first, because its rows refer to messages. */
 @Repository
 @Order(0)
+@RequiredArgsConstructor
 class NotificationDataStore implements PersonalDataStore {
 
     private final Sql sql;
-
-    NotificationDataStore(Sql sql) {
-        this.sql = sql;
-    }
 
     @Override
     public Mono<Void> erase(long resident) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
@@ -19,6 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Notifies individual residents or everybody who lives at a place. Call it in the transaction of the change that it announces. */
 @Service
+@RequiredArgsConstructor
 public class NotificationService {
 
     private final NoticeSource texts;
@@ -28,23 +30,6 @@ public class NotificationService {
     private final StaffRepository staff;
     private final Sql sql;
     private final JsonMapper json;
-
-    NotificationService(
-            NoticeSource texts,
-            Outbox outbox,
-            MessageQuota quota,
-            NoticeTemplates templates,
-            StaffRepository staff,
-            Sql sql,
-            JsonMapper json) {
-        this.texts = texts;
-        this.outbox = outbox;
-        this.quota = quota;
-        this.templates = templates;
-        this.staff = staff;
-        this.sql = sql;
-        this.json = json;
-    }
 
     /** Notifies residents at once. Those without WeChat are left out. */
     public Mono<Void> send(List<ResidentId> residents, Notice notice) {

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.OpenId;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.ResidentRepository;
@@ -25,6 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Stores outgoing messages and their delivery status. */
 @Repository
+@RequiredArgsConstructor
 public class Outbox {
 
     private static final TypeReference<Map<String, String>> FACTS = new TypeReference<>() {};
@@ -52,12 +54,6 @@ public class Outbox {
     private final Clock clock;
     private final Batcher<Long, Long, Boolean> passiveReplies = new Batcher<>(id -> id, this::takeAsPassiveReplies);
     private final Sinks.Many<Boolean> wakeUps = Sinks.many().unicast().onBackpressureBuffer();
-
-    Outbox(Sql sql, JsonMapper json, Clock clock) {
-        this.sql = sql;
-        this.json = json;
-        this.clock = clock;
-    }
 
     /**
      * Adds a message to the transcript and the outbox. Call it in the transaction of the change that it announces.

@@ -4,12 +4,11 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.OpenId;
 import org.bandeng.community.ResidentId;
 import org.bandeng.live.ChangeFeed;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.stereotype.Component;
@@ -20,9 +19,8 @@ import reactor.core.publisher.Sinks;
 
 /** Sends due messages from the outbox and retries them only when needed. Any number of instances may run it concurrently. */
 @Component
+@Slf4j
 public class OutboxRelay implements SmartLifecycle {
-
-    private static final Logger LOG = LoggerFactory.getLogger(OutboxRelay.class);
 
     /** Longer than the slowest send, which uploads a picture and retries each call once after a token refresh. */
     private static final Duration LEASE = Duration.ofMinutes(4);
@@ -83,7 +81,7 @@ public class OutboxRelay implements SmartLifecycle {
      */
     public Mono<Void> sendUnrecorded(OpenId resident, String text) {
         return delivery.deliver(PendingMessage.unrecorded(resident, text), DeliveryRoute.SERVICE)
-                .doOnNext(outcome -> LOG.warn("A resident was told without any record: {}", outcome))
+                .doOnNext(outcome -> log.warn("A resident was told without any record: {}", outcome))
                 .then();
     }
 
@@ -111,7 +109,7 @@ public class OutboxRelay implements SmartLifecycle {
     }
 
     private Mono<Void> logAndWait(Throwable problem) {
-        LOG.warn("The outbox could not be read, trying again", problem);
+        log.warn("The outbox could not be read, trying again", problem);
         return Mono.delay(interval).then();
     }
 
@@ -127,7 +125,7 @@ public class OutboxRelay implements SmartLifecycle {
         return outbox.recoverExpiredClaims(DEDUPLICATION_WINDOW)
                 .doOnNext(lapsed -> {
                     if (lapsed > 0) {
-                        LOG.warn(
+                        log.warn(
                                 "{} messages were being sent when the program stopped; staff can send them again",
                                 lapsed);
                     }
@@ -139,7 +137,7 @@ public class OutboxRelay implements SmartLifecycle {
     /** Sends one message and logs errors, so that they do not cancel the rest of the batch. */
     private Mono<Long> sendIsolated(PendingMessage message) {
         return send(message).onErrorResume(problem -> {
-            LOG.warn("Message {} could not be written down while it was sent", message.messageId(), problem);
+            log.warn("Message {} could not be written down while it was sent", message.messageId(), problem);
             return Mono.empty();
         });
     }
@@ -240,7 +238,7 @@ public class OutboxRelay implements SmartLifecycle {
 
     private Mono<Void> recordResult(PendingMessage message, SendResult end) {
         if (!end.problem.isEmpty()) {
-            LOG.warn("Message {} is {}: {}", message.messageId(), end.status, end.problem);
+            log.warn("Message {} is {}: {}", message.messageId(), end.status, end.problem);
         }
         meters.counter("bandeng.messages.sent", "status", end.status).increment();
         Mono<Void> recorded = outbox.recordStatus(message, end.status, end.problem, end.after, end.templateId);

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
@@ -31,6 +32,7 @@ import reactor.core.publisher.Mono;
 
 /** Opens tickets for reports from other systems. */
 @Component
+@RequiredArgsConstructor
 public class Open311ReportService {
 
     private static final int MAX_DESCRIPTION_LENGTH = 4000;
@@ -47,25 +49,6 @@ public class Open311ReportService {
     private final TicketService ticketService;
     private final TicketFormatter words;
     private final TransactionalOperator transaction;
-
-    Open311ReportService(
-            Open311Properties properties,
-            OpenDataMapper data,
-            PlaceRepository places,
-            PublishedDialogs dialogs,
-            PhoneContacts phoneContacts,
-            TicketService ticketService,
-            TicketFormatter words,
-            TransactionalOperator transaction) {
-        this.properties = properties;
-        this.data = data;
-        this.places = places;
-        this.dialogs = dialogs;
-        this.phoneContacts = phoneContacts;
-        this.ticketService = ticketService;
-        this.words = words;
-        this.transaction = transaction;
-    }
 
     /** The location of a report. */
     private record Location(@Nullable Place place, String text) {}

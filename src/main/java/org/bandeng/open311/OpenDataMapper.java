@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.Position;
@@ -25,17 +26,12 @@ import org.springframework.stereotype.Component;
  * omit the place and time of day, because neighbours could identify the victim.
  */
 @Component
+@RequiredArgsConstructor
 public class OpenDataMapper {
 
     private final PublishedDialogs dialogs;
     private final Open311Properties properties;
     private final Clock clock;
-
-    OpenDataMapper(PublishedDialogs dialogs, Open311Properties properties, Clock clock) {
-        this.dialogs = dialogs;
-        this.properties = properties;
-        this.clock = clock;
-    }
 
     /** Returns the public categories. */
     public List<Script> services() {

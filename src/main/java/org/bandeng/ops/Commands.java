@@ -3,6 +3,7 @@ package org.bandeng.ops;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.wechat.AccountMenu;
 import org.bandeng.wechat.PlaceQrCodes;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -13,6 +14,7 @@ import reactor.core.publisher.Mono;
 
 /** Runs the command-line alternatives to admin pages: {@code menu publish} and {@code qr make}. */
 @Component
+@RequiredArgsConstructor
 public class Commands {
 
     /** The property that carries the command from the command line. */
@@ -23,12 +25,6 @@ public class Commands {
     private final AccountMenu menu;
     private final PlaceQrCodes codes;
     private final Environment environment;
-
-    Commands(AccountMenu menu, PlaceQrCodes codes, Environment environment) {
-        this.menu = menu;
-        this.codes = codes;
-        this.environment = environment;
-    }
 
     /** Finds the command in the arguments; empty for a normal start. */
     public static Optional<String> parse(String... arguments) {

@@ -4,21 +4,19 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.embedded.CannotStartException;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.MigrationInfo;
 import org.flywaydb.core.api.MigrationInfoService;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.flyway.autoconfigure.FlywayMigrationStrategy;
 import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 
 /** Runs pending schema migrations and backs up the database first. */
 @Component
+@Slf4j
 class DatabaseUpgrade implements FlywayMigrationStrategy {
-
-    private static final Logger LOG = LoggerFactory.getLogger(DatabaseUpgrade.class);
 
     private final Path backups;
     private final Path dataDirectory;
@@ -33,17 +31,17 @@ class DatabaseUpgrade implements FlywayMigrationStrategy {
         MigrationInfoService migrations = flyway.info();
         MigrationInfo current = migrations.current();
         if (current == null) {
-            LOG.info("Creating the tables");
+            log.info("Creating the tables");
         } else if (migrations.pending().length > 0) {
             backup(flyway, String.valueOf(current.getVersion()));
-            LOG.info("Changing the tables");
+            log.info("Changing the tables");
         }
         flyway.migrate();
     }
 
     private void backup(Flyway flyway, String version) {
         Path file = backups.resolve("schema-%s.zip".formatted(version));
-        LOG.info("The database is older than this release; it is saved in {} first", file);
+        log.info("The database is older than this release; it is saved in {} first", file);
         try (Connection connection = flyway.getConfiguration().getDataSource().getConnection()) {
             Backup.write(connection, dataDirectory, file, false, "");
         } catch (IOException | SQLException e) {

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.embedded.EmbeddedStoreInfo;
 import org.bandeng.web.FirstAccount;
 import org.bandeng.wechat.WeChatProperties;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.env.Environment;
@@ -16,29 +16,21 @@ import org.springframework.stereotype.Component;
 
 /** Logs the URLs, the login and the data location after startup. */
 @Component
+@RequiredArgsConstructor
+@Slf4j
 class StartupBanner {
-
-    private static final Logger LOG = LoggerFactory.getLogger(StartupBanner.class);
 
     private final Environment environment;
     private final EmbeddedStoreInfo embedded;
     private final FirstAccount firstAccount;
     private final WeChatProperties weChat;
 
-    StartupBanner(
-            Environment environment, EmbeddedStoreInfo embedded, FirstAccount firstAccount, WeChatProperties weChat) {
-        this.environment = environment;
-        this.embedded = embedded;
-        this.firstAccount = firstAccount;
-        this.weChat = weChat;
-    }
-
     @EventListener(ApplicationReadyEvent.class)
     void show() {
         if (environment.containsProperty(Commands.PROPERTY)) {
             return;
         }
-        LOG.info("Bandeng is ready.\n\n{}\n", String.join("\n", lines()));
+        log.info("Bandeng is ready.\n\n{}\n", String.join("\n", lines()));
     }
 
     private List<String> lines() {

@@ -1,6 +1,7 @@
 package org.bandeng.ops;
 
 import java.time.Duration;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.CommunityProperties;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.StaffRepository;
@@ -15,6 +16,7 @@ import org.springframework.stereotype.Component;
 
 /** Prepares the directory, the first account and the keys before the first request arrives. */
 @Component
+@RequiredArgsConstructor
 class StartupTasks implements SmartInitializingSingleton {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -28,27 +30,6 @@ class StartupTasks implements SmartInitializingSingleton {
     private final PhoneContacts phoneContacts;
     private final VisitRepository visits;
     private final EmbeddedStoreInfo embedded;
-
-    StartupTasks(
-            DirectoryImportService directory,
-            CommunityProperties community,
-            WeChatProperties weChat,
-            StaffRepository accounts,
-            FirstAccount firstAccount,
-            SignedTokens signedTokens,
-            PhoneContacts phoneContacts,
-            VisitRepository visits,
-            EmbeddedStoreInfo embedded) {
-        this.directory = directory;
-        this.community = community;
-        this.weChat = weChat;
-        this.accounts = accounts;
-        this.firstAccount = firstAccount;
-        this.signedTokens = signedTokens;
-        this.phoneContacts = phoneContacts;
-        this.visits = visits;
-        this.embedded = embedded;
-    }
 
     /** Blocks the startup thread, because the server must not listen before these tasks finish. */
     @Override

@@ -3,6 +3,7 @@ package org.bandeng.poll;
 import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ParticipationSource;
 import org.bandeng.community.ResidentId;
 import org.bandeng.data.PersonalDataStore;
@@ -14,15 +15,11 @@ import reactor.core.publisher.Mono;
 
 /** Stores polls, who has answered, and the ballots. Closing a secret poll removes the link from voter to ballot. */
 @Repository
+@RequiredArgsConstructor
 public class PollRepository implements PersonalDataStore, ParticipationSource {
 
     private final Sql sql;
     private final Clock clock;
-
-    PollRepository(Sql sql, Clock clock) {
-        this.sql = sql;
-        this.clock = clock;
-    }
 
     /**
      * A home or a person that has answered.

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
@@ -23,6 +24,7 @@ import reactor.core.publisher.Mono;
 /** Takes answers from the chat, from paper and from a show of hands. Each home counts once, and never more than the electorate. */
 @Service
 @Transactional
+@RequiredArgsConstructor
 public class PollService {
 
     private static final int MOST_OPTIONS = 9;
@@ -32,13 +34,6 @@ public class PollService {
     private final PlaceRepository places;
     private final PollProperties properties;
     private final Clock clock;
-
-    PollService(PollRepository polls, PlaceRepository places, PollProperties properties, Clock clock) {
-        this.polls = polls;
-        this.places = places;
-        this.properties = properties;
-        this.clock = clock;
-    }
 
     /** What became of a vote. */
     public enum Outcome {

@@ -2,6 +2,7 @@ package org.bandeng.portal;
 
 import java.util.Comparator;
 import java.util.List;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ParticipationSource;
 import org.bandeng.community.ResidentId;
 import org.bandeng.conversation.command.ChatCommand;
@@ -16,6 +17,7 @@ import reactor.core.publisher.Mono;
 
 /** Tells residents what they reported, proposed, voted on and did. */
 @Service
+@RequiredArgsConstructor
 public class ParticipationService implements ChatFeature {
 
     /** This many lines of each kind fit into one WeChat message. */
@@ -25,17 +27,6 @@ public class ParticipationService implements ChatFeature {
     private final TicketRepository tickets;
     private final NotificationService notifications;
     private final PublicAddress address;
-
-    ParticipationService(
-            List<ParticipationSource> sources,
-            TicketRepository tickets,
-            NotificationService notifications,
-            PublicAddress address) {
-        this.sources = sources;
-        this.tickets = tickets;
-        this.notifications = notifications;
-        this.address = address;
-    }
 
     /**
      * One entry of a resident's participation history.

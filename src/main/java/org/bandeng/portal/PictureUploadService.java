@@ -2,6 +2,7 @@ package org.bandeng.portal;
 
 import java.time.Clock;
 import java.time.Duration;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.media.MediaService;
 import org.bandeng.media.MediaSource;
@@ -14,6 +15,7 @@ import reactor.core.publisher.Mono;
 
 /** Stores the picture uploaded with a form. A rejected picture raises no error, so the form's text is not lost. */
 @Component("portalPictures")
+@RequiredArgsConstructor
 public class PictureUploadService {
 
     private static final UploadResult NONE = new UploadResult(null, false);
@@ -24,11 +26,6 @@ public class PictureUploadService {
 
     private final MediaService media;
     private final Clock clock;
-
-    PictureUploadService(MediaService media, Clock clock) {
-        this.media = media;
-        this.clock = clock;
-    }
 
     /**
      * The result of an upload.

@@ -1,5 +1,6 @@
 package org.bandeng.portal;
 
+import lombok.RequiredArgsConstructor;
 import org.bandeng.web.UploadPermission;
 import org.springframework.stereotype.Component;
 import org.springframework.web.server.ServerWebExchange;
@@ -7,17 +8,13 @@ import reactor.core.publisher.Mono;
 
 /** Allows uploads from a ticket's page if its link is valid, and from the other resident pages after a WeChat login. */
 @Component
+@RequiredArgsConstructor
 class ResidentUploads implements UploadPermission {
 
     private static final String TICKET = "/r/t/";
 
     private final TicketLinkService links;
     private final WeChatLoginController login;
-
-    ResidentUploads(TicketLinkService links, WeChatLoginController login) {
-        this.links = links;
-        this.login = login;
-    }
 
     @Override
     public String pathPrefix() {

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.Secrets;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -20,6 +21,7 @@ import reactor.core.publisher.Mono;
 
 /** Signs short texts as expiring tokens that cannot be forged or changed. All instances share one key, stored in the database. */
 @Component
+@RequiredArgsConstructor
 public class SignedTokens {
 
     private static final String ALGORITHM = "HmacSHA256";
@@ -30,11 +32,6 @@ public class SignedTokens {
     private final Secrets secrets;
     private final Clock clock;
     private final AtomicReference<@Nullable SecretKeySpec> key = new AtomicReference<>();
-
-    SignedTokens(Secrets secrets, Clock clock) {
-        this.secrets = secrets;
-        this.clock = clock;
-    }
 
     /** Loads the key, creating it if there is none. Must complete before any token is signed or verified. */
     public Mono<Void> loadKey() {

@@ -1,6 +1,7 @@
 package org.bandeng.portal;
 
 import java.util.Optional;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketNumber;
@@ -13,6 +14,7 @@ import org.springframework.stereotype.Component;
  * guessed.
  */
 @Component
+@RequiredArgsConstructor
 public class TicketLinkService implements TicketLinks {
 
     private static final String PURPOSE = "ticket";
@@ -20,12 +22,6 @@ public class TicketLinkService implements TicketLinks {
     private final SignedTokens signedTokens;
     private final PortalProperties properties;
     private final PublicAddress address;
-
-    TicketLinkService(SignedTokens signedTokens, PortalProperties properties, PublicAddress address) {
-        this.signedTokens = signedTokens;
-        this.properties = properties;
-        this.address = address;
-    }
 
     /** The resident and ticket that a link refers to. */
     public record LinkTarget(ResidentId resident, TicketNumber ticket) {}

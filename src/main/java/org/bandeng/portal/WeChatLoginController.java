@@ -4,13 +4,13 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.OpenId;
 import org.bandeng.data.RandomCodes;
 import org.bandeng.web.PublicAddress;
 import org.bandeng.wechat.WeChatLogin;
 import org.bandeng.wechat.WeChatLogin.LoginResult;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpCookie;
 import org.springframework.http.ResponseCookie;
 import org.springframework.stereotype.Controller;
@@ -22,9 +22,9 @@ import reactor.core.publisher.Mono;
 
 /** Logs residents in through WeChat OAuth and stores their openid in a signed cookie. */
 @Controller
+@RequiredArgsConstructor
+@Slf4j
 public class WeChatLoginController {
-
-    private static final Logger LOG = LoggerFactory.getLogger(WeChatLoginController.class);
 
     private static final String RESIDENT = "bandeng-resident";
     private static final String STATE = "bandeng-state";
@@ -40,14 +40,6 @@ public class WeChatLoginController {
     private final SignedTokens signedTokens;
     private final PublicAddress address;
     private final PortalProperties properties;
-
-    WeChatLoginController(
-            WeChatLogin weChat, SignedTokens signedTokens, PublicAddress address, PortalProperties properties) {
-        this.weChat = weChat;
-        this.signedTokens = signedTokens;
-        this.address = address;
-        this.properties = properties;
-    }
 
     /** Returns the logged-in resident's openid, or empty if nobody is logged in. */
     public Optional<OpenId> currentOpenId(ServerWebExchange exchange) {
@@ -72,7 +64,7 @@ public class WeChatLoginController {
     public String redirectToLogin(ServerWebExchange exchange, int tries) {
         Optional<String> here = address.get();
         if (here.isEmpty()) {
-            LOG.warn("A resident wanted to log in, but bandeng.public-url is not set");
+            log.warn("A resident wanted to log in, but bandeng.public-url is not set");
             return "portal/sorry";
         }
         String state = RandomCodes.hex(16);
@@ -98,7 +90,7 @@ public class WeChatLoginController {
         return weChat.identify(code, state)
                 .map(who -> completeLogin(who, tries, exchange, model))
                 .onErrorResume(problem -> {
-                    LOG.warn("WeChat did not say whose phone it is", problem);
+                    log.warn("WeChat did not say whose phone it is", problem);
                     return Mono.just("portal/sorry");
                 });
     }

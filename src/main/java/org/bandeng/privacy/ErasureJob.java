@@ -1,6 +1,8 @@
 package org.bandeng.privacy;
 
 import java.util.List;
+import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.data.DueJob;
@@ -8,8 +10,6 @@ import org.bandeng.data.PersonalDataStore;
 import org.bandeng.media.MediaService;
 import org.bandeng.notification.NotificationService;
 import org.bandeng.ticket.TicketDataStore;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Flux;
@@ -17,9 +17,9 @@ import reactor.core.publisher.Mono;
 
 /** Erases residents who left or withdrew their consent (公众号运营规范: the data of whoever unsubscribes must be deleted). Each feature erases its own tables. */
 @Component
+@RequiredArgsConstructor
+@Slf4j
 class ErasureJob {
-
-    private static final Logger LOG = LoggerFactory.getLogger(ErasureJob.class);
 
     private final ResidentRepository residents;
     private final TicketDataStore tickets;
@@ -28,21 +28,6 @@ class ErasureJob {
     private final List<PersonalDataStore> stores;
     private final TransactionalOperator transaction;
 
-    ErasureJob(
-            ResidentRepository residents,
-            TicketDataStore tickets,
-            NotificationService notifications,
-            MediaService media,
-            List<PersonalDataStore> stores,
-            TransactionalOperator transaction) {
-        this.residents = residents;
-        this.tickets = tickets;
-        this.notifications = notifications;
-        this.media = media;
-        this.stores = stores;
-        this.transaction = transaction;
-    }
-
     @DueJob
     Mono<Void> eraseDue() {
         return Flux.defer(residents::dueForErasure)
@@ -50,7 +35,7 @@ class ErasureJob {
                         .lockIfDue(resident)
                         .delayUntil(this::eraseRows)
                         .delayUntil(residents::anonymize)
-                        .doOnNext(done -> LOG.info("Resident {} is forgotten", done.value()))
+                        .doOnNext(done -> log.info("Resident {} is forgotten", done.value()))
                         .then()))
                 .thenMany(tickets.withWordsToErase())
                 // Messages about an open ticket may have been written after its resident was erased.
@@ -64,7 +49,7 @@ class ErasureJob {
     private Mono<Void> inOwnTransaction(Mono<Void> work) {
         return transaction
                 .transactional(work)
-                .doOnError(problem -> LOG.error("Somebody could not be forgotten, trying again", problem))
+                .doOnError(problem -> log.error("Somebody could not be forgotten, trying again", problem))
                 .onErrorComplete();
     }
 

@@ -4,11 +4,10 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.data.PersonalDataStore;
 import org.bandeng.data.Sql;
 import org.bandeng.media.MediaService;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
@@ -22,9 +21,8 @@ import reactor.core.publisher.Mono;
  * it was opened. The ticket's own history still records what was done, where and when.
  */
 @Component
+@Slf4j
 public class RetentionJob {
-
-    private static final Logger LOG = LoggerFactory.getLogger(RetentionJob.class);
 
     /** Messages per transaction. Other transactions can use the tables between batches. */
     private static final int BATCH = 500;
@@ -71,7 +69,7 @@ public class RetentionJob {
                         .takeUntil(forgotten -> forgotten < BATCH)
                         .reduce(Integer::sum)
                         .filter(forgotten -> forgotten > 0)
-                        .doOnNext(forgotten -> LOG.info("{} old messages are forgotten", forgotten))
+                        .doOnNext(forgotten -> log.info("{} old messages are forgotten", forgotten))
                         .then(Flux.fromIterable(stores)
                                 .concatMap(store -> store.expire(clock.instant().minus(conversations)))
                                 .then());

@@ -12,9 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.wechat.SandboxMode;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.event.ContextClosedEvent;
@@ -28,9 +27,9 @@ import tools.jackson.databind.json.JsonMapper;
 /** Holds all simulated phones. Their chats are stored in files and survive restarts. */
 @Component
 @Conditional(SandboxMode.class)
+@Slf4j
 public class Phones {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Phones.class);
     private static final String OPEN_ID = "oSandbox[A-Za-z0-9_-]{8,40}";
 
     /** Shown in the chat. */
@@ -110,7 +109,7 @@ public class Phones {
                 lines = stored.map(line -> json.readValue(line, Phone.Line.class))
                         .toList();
             } catch (IOException | JacksonException e) {
-                LOG.warn("A simulated phone has forgotten its chat", e);
+                log.warn("A simulated phone has forgotten its chat", e);
             }
         }
         boolean unfollowed = lines.stream()

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.wechat.SandboxMode;
 import org.bandeng.wechat.WeChatAccount;
 import org.springframework.context.annotation.Conditional;
@@ -21,6 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Provides what all simulated WeChat APIs share: access tokens, the response format and fault injection. */
 @Component
 @Conditional(SandboxMode.class)
+@RequiredArgsConstructor
 public class SimulatedPlatform {
 
     private static final Map<Integer, String> ERRMSG = Map.ofEntries(
@@ -52,15 +54,6 @@ public class SimulatedPlatform {
     private final JsonMapper json;
     private final Clock clock;
     private final Map<String, Instant> tokens = new ConcurrentHashMap<>();
-
-    SimulatedPlatform(
-            WeChatAccount account, SandboxProperties properties, Faults faults, JsonMapper json, Clock clock) {
-        this.account = account;
-        this.properties = properties;
-        this.faults = faults;
-        this.json = json;
-        this.clock = clock;
-    }
 
     /** Issues an access token if the app id and secret are correct. */
     public Map<String, Object> issueToken(JsonNode request) {

@@ -6,13 +6,12 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.wechat.MessageCrypto;
 import org.bandeng.wechat.MessageSignature;
 import org.bandeng.wechat.MessageXml;
 import org.bandeng.wechat.SandboxMode;
 import org.bandeng.wechat.WeChatAccount;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.core.env.Environment;
 import org.springframework.http.MediaType;
@@ -24,9 +23,9 @@ import reactor.core.publisher.Mono;
 /** Posts the phones' messages to the webhook as WeChat does: signed and encrypted, with a 5 s timeout and up to three attempts. */
 @Component
 @Conditional(SandboxMode.class)
+@Slf4j
 public class WebhookClient {
 
-    private static final Logger LOG = LoggerFactory.getLogger(WebhookClient.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final int RETRIES = 2;
     private static final String NO_REPLY = "success";
@@ -87,7 +86,7 @@ public class WebhookClient {
                     }
                 })
                 .onErrorResume(problem -> {
-                    LOG.warn("The webhook did not take a message of the sandbox", problem);
+                    log.warn("The webhook did not take a message of the sandbox", problem);
                     phones.addSystemNotice(phone, OUT_OF_SERVICE);
                     return Mono.empty();
                 })

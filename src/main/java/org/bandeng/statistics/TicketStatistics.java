@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.data.Sql;
 import org.bandeng.data.SqlParameters;
 import org.bandeng.ticket.TicketVisibility;
@@ -13,6 +14,7 @@ import reactor.core.publisher.Mono;
 
 /** Reads ticket statistics from the recorded event history. */
 @Repository
+@RequiredArgsConstructor
 public class TicketStatistics {
 
     /** The row limit, about one year of a large district. */
@@ -20,11 +22,6 @@ public class TicketStatistics {
 
     private final Sql sql;
     private final Clock clock;
-
-    TicketStatistics(Sql sql, Clock clock) {
-        this.sql = sql;
-        this.clock = clock;
-    }
 
     /** Returns up to 200,000 tickets that were opened in the period within the user's scope. */
     public Flux<TicketTimes> opened(Instant from, Instant until, TicketVisibility visibility) {

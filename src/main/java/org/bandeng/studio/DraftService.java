@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.conversation.release.DialogPublisher;
@@ -31,6 +32,7 @@ import reactor.core.publisher.Mono;
 
 /** Checks a draft script and simulates conversations with it. Never contacts a resident or opens a ticket. */
 @Service
+@RequiredArgsConstructor
 public class DraftService {
 
     private static final String PLACEHOLDER = "【请填写";
@@ -42,13 +44,6 @@ public class DraftService {
     private final DialogPublisher publisher;
     private final PlaceRepository places;
     private final Clock clock;
-
-    DraftService(PublishedDialogs dialogs, DialogPublisher publisher, PlaceRepository places, Clock clock) {
-        this.dialogs = dialogs;
-        this.publisher = publisher;
-        this.places = places;
-        this.clock = clock;
-    }
 
     /** Returns the problems and the warnings of a draft. It trains no model, so it is fast enough for every pause in typing. */
     public Mono<ScriptCheckReport> check(String file, String text) {

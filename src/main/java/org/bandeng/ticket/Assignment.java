@@ -2,6 +2,7 @@ package org.bandeng.ticket;
 
 import java.time.Duration;
 import java.time.Instant;
+import lombok.With;
 import org.bandeng.community.StaffId;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public record Assignment(
         Level level,
         String office,
-        @Nullable StaffId assignee,
+        @With @Nullable StaffId assignee,
         @Nullable Instant remindAt,
         @Nullable Instant dueAt,
         @Nullable Instant resolveBy) {
@@ -27,10 +28,6 @@ public record Assignment(
         if (office.isBlank()) {
             throw new IllegalArgumentException("Somebody must answer for a ticket");
         }
-    }
-
-    Assignment withAssignee(@Nullable StaffId who) {
-        return new Assignment(level, office, who, remindAt, dueAt, resolveBy);
     }
 
     /** Takes over the other assignment's deadlines if it is due earlier. Reassigning an emergency must not extend its deadline. */

@@ -7,6 +7,7 @@ import java.time.LocalDate;
 import java.time.LocalTime;
 import java.util.Collections;
 import java.util.List;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.PlaceRepository;
@@ -21,6 +22,7 @@ import reactor.core.publisher.Mono;
 
 /** Opens tickets for work with an agreed due date, and resolves tickets that other work has solved. */
 @Service
+@RequiredArgsConstructor
 public class PlannedTicketService {
 
     private static final LocalTime END_OF_WORK = LocalTime.of(18, 0);
@@ -30,19 +32,6 @@ public class PlannedTicketService {
     private final PhoneContacts contacts;
     private final PlaceRepository places;
     private final Clock clock;
-
-    PlannedTicketService(
-            TicketService service,
-            TicketRepository tickets,
-            PhoneContacts contacts,
-            PlaceRepository places,
-            Clock clock) {
-        this.service = service;
-        this.tickets = tickets;
-        this.contacts = contacts;
-        this.places = places;
-        this.clock = clock;
-    }
 
     /**
      * Work that the office plans itself.

@@ -4,13 +4,13 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.time.Duration;
 import java.time.Instant;
+import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.data.DueJob;
 import org.bandeng.live.ChangeFeed;
 import org.bandeng.ticket.routing.RoutingRules;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Mono;
@@ -21,9 +21,9 @@ import reactor.core.publisher.Mono;
  * instance acts on it.
  */
 @Component
+@RequiredArgsConstructor
+@Slf4j
 public class SlaJobs {
-
-    private static final Logger LOG = LoggerFactory.getLogger(SlaJobs.class);
 
     private static final int BATCH_SIZE = 50;
 
@@ -39,30 +39,13 @@ public class SlaJobs {
     private final ChangeFeed live;
     private final TransactionalOperator transaction;
 
-    SlaJobs(
-            TicketRepository tickets,
-            TicketService ticketService,
-            ResidentRepository residents,
-            RoutingRules rules,
-            ResolutionFeedback resolutionFeedback,
-            ChangeFeed live,
-            TransactionalOperator transaction) {
-        this.tickets = tickets;
-        this.ticketService = ticketService;
-        this.residents = residents;
-        this.rules = rules;
-        this.resolutionFeedback = resolutionFeedback;
-        this.live = live;
-        this.transaction = transaction;
-    }
-
     /** Processes the tickets whose reminder or deadline is due. */
     @DueJob
     public Mono<Void> run() {
         return Mono.defer(
                 () -> tickets.findDue(ticketService.now(), failed.asMap().keySet(), BATCH_SIZE)
                         .concatMap(number -> process(number).onErrorResume(problem -> {
-                            LOG.warn("What is due for ticket {} could not be done, trying again", number, problem);
+                            log.warn("What is due for ticket {} could not be done, trying again", number, problem);
                             failed.put(number, true);
                             return Mono.empty();
                         }))

@@ -3,6 +3,8 @@ package org.bandeng.ticket;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import lombok.AccessLevel;
+import lombok.With;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param mergedInto the ticket that replaces this one; null if it was not merged
  * @param version the number of events in its history
  */
+@With(AccessLevel.PACKAGE)
 public record Ticket(
         TicketId id,
         TicketNumber number,
@@ -67,11 +70,6 @@ public record Ticket(
         return assignment.dueAt();
     }
 
-    /** Returns a copy with another place text, for showing to somebody who does not live there. */
-    public Ticket withPlaceText(String otherPlaceText) {
-        return withPlace(place, otherPlaceText);
-    }
-
     public boolean isOverdue(Instant now) {
         return status.isOpen() && dueAt() != null && dueAt().isBefore(now);
     }
@@ -90,26 +88,12 @@ public record Ticket(
 
     Ticket nextVersion(
             TicketStatus next, Assignment promised, @Nullable Resolution end, @Nullable OnHold waits, Instant now) {
-        return new Ticket(
-                id,
-                number,
-                resident,
-                category,
-                title,
-                summary,
-                words,
-                place,
-                placeText,
-                urgent,
-                next,
-                promised,
-                end,
-                waits,
-                labels,
-                mergedInto,
-                version + 1,
-                openedAt,
-                now);
+        return withStatus(next)
+                .withAssignment(promised)
+                .withOutcome(end)
+                .withWaiting(waits)
+                .withVersion(version + 1)
+                .withUpdatedAt(now);
     }
 
     /** Appends text to the summary. If the summary would become too long, the text appears only in the history. */
@@ -118,129 +102,17 @@ public record Ticket(
         return all.length() > MAX_SUMMARY_LENGTH ? this : withSummary(all);
     }
 
-    Ticket withSummary(String all) {
-        return new Ticket(
-                id,
-                number,
-                resident,
-                category,
-                title,
-                all,
-                words,
-                place,
-                placeText,
-                urgent,
-                status,
-                assignment,
-                outcome,
-                waiting,
-                labels,
-                mergedInto,
-                version,
-                openedAt,
-                updatedAt);
-    }
-
     Ticket withCategory(String otherCategory, String otherTitle) {
-        return withCategoryAndPlace(otherCategory, otherTitle, place, placeText);
+        return withCategory(otherCategory).withTitle(otherTitle);
     }
 
     Ticket withPlace(@Nullable PlaceId otherPlace, String otherText) {
-        return withCategoryAndPlace(category, title, otherPlace, otherText);
-    }
-
-    Ticket withLabels(Labels other) {
-        return new Ticket(
-                id,
-                number,
-                resident,
-                category,
-                title,
-                summary,
-                words,
-                place,
-                placeText,
-                urgent,
-                status,
-                assignment,
-                outcome,
-                waiting,
-                other,
-                mergedInto,
-                version,
-                openedAt,
-                updatedAt);
-    }
-
-    Ticket mergedInto(TicketId other) {
-        return new Ticket(
-                id,
-                number,
-                resident,
-                category,
-                title,
-                summary,
-                words,
-                place,
-                placeText,
-                urgent,
-                status,
-                assignment,
-                outcome,
-                waiting,
-                labels,
-                other,
-                version,
-                openedAt,
-                updatedAt);
+        return withPlace(otherPlace).withPlaceText(otherText);
     }
 
     /** Returns a copy with the function applied to the summary, the first message and the place text. */
     public Ticket mapTexts(UnaryOperator<String> change) {
-        return new Ticket(
-                id,
-                number,
-                resident,
-                category,
-                title,
-                change.apply(summary),
-                change.apply(words),
-                place,
-                change.apply(placeText),
-                urgent,
-                status,
-                assignment,
-                outcome,
-                waiting,
-                labels,
-                mergedInto,
-                version,
-                openedAt,
-                updatedAt);
-    }
-
-    private Ticket withCategoryAndPlace(
-            String otherCategory, String otherTitle, @Nullable PlaceId otherPlace, String otherText) {
-        return new Ticket(
-                id,
-                number,
-                resident,
-                otherCategory,
-                otherTitle,
-                summary,
-                words,
-                otherPlace,
-                otherText,
-                urgent,
-                status,
-                assignment,
-                outcome,
-                waiting,
-                labels,
-                mergedInto,
-                version,
-                openedAt,
-                updatedAt);
+        return withSummary(change.apply(summary)).withWords(change.apply(words)).withPlaceText(change.apply(placeText));
     }
 
     /** Shows neighbours only the directory's name of the place, because the reporter's own words may name their door. */

@@ -1,6 +1,7 @@
 package org.bandeng.ticket;
 
 import java.time.Instant;
+import lombok.With;
 import org.bandeng.community.StaffId;
 import org.bandeng.text.Markup;
 import org.bandeng.ticket.mention.Mentions;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param until the end of the hold, for {@link TicketAction#WAIT}
  * @param isPrivate whether only staff may read the note
  */
+@With
 public record TicketCommand(
         TicketAction action,
         Actor actor,
@@ -57,29 +59,12 @@ public record TicketCommand(
     }
 
     public TicketCommand because(@Nullable ChangeReason why) {
-        return new TicketCommand(
-                action, actor, note, why, assignee, level, assignment, outcome, waitingFor, until, isPrivate);
-    }
-
-    public TicketCommand withAssignee(@Nullable StaffId who) {
-        return new TicketCommand(
-                action, actor, note, cause, who, level, assignment, outcome, waitingFor, until, isPrivate);
-    }
-
-    public TicketCommand withLevel(@Nullable Level which) {
-        return new TicketCommand(
-                action, actor, note, cause, assignee, which, assignment, outcome, waitingFor, until, isPrivate);
-    }
-
-    public TicketCommand withOutcome(@Nullable Resolution end) {
-        return new TicketCommand(
-                action, actor, note, cause, assignee, level, assignment, end, waitingFor, until, isPrivate);
+        return withCause(why);
     }
 
     /** Returns a copy whose note only staff may read. */
     public TicketCommand inPrivate() {
-        return new TicketCommand(
-                action, actor, note, cause, assignee, level, assignment, outcome, waitingFor, until, true);
+        return withPrivate(true);
     }
 
     /** Returns whether a staff note mentions a colleague and would be visible to residents. */
@@ -89,22 +74,6 @@ public record TicketCommand(
 
     /** Returns a copy with the action changed to escalation. */
     TicketCommand asEscalation() {
-        return new TicketCommand(
-                TicketAction.ESCALATE,
-                actor,
-                note,
-                cause,
-                assignee,
-                level,
-                assignment,
-                outcome,
-                waitingFor,
-                until,
-                isPrivate);
-    }
-
-    TicketCommand withAssignment(Assignment found) {
-        return new TicketCommand(
-                action, actor, note, cause, assignee, level, found, outcome, waitingFor, until, isPrivate);
+        return withAction(TicketAction.ESCALATE);
     }
 }

@@ -1,5 +1,6 @@
 package org.bandeng.ticket;
 
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.ResidentId;
@@ -12,15 +13,11 @@ import reactor.core.publisher.Mono;
 
 /** Erases personal data from tickets. Keeps the category, stairwell, times and outcome. */
 @Repository
+@RequiredArgsConstructor
 public class TicketDataStore implements PersonalDataStore {
 
     private final Sql sql;
     private final PlaceRepository places;
-
-    TicketDataStore(Sql sql, PlaceRepository places) {
-        this.sql = sql;
-        this.places = places;
-    }
 
     /** An erased resident's ticket that is no longer open. */
     public record EndedTicket(

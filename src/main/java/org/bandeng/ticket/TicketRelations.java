@@ -1,6 +1,7 @@
 package org.bandeng.ticket;
 
 import java.util.List;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffId;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
@@ -8,17 +9,12 @@ import reactor.core.publisher.Mono;
 
 /** Merges, splits, links, tags and prioritizes tickets. */
 @Service
+@RequiredArgsConstructor
 public class TicketRelations {
 
     private final TicketService ticketService;
     private final TicketStore store;
     private final TicketRepository tickets;
-
-    TicketRelations(TicketService ticketService, TicketStore store, TicketRepository tickets) {
-        this.ticketService = ticketService;
-        this.store = store;
-        this.tickets = tickets;
-    }
 
     /**
      * Merges a duplicate into another ticket. The duplicate's reporters become followers of the target.
@@ -37,7 +33,7 @@ public class TicketRelations {
             }
             return ticketService
                     .changeIfVersionMatches(
-                            number, version, ticket -> ticketService.apply(ticket.mergedInto(other.id()), merge))
+                            number, version, ticket -> ticketService.apply(ticket.withMergedInto(other.id()), merge))
                     .flatMap(merged -> store.copyFollowers(merged, other, ticketService.now())
                             .then(ticketService.change(into, TicketCommand.of(TicketAction.LINK, who, "← " + number))));
         });

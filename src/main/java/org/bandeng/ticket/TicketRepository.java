@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
 import java.util.stream.Collectors;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.Sql;
@@ -13,6 +14,7 @@ import reactor.core.publisher.Mono;
 
 /** Reads tickets and their histories. Changes go through {@link TicketService}. */
 @Repository
+@RequiredArgsConstructor
 public class TicketRepository {
 
     /** The columns of a {@link Ticket}. */
@@ -25,10 +27,6 @@ public class TicketRepository {
     private static final Duration RECURRENCE_WINDOW = Duration.ofDays(92);
 
     private final Sql sql;
-
-    TicketRepository(Sql sql) {
-        this.sql = sql;
-    }
 
     public Mono<Ticket> byNumber(TicketNumber number) {
         return sql.queryFirst(Ticket.class, "select " + COLUMNS + "from ticket where number = $1", number);

@@ -6,6 +6,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.community.CommunityProperties;
 import org.bandeng.community.PlaceId;
@@ -32,6 +33,7 @@ import reactor.core.publisher.Mono;
  * calls the {@link TicketListener}s, all in one transaction.
  */
 @Service
+@RequiredArgsConstructor
 public class TicketService {
 
     private final TicketRepository tickets;
@@ -45,31 +47,6 @@ public class TicketService {
     private final List<TicketListener> listeners;
     private final TransactionalOperator transaction;
     private final Clock clock;
-
-    TicketService(
-            TicketRepository tickets,
-            TicketStore store,
-            ResidentRepository residents,
-            PlaceRepository places,
-            AreaRoleRepository areaRoles,
-            RoutingRules rules,
-            ObjectProvider<ResolutionPhotos> proof,
-            CommunityProperties community,
-            List<TicketListener> listeners,
-            TransactionalOperator transaction,
-            Clock clock) {
-        this.tickets = tickets;
-        this.store = store;
-        this.residents = residents;
-        this.places = places;
-        this.areaRoles = areaRoles;
-        this.rules = rules;
-        this.resolutionPhotos = proof;
-        this.community = community;
-        this.listeners = List.copyOf(listeners);
-        this.transaction = transaction;
-        this.clock = clock;
-    }
 
     /** Opens a ticket and dispatches it by the routing rules. If no rule matches, it goes to the community's dispatchers. */
     public Mono<Ticket> open(NewTicket ticket, Actor actor) {

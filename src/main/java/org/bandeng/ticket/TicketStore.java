@@ -5,6 +5,7 @@ import static org.bandeng.ticket.TicketRepository.COLUMNS;
 import java.time.Instant;
 import java.util.Set;
 import java.util.stream.Collectors;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.Sql;
@@ -14,6 +15,7 @@ import reactor.core.publisher.Mono;
 
 /** Writes tickets, for {@link TicketService}, inside its transactions. */
 @Repository
+@RequiredArgsConstructor
 class TicketStore {
 
     /** Each event stores these columns of its ticket. */
@@ -21,10 +23,6 @@ class TicketStore {
             "category, title, place_id, place_text, status, level, office, assignee_id, remind_at, due_at, resolve_by, outcome, waiting_for, waiting_since, priority, tags, merged_into";
 
     private final Sql sql;
-
-    TicketStore(Sql sql) {
-        this.sql = sql;
-    }
 
     /** Returns everybody assigned to the ticket since it reached its current level or was reopened. */
     Mono<Set<StaffId>> assigneesAtCurrentLevel(Ticket ticket) {

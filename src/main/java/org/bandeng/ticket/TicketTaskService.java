@@ -2,6 +2,7 @@ package org.bandeng.ticket;
 
 import java.time.Instant;
 import java.util.Optional;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.Sql;
 import org.bandeng.data.SqlParameters;
@@ -14,19 +15,16 @@ import reactor.core.publisher.Mono;
 
 /** Manages subtasks and follow-up calls to dissatisfied residents. */
 @Service
+@RequiredArgsConstructor
 public class TicketTaskService implements TicketListener {
 
     private static final String SELECT =
             "select id, ticket_id, kind, title, office, assignee_id, not_by, due_at, done_at, done_by, result from ticket_task ";
 
     private final Sql sql;
-    private final ObjectProvider<TicketService> ticketService;
 
-    /** @param ticketService resolved lazily, because that service depends on this listener */
-    TicketTaskService(Sql sql, ObjectProvider<TicketService> ticketService) {
-        this.sql = sql;
-        this.ticketService = ticketService;
-    }
+    /** Resolved lazily, because that service depends on this listener. */
+    private final ObjectProvider<TicketService> ticketService;
 
     /** The tasks of a ticket, oldest first. */
     public Flux<TicketTask> of(TicketId ticket) {

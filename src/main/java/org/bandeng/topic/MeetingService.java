@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.Place;
@@ -37,6 +38,7 @@ import reactor.core.publisher.Mono;
 
 /** Opens and ends meetings. In between, the chair's messages are the minutes. */
 @Service
+@RequiredArgsConstructor
 public class MeetingService implements JobHandler {
 
     /** The chat command that takes the minutes. */
@@ -59,33 +61,6 @@ public class MeetingService implements JobHandler {
     private final PublishedDialogs dialogs;
     private final JobScheduler scheduler;
     private final Clock clock;
-
-    MeetingService(
-            TopicRepository topics,
-            ParticipantRepository participants,
-            TopicNotifications notices,
-            NotificationService notifications,
-            StaffRepository staff,
-            AreaRoleRepository roles,
-            PlaceRepository places,
-            PhoneContacts contacts,
-            TicketService tickets,
-            PublishedDialogs dialogs,
-            JobScheduler scheduler,
-            Clock clock) {
-        this.topics = topics;
-        this.participants = participants;
-        this.notices = notices;
-        this.notifications = notifications;
-        this.staff = staff;
-        this.roles = roles;
-        this.places = places;
-        this.contacts = contacts;
-        this.tickets = tickets;
-        this.dialogs = dialogs;
-        this.scheduler = scheduler;
-        this.clock = clock;
-    }
 
     /** Opens the meeting, ends any other of the same chair, and returns the notice that explains it to the chair. */
     @Transactional

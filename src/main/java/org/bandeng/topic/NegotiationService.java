@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongFunction;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.LinkCodes;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
@@ -26,6 +27,7 @@ import reactor.core.publisher.Mono;
 
 /** Runs closed topics: parties join with a code, and terms stand when every party has confirmed the same words. */
 @Service
+@RequiredArgsConstructor
 public class NegotiationService implements JobHandler {
 
     /** The chat command that confirms terms. Its subject is the entry with the terms, so an old tap confirms no new ones. */
@@ -43,23 +45,6 @@ public class NegotiationService implements JobHandler {
     private final LinkCodes codes;
     private final JobScheduler scheduler;
     private final Clock clock;
-
-    NegotiationService(
-            TopicRepository topics,
-            ParticipantRepository participants,
-            TopicNotifications notices,
-            NotificationService notifications,
-            LinkCodes codes,
-            JobScheduler scheduler,
-            Clock clock) {
-        this.topics = topics;
-        this.participants = participants;
-        this.notices = notices;
-        this.notifications = notifications;
-        this.codes = codes;
-        this.scheduler = scheduler;
-        this.clock = clock;
-    }
 
     /**
      * Opens a closed topic with a code for each party.

@@ -2,6 +2,7 @@ package org.bandeng.topic;
 
 import java.time.Clock;
 import java.time.Instant;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ParticipationSource;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffMember;
@@ -14,15 +15,11 @@ import reactor.core.publisher.Mono;
 
 /** Stores who takes part in topics. */
 @Repository
+@RequiredArgsConstructor
 public class ParticipantRepository implements PersonalDataStore, ParticipationSource {
 
     private final Sql sql;
     private final Clock clock;
-
-    ParticipantRepository(Sql sql, Clock clock) {
-        this.sql = sql;
-        this.clock = clock;
-    }
 
     public Flux<Participant> of(long topic) {
         return sql.query(Participant.class, "select * from topic_participant where topic_id = $1 order by id", topic);

@@ -6,6 +6,7 @@ import java.time.LocalDateTime;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.ChineseDates;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.Resident;
@@ -25,6 +26,7 @@ import reactor.core.publisher.Mono;
 
 /** Words the notices of topics, and sends residents at most three of each public topic. */
 @Component
+@RequiredArgsConstructor
 public class TopicNotifications {
 
     /** The chat command that takes votes. */
@@ -38,25 +40,6 @@ public class TopicNotifications {
     private final PublishedDialogs dialogs;
     private final PublicAddress address;
     private final Clock clock;
-
-    TopicNotifications(
-            NotificationService notifications,
-            TopicRepository topics,
-            ParticipantRepository participants,
-            PollRepository polls,
-            TicketRepository tickets,
-            PublishedDialogs dialogs,
-            PublicAddress address,
-            Clock clock) {
-        this.notifications = notifications;
-        this.topics = topics;
-        this.participants = participants;
-        this.polls = polls;
-        this.tickets = tickets;
-        this.dialogs = dialogs;
-        this.address = address;
-        this.clock = clock;
-    }
 
     /** The forums as they are published now. */
     public Forums forums() {

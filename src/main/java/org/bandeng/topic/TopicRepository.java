@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.Scope;
@@ -19,6 +20,7 @@ import reactor.core.publisher.Mono;
 
 /** Stores topics with their entries and tickets. */
 @Repository
+@RequiredArgsConstructor
 public class TopicRepository {
 
     private static final String ENTRIES =
@@ -32,11 +34,6 @@ public class TopicRepository {
 
     private final Sql sql;
     private final Clock clock;
-
-    TopicRepository(Sql sql, Clock clock) {
-        this.sql = sql;
-        this.clock = clock;
-    }
 
     public Mono<Topic> find(long id) {
         return sql.queryFirst(Topic.class, "select * from topic where id = $1", id);

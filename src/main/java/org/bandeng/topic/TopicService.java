@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.ChineseDates;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
@@ -40,6 +41,7 @@ import reactor.core.publisher.Mono;
 
 /** Takes a topic from the proposal to the result. A method fails with a {@link ValidationException} if the topic is not at that step. */
 @Service
+@RequiredArgsConstructor
 public class TopicService implements JobHandler {
 
     private static final String CLOSE_POLL = "poll-close";
@@ -56,27 +58,6 @@ public class TopicService implements JobHandler {
     private final PlannedTicketService plannedTickets;
     private final TicketService tickets;
     private final JobScheduler scheduler;
-
-    TopicService(
-            TopicRepository topics,
-            ParticipantRepository participants,
-            TopicNotifications notices,
-            NotificationService notifications,
-            PollService pollService,
-            PollRepository polls,
-            PlannedTicketService plannedTickets,
-            TicketService tickets,
-            JobScheduler scheduler) {
-        this.topics = topics;
-        this.participants = participants;
-        this.notices = notices;
-        this.notifications = notifications;
-        this.pollService = pollService;
-        this.polls = polls;
-        this.plannedTickets = plannedTickets;
-        this.tickets = tickets;
-        this.scheduler = scheduler;
-    }
 
     /** Stores what a resident wants to discuss. Only staff and the resident see it. */
     @Transactional

@@ -3,6 +3,7 @@ package org.bandeng.topic;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Optional;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
@@ -18,6 +19,7 @@ import reactor.core.publisher.Mono;
 
 /** 三件同诉即议: proposes a topic for what many have reported, and attaches later reports. The convenor decides about it. */
 @Component
+@RequiredArgsConstructor
 class TopicSuggestionJob {
 
     private static final int HOTTEST = 50;
@@ -29,23 +31,6 @@ class TopicSuggestionJob {
     private final Sql sql;
     private final TransactionalOperator transaction;
     private final Clock clock;
-
-    TopicSuggestionJob(
-            IssueRepository issues,
-            TopicRepository topics,
-            TopicNotifications notices,
-            PlaceRepository places,
-            Sql sql,
-            TransactionalOperator transaction,
-            Clock clock) {
-        this.issues = issues;
-        this.topics = topics;
-        this.notices = notices;
-        this.places = places;
-        this.sql = sql;
-        this.transaction = transaction;
-        this.clock = clock;
-    }
 
     @Scheduled(fixedDelay = 60_000, initialDelay = 40_000)
     Mono<Void> suggest() {

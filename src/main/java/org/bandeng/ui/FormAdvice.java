@@ -3,6 +3,7 @@ package org.bandeng.ui;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
@@ -24,6 +25,7 @@ import reactor.core.publisher.Mono;
 
 /** Gives controllers their {@link Form}, and returns to the page if the form is rejected. The browser restores what was typed. */
 @ControllerAdvice
+@RequiredArgsConstructor
 class FormAdvice implements WebFluxConfigurer, HandlerMethodArgumentResolver {
 
     /** Extracts a form's page from the request path. A form posts to its page or to a path below it. */
@@ -32,12 +34,6 @@ class FormAdvice implements WebFluxConfigurer, HandlerMethodArgumentResolver {
     private final ScopeRepository scopes;
     private final PlaceRepository places;
     private final PublishedDialogs dialogs;
-
-    FormAdvice(ScopeRepository scopes, PlaceRepository places, PublishedDialogs dialogs) {
-        this.scopes = scopes;
-        this.places = places;
-        this.dialogs = dialogs;
-    }
 
     @Override
     public void configureArgumentResolvers(ArgumentResolverConfigurer configurer) {

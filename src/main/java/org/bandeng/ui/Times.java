@@ -8,10 +8,12 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import lombok.RequiredArgsConstructor;
 import org.springframework.stereotype.Component;
 
 /** Formats times for staff. The short form omits the date for today and the year for the current year. */
 @Component
+@RequiredArgsConstructor
 public class Times {
 
     private static final DateTimeFormatter FULL = DateTimeFormatter.ofPattern("yyyy年M月d日 HH:mm");
@@ -20,10 +22,6 @@ public class Times {
     private static final DateTimeFormatter EARLIER = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
 
     private final Clock clock;
-
-    Times(Clock clock) {
-        this.clock = clock;
-    }
 
     public Instant now() {
         return Instant.now(clock);

@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
@@ -26,6 +27,7 @@ import reactor.core.publisher.Mono;
 
 /** Asks for the weekly visit and follows it up until somebody has seen or reached the recipient. */
 @Service
+@RequiredArgsConstructor
 public class VisitService implements JobHandler {
 
     /** The chat command for what happened at the door. */
@@ -46,19 +48,6 @@ public class VisitService implements JobHandler {
     private final StaffRepository staff;
     private final JobScheduler scheduler;
     private final Clock clock;
-
-    VisitService(
-            VisitRepository visits,
-            NotificationService notifications,
-            StaffRepository staff,
-            JobScheduler scheduler,
-            Clock clock) {
-        this.visits = visits;
-        this.notifications = notifications;
-        this.staff = staff;
-        this.scheduler = scheduler;
-        this.clock = clock;
-    }
 
     /** Whether every notice reaches both colleagues, also if they have not written for days. */
     public Mono<Boolean> isDeliverable(Recipient recipient) {

@@ -1,6 +1,7 @@
 package org.bandeng.volunteer;
 
 import java.time.Clock;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ParticipationSource;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.Scope;
@@ -14,6 +15,7 @@ import reactor.core.publisher.Mono;
 
 /** Stores volunteers and their assignments. */
 @Repository
+@RequiredArgsConstructor
 public class VolunteerRepository implements PersonalDataStore, ParticipationSource {
 
     private static final String ASSIGNMENTS =
@@ -21,11 +23,6 @@ public class VolunteerRepository implements PersonalDataStore, ParticipationSour
 
     private final Sql sql;
     private final Clock clock;
-
-    VolunteerRepository(Sql sql, Clock clock) {
-        this.sql = sql;
-        this.clock = clock;
-    }
 
     /** Returns the volunteers who live in a scope: new ones first, then those who were asked least. */
     public Flux<Volunteer> all(Scope scope) {

@@ -8,6 +8,7 @@ import static org.bandeng.volunteer.VolunteerAssignment.Status.TAKEN;
 
 import java.util.EnumSet;
 import java.util.List;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.Scope;
 import org.bandeng.data.ValidationException;
@@ -29,6 +30,7 @@ import reactor.core.publisher.Mono;
 
 /** Asks volunteers for a ticket. The first who agrees gets it, and only then learns the address. The assignee stays responsible. */
 @Service
+@RequiredArgsConstructor
 public class VolunteerService implements TicketListener {
 
     /** The notice and the chat command that ask a volunteer. */
@@ -40,13 +42,6 @@ public class VolunteerService implements TicketListener {
     private final VolunteerRepository volunteers;
     private final ObjectProvider<TicketService> tickets;
     private final NotificationService notifications;
-
-    VolunteerService(
-            VolunteerRepository volunteers, ObjectProvider<TicketService> tickets, NotificationService notifications) {
-        this.volunteers = volunteers;
-        this.tickets = tickets;
-        this.notifications = notifications;
-    }
 
     /** Asks volunteers who were not asked for this ticket before. */
     @Transactional

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
@@ -22,6 +23,7 @@ import reactor.core.publisher.Mono;
 /** Records page views and form submissions in the audit log, based on the request path. */
 @Component
 @Order(Ordered.LOWEST_PRECEDENCE)
+@RequiredArgsConstructor
 class AuditFilter implements WebFilter {
 
     private record Rule(HttpMethod method, PathPattern pattern, AuditLog.Action action) {
@@ -51,10 +53,6 @@ class AuditFilter implements WebFilter {
             Rule.of(HttpMethod.POST, "/inbox/account/{*subject}", AuditLog.Action.ACCOUNT));
 
     private final AuditLog audit;
-
-    AuditFilter(AuditLog audit) {
-        this.audit = audit;
-    }
 
     @Override
     public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {

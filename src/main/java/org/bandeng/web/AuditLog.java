@@ -5,12 +5,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.stream.Stream;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.Sql;
 import org.bandeng.data.SqlParameters;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Repository;
@@ -23,9 +22,8 @@ import reactor.core.publisher.Mono;
  * history.
  */
 @Repository
+@Slf4j
 public class AuditLog {
-
-    private static final Logger LOG = LoggerFactory.getLogger(AuditLog.class);
 
     private static final int MAX_TEXT_LENGTH = 300;
 
@@ -148,7 +146,7 @@ public class AuditLog {
                                 .with("detail", sanitize(detail))
                                 .with("address", address))
                 .onErrorResume(problem -> {
-                    LOG.error("Not in the audit log: {} {} by {}", action, subject, user, problem);
+                    log.error("Not in the audit log: {} {} by {}", action, subject, user, problem);
                     return action == Action.EXPORT ? Mono.error(problem) : Mono.empty();
                 });
     }

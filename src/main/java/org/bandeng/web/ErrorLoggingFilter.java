@@ -1,7 +1,6 @@
 package org.bandeng.web;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import lombok.extern.slf4j.Slf4j;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
@@ -19,16 +18,15 @@ import reactor.core.publisher.Mono;
  */
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE)
+@Slf4j
 class ErrorLoggingFilter implements WebFilter {
-
-    private static final Logger LOG = LoggerFactory.getLogger(ErrorLoggingFilter.class);
 
     @Override
     public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
         return chain.filter(exchange)
                 .doOnError(
                         ErrorLoggingFilter::isServerError,
-                        problem -> LOG.error(
+                        problem -> log.error(
                                 "{} {} failed",
                                 exchange.getRequest().getMethod(),
                                 exchange.<Object>getAttributeOrDefault(

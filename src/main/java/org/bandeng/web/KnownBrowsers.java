@@ -2,6 +2,7 @@ package org.bandeng.web;
 
 import java.time.Duration;
 import java.util.Locale;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.data.RandomCodes;
 import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
 import org.springframework.http.HttpCookie;
@@ -15,6 +16,7 @@ import reactor.core.publisher.Mono;
  * attempts.
  */
 @Component
+@RequiredArgsConstructor
 class KnownBrowsers {
 
     static final String COOKIE = "known-browser";
@@ -23,10 +25,6 @@ class KnownBrowsers {
     private static final int BYTES = 16;
 
     private final ReactiveStringRedisTemplate redis;
-
-    KnownBrowsers(ReactiveStringRedisTemplate redis) {
-        this.redis = redis;
-    }
 
     /** Returns the browser's id if the account has logged in from it; otherwise an empty string. */
     Mono<String> find(ServerWebExchange exchange, String account) {

@@ -3,6 +3,7 @@ package org.bandeng.web;
 import java.net.URI;
 import java.time.Duration;
 import java.util.stream.Stream;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.CommunityProperties;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.server.reactive.ServerHttpRequest;
@@ -15,16 +16,13 @@ import org.springframework.web.server.WebSession;
 
 /** Serves the login page. */
 @Controller
+@RequiredArgsConstructor
 class LoginController {
 
     /** The idle timeout of anonymous sessions. It is short because anyone can create any number of them. */
     private static final Duration ANONYMOUS_IDLE_TIMEOUT = Duration.ofMinutes(10);
 
     private final CommunityProperties community;
-
-    LoginController(CommunityProperties community) {
-        this.community = community;
-    }
 
     @GetMapping("/")
     String home() {

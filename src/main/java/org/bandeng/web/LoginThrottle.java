@@ -6,6 +6,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.data.RedisScripts;
 import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
 import org.springframework.data.redis.core.ScanOptions;
@@ -24,6 +25,7 @@ import reactor.core.scheduler.Schedulers;
  * attempt is subtracted again.
  */
 @Component
+@RequiredArgsConstructor
 public class LoginThrottle {
 
     /** The counting window, which starts at the first attempt. */
@@ -45,11 +47,6 @@ public class LoginThrottle {
 
     private final ReactiveStringRedisTemplate redis;
     private final RedisScripts scripts;
-
-    LoginThrottle(ReactiveStringRedisTemplate redis, RedisScripts scripts) {
-        this.redis = redis;
-        this.scripts = scripts;
-    }
 
     /**
      * A login attempt.

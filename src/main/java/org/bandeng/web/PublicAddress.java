@@ -1,6 +1,7 @@
 package org.bandeng.web;
 
 import java.util.Optional;
+import lombok.RequiredArgsConstructor;
 import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 
@@ -9,13 +10,10 @@ import org.springframework.stereotype.Component;
  * the official account (网页授权域名). In the sandbox it defaults to localhost.
  */
 @Component
+@RequiredArgsConstructor
 public class PublicAddress {
 
     private final Environment environment;
-
-    PublicAddress(Environment environment) {
-        this.environment = environment;
-    }
 
     /** Returns the URL without a trailing slash. It is empty if unknown; links to pages cannot be built then. */
     public Optional<String> get() {

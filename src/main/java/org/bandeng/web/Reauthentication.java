@@ -1,6 +1,7 @@
 package org.bandeng.web;
 
 import java.util.Locale;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffRepository;
 import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.stereotype.Component;
@@ -13,20 +14,13 @@ import reactor.core.scheduler.Schedulers;
  * an unattended page cannot be used to guess passwords.
  */
 @Component
+@RequiredArgsConstructor
 public class Reauthentication {
 
     private final StaffRepository accounts;
     private final PasswordEncoder encoder;
     private final TotpService secondFactor;
     private final LoginThrottle throttle;
-
-    Reauthentication(
-            StaffRepository accounts, PasswordEncoder encoder, TotpService secondFactor, LoginThrottle throttle) {
-        this.accounts = accounts;
-        this.encoder = encoder;
-        this.secondFactor = secondFactor;
-        this.throttle = throttle;
-    }
 
     /** The result of a check. */
     public enum Result {

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 import javax.crypto.spec.SecretKeySpec;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.data.RandomCodes;
@@ -20,6 +21,7 @@ import reactor.core.publisher.Mono;
  * needs a second factor.
  */
 @Component
+@RequiredArgsConstructor
 public class TotpService {
 
     /** The key length in bytes that RFC 4226 recommends. */
@@ -34,11 +36,6 @@ public class TotpService {
     private final TimeBasedOneTimePasswordGenerator generator = new TimeBasedOneTimePasswordGenerator();
     private final StaffRepository accounts;
     private final Clock clock;
-
-    TotpService(StaffRepository accounts, Clock clock) {
-        this.accounts = accounts;
-        this.clock = clock;
-    }
 
     /** Generates a random key. */
     public byte[] generateKey() {

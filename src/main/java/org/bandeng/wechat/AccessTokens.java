@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
+import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
 import org.springframework.data.redis.core.script.DefaultRedisScript;
@@ -24,6 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
  * check the cache again. A rejected token is removed only if it is still the cached one.
  */
 @Component
+@RequiredArgsConstructor
 class AccessTokens {
 
     static final String PATH = "/cgi-bin/stable_token";
@@ -46,15 +48,6 @@ class AccessTokens {
     private final JsonMapper json;
     private final Clock clock;
     private final AtomicReference<@Nullable Mono<String>> inFlight = new AtomicReference<>();
-
-    AccessTokens(
-            WeChatAccount account, WeChatHttp http, ReactiveStringRedisTemplate redis, JsonMapper json, Clock clock) {
-        this.account = account;
-        this.http = http;
-        this.redis = redis;
-        this.json = json;
-        this.clock = clock;
-    }
 
     /** A token and its expiry time. */
     record CachedToken(String token, Instant until) {}

@@ -1,6 +1,7 @@
 package org.bandeng.wechat;
 
 import java.time.Instant;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.data.Sql;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
@@ -8,13 +9,10 @@ import reactor.core.publisher.Mono;
 
 /** Stores WeChat's events about the account itself, such as its verification and mass messages. */
 @Repository
+@RequiredArgsConstructor
 public class AccountEventRepository {
 
     private final Sql sql;
-
-    AccountEventRepository(Sql sql) {
-        this.sql = sql;
-    }
 
     /**
      * An event about the account.

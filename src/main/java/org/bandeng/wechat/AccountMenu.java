@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.conversation.release.DialogProperties;
 import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.dialog.Scripts;
@@ -18,8 +19,6 @@ import org.bandeng.web.PublicAddress;
 import org.bandeng.yaml.ProblemsException;
 import org.bandeng.yaml.YamlFile;
 import org.bandeng.yaml.YamlMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.stereotype.Component;
@@ -29,9 +28,8 @@ import tools.jackson.databind.JsonNode;
 
 /** The account's menu: {@code menu.yaml} in the folder of the dialogs, within WeChat's limits ("自定义菜单创建", WeChat docs). */
 @Component
+@Slf4j
 public class AccountMenu implements SmartInitializingSingleton {
-
-    private static final Logger LOG = LoggerFactory.getLogger(AccountMenu.class);
 
     private static final String FILE = "menu.yaml";
     private static final int MAX_TOP = 3;
@@ -84,7 +82,7 @@ public class AccountMenu implements SmartInitializingSingleton {
     /** Aborts startup if the menu has an error. */
     @Override
     public void afterSingletonsInstantiated() {
-        LOG.debug("The menu has {} entries", entries().size());
+        log.debug("The menu has {} entries", entries().size());
     }
 
     /**

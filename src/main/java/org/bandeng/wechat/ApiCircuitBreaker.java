@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
 import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
 import org.springframework.data.redis.core.script.DefaultRedisScript;
 import org.springframework.data.redis.core.script.RedisScript;
@@ -22,9 +22,9 @@ import reactor.core.publisher.Mono;
  * While Redis is down, all calls pass uncounted.
  */
 @Component
+@RequiredArgsConstructor
+@Slf4j
 public class ApiCircuitBreaker {
-
-    private static final Logger LOG = LoggerFactory.getLogger(ApiCircuitBreaker.class);
 
     /** Daily quotas reset at midnight in Beijing. */
     private static final ZoneId BEIJING = ZoneId.of("Asia/Shanghai");
@@ -45,12 +45,6 @@ public class ApiCircuitBreaker {
     private final ReactiveStringRedisTemplate redis;
     private final WeChatAccount account;
     private final Clock clock;
-
-    ApiCircuitBreaker(ReactiveStringRedisTemplate redis, WeChatAccount account, Clock clock) {
-        this.redis = redis;
-        this.account = account;
-        this.clock = clock;
-    }
 
     /**
      * Makes a call unless the API is blocked.
@@ -119,7 +113,7 @@ public class ApiCircuitBreaker {
     }
 
     private Mono<Void> block(String what, WeChatException problem, Duration how) {
-        LOG.error("WeChat is closed for {} for {}", what, how, problem);
+        log.error("WeChat is closed for {} for {}", what, how, problem);
         return redis.opsForValue()
                 .set(blockKey(what), String.valueOf(problem.getMessage()), how)
                 .then(recordProblem(what, problem));

@@ -3,20 +3,20 @@ package org.bandeng.wechat;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.conversation.DeferredProcessing;
 import org.bandeng.data.PersonalDataStore;
 import org.bandeng.data.Sql;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Stores webhook calls that were acknowledged early, until they have been processed. */
 @Repository
+@RequiredArgsConstructor
+@Slf4j
 class DeferredMessages implements PersonalDataStore {
-
-    private static final Logger LOG = LoggerFactory.getLogger(DeferredMessages.class);
 
     /** Processing never takes this long, so an older call was left by a crashed instance. */
     private static final Duration ABANDONED_AFTER = Duration.ofSeconds(90);
@@ -25,11 +25,6 @@ class DeferredMessages implements PersonalDataStore {
 
     private final Sql sql;
     private final Clock clock;
-
-    DeferredMessages(Sql sql, Clock clock) {
-        this.sql = sql;
-        this.clock = clock;
-    }
 
     /**
      * A deferred call.
@@ -52,7 +47,7 @@ class DeferredMessages implements PersonalDataStore {
             public Mono<Void> markProcessed() {
                 return sql.execute("delete from late_message where dedup_key = $1", late.key)
                         .onErrorResume(problem -> {
-                            LOG.warn("A late message is done but still kept, it will be looked at again", problem);
+                            log.warn("A late message is done but still kept, it will be looked at again", problem);
                             return Mono.empty();
                         });
             }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.Template;
@@ -23,8 +24,6 @@ import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.ProblemsException;
 import org.bandeng.yaml.YamlFile;
 import org.bandeng.yaml.YamlMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.stereotype.Component;
 
@@ -33,12 +32,12 @@ import org.springframework.stereotype.Component;
  * allowed. Without the file there are none.
  */
 @Component
+@Slf4j
 public class MessageTemplates implements NoticeTemplates {
 
     /** The id prefix of templates that exist only in the sandbox. */
     private static final String SANDBOX_ID = "sandbox-";
 
-    private static final Logger LOG = LoggerFactory.getLogger(MessageTemplates.class);
     private static final String FILE = "templates.yaml";
     private static final Map<String, Channel> CHANNELS =
             Map.of("template", Channel.TEMPLATE, "subscribe", Channel.SUBSCRIBE);
@@ -146,7 +145,7 @@ public class MessageTemplates implements NoticeTemplates {
                         .replaceFirst("^care-", "visit-"))
                 .toList();
         if (notices.stream().anyMatch(NotificationFiles::isRetired)) {
-            LOG.warn(
+            log.warn(
                     "The template \"{}\" in {} is ignored: it is for notices that no longer exist. See docs/deliberation.md",
                     name,
                     FILE);

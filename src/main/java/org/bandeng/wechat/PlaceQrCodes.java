@@ -3,6 +3,7 @@ package org.bandeng.wechat;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
@@ -14,19 +15,13 @@ import reactor.core.publisher.Mono;
 
 /** Manages the permanent QR code of each building and unit ("生成带参数的二维码", WeChat docs). */
 @Service
+@RequiredArgsConstructor
 public class PlaceQrCodes {
 
     private final Sql sql;
     private final PlaceRepository places;
     private final WeChatApi api;
     private final Clock clock;
-
-    PlaceQrCodes(Sql sql, PlaceRepository places, WeChatApi api, Clock clock) {
-        this.sql = sql;
-        this.places = places;
-        this.api = api;
-        this.clock = clock;
-    }
 
     /** The places that should have a code. */
     public static List<Place> placesIn(PlaceDirectory directory) {

@@ -6,9 +6,8 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.data.RedisScripts;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.data.redis.core.script.RedisScript;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
@@ -19,9 +18,8 @@ import reactor.core.scheduler.Schedulers;
  * it to forge a message. WeChat's own retries have the same body.
  */
 @Component
+@Slf4j
 class ReplayGuard {
-
-    private static final Logger LOG = LoggerFactory.getLogger(ReplayGuard.class);
 
     /** WeChat waits five seconds for the whole answer. */
     private static final Duration TIMEOUT = Duration.ofMillis(500);
@@ -55,7 +53,7 @@ class ReplayGuard {
                 .timeout(TIMEOUT)
                 .publishOn(Schedulers.parallel())
                 .onErrorResume(problem -> {
-                    LOG.warn("It is not known whether a call came before", problem);
+                    log.warn("It is not known whether a call came before", problem);
                     return Mono.just(true);
                 });
     }

@@ -1,21 +1,19 @@
 package org.bandeng.wechat;
 
 import java.time.Duration;
+import lombok.RequiredArgsConstructor;
 import org.springframework.stereotype.Service;
 import reactor.core.publisher.Mono;
 
 /** Creates QR codes that expire, for example for signing in at a meeting. */
 @Service
+@RequiredArgsConstructor
 public class TemporaryQrCodes {
 
     /** The maximum lifetime of a code ("生成带参数的二维码", WeChat docs). */
     private static final Duration MAX_LIFETIME = Duration.ofDays(30);
 
     private final WeChatApi api;
-
-    TemporaryQrCodes(WeChatApi api) {
-        this.api = api;
-    }
 
     /**
      * Creates a QR code and returns the URL to encode.

@@ -1,30 +1,25 @@
 package org.bandeng.wechat;
 
 import java.time.Duration;
+import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.conversation.SpeechToText;
 import org.bandeng.media.SpeechRecognition;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
 /** Transcribes voice messages if speech recognition is configured. */
 @Component
+@RequiredArgsConstructor
+@Slf4j
 class VoiceTranscriber implements SpeechToText {
-
-    private static final Logger LOG = LoggerFactory.getLogger(VoiceTranscriber.class);
 
     /** Short, because the webhook call is waiting. */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private final WeChatApi api;
     private final ObjectProvider<SpeechRecognition> recognition;
-
-    VoiceTranscriber(WeChatApi api, ObjectProvider<SpeechRecognition> recognition) {
-        this.api = api;
-        this.recognition = recognition;
-    }
 
     @Override
     public Mono<String> transcribe(String mediaId) {
@@ -38,7 +33,7 @@ class VoiceTranscriber implements SpeechToText {
                 .map(String::strip)
                 .filter(words -> !words.isEmpty())
                 .onErrorResume(problem -> {
-                    LOG.warn("A voice was not understood", problem);
+                    log.warn("A voice was not understood", problem);
                     return Mono.empty();
                 });
     }

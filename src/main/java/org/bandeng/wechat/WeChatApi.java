@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Function;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.OpenId;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
@@ -12,6 +13,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Calls the WeChat API with the shared access token. Retries once with a new token if it is rejected. */
 @Component
+@RequiredArgsConstructor
 class WeChatApi {
 
     private static final String CUSTOM_SEND = "/cgi-bin/message/custom/send";
@@ -25,13 +27,6 @@ class WeChatApi {
     private final WeChatHttp http;
     private final ApiCircuitBreaker circuitBreaker;
     private final MeterRegistry meters;
-
-    WeChatApi(AccessTokens tokens, WeChatHttp http, ApiCircuitBreaker gate, MeterRegistry meters) {
-        this.meters = meters;
-        this.tokens = tokens;
-        this.http = http;
-        this.circuitBreaker = gate;
-    }
 
     Mono<Void> send(OpenId to, ServiceMessage message, boolean aiMade) {
         return post(CUSTOM_SEND, "", message.bodyFor(to, aiMade)).then();

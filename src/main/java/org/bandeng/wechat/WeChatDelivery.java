@@ -3,6 +3,7 @@ package org.bandeng.wechat;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.OpenId;
 import org.bandeng.media.MediaService;
 import org.bandeng.notification.Channel;
@@ -21,6 +22,7 @@ import reactor.core.publisher.Mono;
  * rejected it, or no connection was made. If a call breaks off after sending, the result is {@link Outcome.Unconfirmed}.
  */
 @Component
+@RequiredArgsConstructor
 class WeChatDelivery implements Delivery {
 
     private static final int SERVICE_UNAVAILABLE = 503;
@@ -31,12 +33,6 @@ class WeChatDelivery implements Delivery {
     private final WeChatApi api;
     private final MessageTemplates templates;
     private final MediaService media;
-
-    WeChatDelivery(WeChatApi api, MessageTemplates templates, MediaService media) {
-        this.api = api;
-        this.templates = templates;
-        this.media = media;
-    }
 
     @Override
     public Mono<Outcome> deliver(PendingMessage pendingMessage, DeliveryRoute route) {

@@ -4,6 +4,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.OpenId;
 import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
 import org.springframework.stereotype.Component;
@@ -13,6 +14,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Identifies a page visitor through WeChat OAuth ("网页授权"). The scope {@code snsapi_base} shows no consent prompt. */
 @Component
+@RequiredArgsConstructor
 public class WeChatLogin {
 
     private static final String PATH = "/sns/oauth2/access_token";
@@ -26,12 +28,6 @@ public class WeChatLogin {
     private final WeChatAccount account;
     private final WeChatHttp http;
     private final ReactiveStringRedisTemplate redis;
-
-    WeChatLogin(WeChatAccount account, WeChatHttp http, ReactiveStringRedisTemplate redis) {
-        this.account = account;
-        this.http = http;
-        this.redis = redis;
-    }
 
     /**
      * Builds the authorization URL. WeChat requires this parameter order and the fragment.

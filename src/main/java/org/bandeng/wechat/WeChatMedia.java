@@ -1,5 +1,6 @@
 package org.bandeng.wechat;
 
+import lombok.RequiredArgsConstructor;
 import org.bandeng.media.MediaSource;
 import org.springframework.core.io.buffer.DataBufferLimitException;
 import org.springframework.stereotype.Component;
@@ -7,16 +8,13 @@ import reactor.core.publisher.Mono;
 
 /** Fetches residents' media from the platform. */
 @Component
+@RequiredArgsConstructor
 class WeChatMedia implements MediaSource {
 
     /** 不合法的媒体文件 id: the id never existed or has expired after three days. */
     private static final int INVALID_MEDIA_ID = 40007;
 
     private final WeChatApi api;
-
-    WeChatMedia(WeChatApi api) {
-        this.api = api;
-    }
 
     @Override
     public Mono<byte[]> fetch(String mediaId) {

@@ -7,10 +7,10 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.OpenId;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.core.io.buffer.DataBufferLimitException;
 import org.springframework.core.io.buffer.DataBufferUtils;
@@ -32,31 +32,18 @@ import reactor.core.publisher.Mono;
  * analyzing the message.
  */
 @Component
+@RequiredArgsConstructor
+@Slf4j
 class WeChatWebhook implements HttpHandlerDecoratorFactory {
 
     private static final String PATH = "/wechat";
     private static final Pattern SECONDS = Pattern.compile("[0-9]{1,11}");
-
-    private static final Logger LOG = LoggerFactory.getLogger(WeChatWebhook.class);
 
     private final WeChatAccount account;
     private final WeChatProperties properties;
     private final WebhookMessageHandler webhookMessageHandler;
     private final ReplayGuard seen;
     private final Clock clock;
-
-    WeChatWebhook(
-            WeChatAccount account,
-            WeChatProperties properties,
-            WebhookMessageHandler webhookMessageHandler,
-            ReplayGuard seen,
-            Clock clock) {
-        this.account = account;
-        this.properties = properties;
-        this.webhookMessageHandler = webhookMessageHandler;
-        this.seen = seen;
-        this.clock = clock;
-    }
 
     @Override
     public HttpHandler apply(HttpHandler pages) {
@@ -101,10 +88,10 @@ class WeChatWebhook implements HttpHandlerDecoratorFactory {
     /** WeChat retries after a server error. The URL contains an openid and is not logged. */
     private static HttpStatus statusFor(Throwable problem) {
         if (problem instanceof Refusal refusal) {
-            LOG.warn("A call to /wechat was refused", refusal);
+            log.warn("A call to /wechat was refused", refusal);
             return refusal.status;
         }
-        LOG.error("A call could not be taken; WeChat is left to repeat it", problem);
+        log.error("A call could not be taken; WeChat is left to repeat it", problem);
         return HttpStatus.INTERNAL_SERVER_ERROR;
     }
 

@@ -4,23 +4,21 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.OpenId;
 import org.bandeng.conversation.ConversationService;
 import org.bandeng.conversation.DeferredProcessing;
 import org.bandeng.conversation.InboundMessage;
 import org.bandeng.conversation.Reply;
 import org.bandeng.notification.MessagingWindow;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
 /** Parses verified webhook bodies and passes them to the conversation or the account events. */
 @Component
+@Slf4j
 class WebhookMessageHandler {
-
-    private static final Logger LOG = LoggerFactory.getLogger(WebhookMessageHandler.class);
 
     /** No call waits for a recovered message, so its reply is pushed. */
     private static final Duration NO_WAIT = Duration.ZERO;
@@ -64,7 +62,7 @@ class WebhookMessageHandler {
                 throw new MessageXml.UnreadableException("is from somebody else than the call says");
             }
         } catch (MessageXml.UnreadableException e) {
-            LOG.warn("A signed message was kept unread", e);
+            log.warn("A signed message was kept unread", e);
             return unreadable(body, openId);
         }
         Mono<Void> told = Mono.justOrEmpty(InboundMessageMapper.toAccountEvent(weChatMessage))
@@ -112,7 +110,7 @@ class WebhookMessageHandler {
     }
 
     private Mono<Void> reprocess(DeferredMessages.DeferredCall left) {
-        LOG.warn("A message that was answered but not done is taken up again");
+        log.warn("A message that was answered but not done is taken up again");
         return Mono.justOrEmpty(InboundMessageMapper.toInboundMessage(parser.parse(left.body(), left.call())))
                 .flatMap(message -> conversationService.receive(message, NO_WAIT, deferredMessages.processingFor(left)))
                 .then();

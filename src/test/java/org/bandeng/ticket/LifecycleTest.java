@@ -96,7 +96,7 @@ class LifecycleTest {
 
     private static void tried(Move move, TicketStatus status, Actor.Kind kind) {
         Ticket ticket = move.action() == TicketAction.MERGE
-                ? SampleTickets.standing(status, WANG).mergedInto(new TicketId(2))
+                ? SampleTickets.standing(status, WANG).withMergedInto(new TicketId(2))
                 : SampleTickets.standing(status, WANG);
         TicketCommand command = SampleTickets.complete(move.action(), actor(kind, WANG), ticket);
         if (move.from().contains(status) && move.by().contains(kind)) {

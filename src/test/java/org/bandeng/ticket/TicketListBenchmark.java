@@ -105,32 +105,29 @@ public class TicketListBenchmark {
                 .toArray(Long[]::new);
     }
 
-    private static TicketFilter.Builder all(TicketFilter.View view) {
+    private static TicketFilter all(TicketFilter.View view) {
         return TicketFilter.in(view, TicketVisibility.ALL);
     }
 
     private TicketFilter filter(StaffId admin) {
         return switch (list) {
-            case "open" -> all(TicketFilter.View.OPEN).build();
-            case "mine" -> all(TicketFilter.View.ALL).assignee(admin).build();
-            case "category" -> all(TicketFilter.View.ALL).category("category-3").build();
-            case "status" ->
-                all(TicketFilter.View.ALL).status(TicketStatus.CLOSED).build();
-            case "words" -> all(TicketFilter.View.ALL).text("3号楼 电梯").build();
-            case "rare word" -> all(TicketFilter.View.ALL).text("独居老人").build();
-            case "one sign" -> all(TicketFilter.View.ALL).text("灯").build();
+            case "open" -> all(TicketFilter.View.OPEN);
+            case "mine" -> all(TicketFilter.View.ALL).withAssignee(admin);
+            case "category" -> all(TicketFilter.View.ALL).withCategory("category-3");
+            case "status" -> all(TicketFilter.View.ALL).withStatus(TicketStatus.CLOSED);
+            case "words" -> all(TicketFilter.View.ALL).withText("3号楼 电梯");
+            case "rare word" -> all(TicketFilter.View.ALL).withText("独居老人");
+            case "one sign" -> all(TicketFilter.View.ALL).withText("灯");
             case "number" ->
                 all(TicketFilter.View.ALL)
-                        .text(TicketNumber.ofSerial(100_099).toString())
-                        .build();
-            default -> all(TicketFilter.View.ALL).build();
+                        .withText(TicketNumber.ofSerial(100_099).toString());
+            default -> all(TicketFilter.View.ALL);
         };
     }
 
     /** Returns a cursor at 90% of the list. */
     private TicketCursor deep() {
-        Ticket there =
-                lists.all(all(TicketFilter.View.ALL).build(), tickets * 9 / 10).blockLast();
+        Ticket there = lists.all(all(TicketFilter.View.ALL), tickets * 9 / 10).blockLast();
         return TicketCursor.after(there, false);
     }
 

@@ -1,5 +1,6 @@
 package org.bandeng.account.web;
 
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.web.AuditLog;
 import org.bandeng.web.PasswordPolicy;
@@ -19,17 +20,12 @@ import reactor.core.publisher.Mono;
 
 /** Lets users change their own password. A change ends all their sessions. */
 @Controller
+@RequiredArgsConstructor
 class AccountController {
 
     private final StaffRepository accounts;
     private final PasswordService passwords;
     private final Reauthentication reauthentication;
-
-    AccountController(StaffRepository accounts, PasswordService passwords, Reauthentication reauthentication) {
-        this.accounts = accounts;
-        this.passwords = passwords;
-        this.reauthentication = reauthentication;
-    }
 
     record NewPassword(
             @Nullable String current,

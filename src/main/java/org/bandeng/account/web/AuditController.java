@@ -4,6 +4,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
@@ -20,6 +21,7 @@ import reactor.core.publisher.Mono;
 
 /** Shows the audit log: logins, reads and exports of personal data, and configuration changes. */
 @Controller
+@RequiredArgsConstructor
 class AuditController {
 
     private static final int ROWS = 100;
@@ -31,13 +33,6 @@ class AuditController {
     private final StaffRepository staff;
     private final MessageSource messages;
     private final Times times;
-
-    AuditController(AuditLog audit, StaffRepository staff, MessageSource messages, Times times) {
-        this.audit = audit;
-        this.staff = staff;
-        this.messages = messages;
-        this.times = times;
-    }
 
     /** An entry formatted for display. */
     record Row(AuditLog.Entry entry, String who, String time, String about) {}

@@ -1,5 +1,6 @@
 package org.bandeng.account.web;
 
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.web.FirstAccount;
@@ -10,17 +11,12 @@ import reactor.core.scheduler.Schedulers;
 
 /** Hashes and changes staff passwords. */
 @Component
+@RequiredArgsConstructor
 class PasswordService {
 
     private final StaffRepository accounts;
     private final PasswordEncoder encoder;
     private final FirstAccount firstAccount;
-
-    PasswordService(StaffRepository accounts, PasswordEncoder encoder, FirstAccount firstAccount) {
-        this.accounts = accounts;
-        this.encoder = encoder;
-        this.firstAccount = firstAccount;
-    }
 
     Mono<String> hash(String password) {
         return Mono.fromCallable(() -> String.valueOf(encoder.encode(password)))

@@ -1,5 +1,6 @@
 package org.bandeng.account.web;
 
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.ui.QrPicture;
 import org.bandeng.web.AuditLog;
@@ -21,6 +22,7 @@ import reactor.core.publisher.Mono;
 
 /** Lets users enable and disable their own second factor (两步验证), a TOTP code from their phone. */
 @Controller
+@RequiredArgsConstructor
 class SecondFactorController {
 
     private static final String VIEW = "inbox/second-factor";
@@ -32,17 +34,6 @@ class SecondFactorController {
     private final TotpService secondFactor;
     private final RequiredSecondFactorFilter required;
     private final Reauthentication reauthentication;
-
-    SecondFactorController(
-            StaffRepository accounts,
-            TotpService secondFactor,
-            RequiredSecondFactorFilter required,
-            Reauthentication reauthentication) {
-        this.accounts = accounts;
-        this.secondFactor = secondFactor;
-        this.required = required;
-        this.reauthentication = reauthentication;
-    }
 
     /** The submitted form fields. */
     record CredentialsForm(@Nullable String code, @Nullable String password) {

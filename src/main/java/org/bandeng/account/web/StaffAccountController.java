@@ -2,6 +2,7 @@ package org.bandeng.account.web;
 
 import java.util.List;
 import java.util.stream.Stream;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ScopeRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
@@ -29,6 +30,7 @@ import reactor.core.publisher.Mono;
  * remains.
  */
 @Controller
+@RequiredArgsConstructor
 class StaffAccountController {
 
     private static final String VIEW = "inbox/staff";
@@ -39,21 +41,6 @@ class StaffAccountController {
     private final PasswordService passwords;
     private final LoginThrottle throttle;
     private final StaffController people;
-
-    StaffAccountController(
-            StaffRepository accounts,
-            ScopeRepository scopes,
-            TransactionalOperator transaction,
-            PasswordService passwords,
-            LoginThrottle throttle,
-            StaffController people) {
-        this.accounts = accounts;
-        this.scopes = scopes;
-        this.transaction = transaction;
-        this.passwords = passwords;
-        this.throttle = throttle;
-        this.people = people;
-    }
 
     /** The form for creating an account. */
     record NewAccount(

@@ -2,6 +2,7 @@ package org.bandeng.account.web;
 
 import java.time.Duration;
 import java.util.List;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.AreaRole;
 import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.community.BusinessCalendar;
@@ -33,6 +34,7 @@ import reactor.core.publisher.Mono;
 
 /** Lists staff and manages their area roles and WeChat link codes. */
 @Controller
+@RequiredArgsConstructor
 class StaffController {
 
     private static final int MAX_ROWS = 100;
@@ -47,25 +49,6 @@ class StaffController {
     private final TicketActions ticketActions;
     private final Times times;
     private final ScopeRepository scopes;
-
-    StaffController(
-            StaffRepository staff,
-            AreaRoleRepository areaRoles,
-            PlaceRepository places,
-            LinkCodes linkCodes,
-            DirectoryImportService files,
-            TicketActions ticketActions,
-            Times times,
-            ScopeRepository scopes) {
-        this.staff = staff;
-        this.areaRoles = areaRoles;
-        this.places = places;
-        this.linkCodes = linkCodes;
-        this.files = files;
-        this.ticketActions = ticketActions;
-        this.times = times;
-        this.scopes = scopes;
-    }
 
     /** A staff member with their area roles. */
     record Person(StaffMember member, List<AreaRoleView> posts) {

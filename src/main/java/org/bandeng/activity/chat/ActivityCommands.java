@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.activity.Activity;
 import org.bandeng.activity.ActivityNotices;
 import org.bandeng.activity.ActivityRepository;
@@ -25,6 +26,7 @@ import reactor.core.publisher.Mono;
 
 /** Lets residents look up activities, sign up, cancel, sign in and rate. */
 @Component
+@RequiredArgsConstructor
 class ActivityCommands implements ChatFeature {
 
     private static final String CANCEL = "activity-cancel";
@@ -34,19 +36,6 @@ class ActivityCommands implements ChatFeature {
     private final ActivityNotices notices;
     private final DutyCommands duties;
     private final Clock clock;
-
-    ActivityCommands(
-            ActivityService service,
-            ActivityRepository activities,
-            ActivityNotices notices,
-            DutyCommands duties,
-            Clock clock) {
-        this.service = service;
-        this.activities = activities;
-        this.notices = notices;
-        this.duties = duties;
-        this.clock = clock;
-    }
 
     @Override
     public List<ChatCommand> commands() {

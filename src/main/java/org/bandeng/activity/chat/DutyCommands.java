@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.activity.Activity;
 import org.bandeng.activity.ActivityNotices;
 import org.bandeng.activity.ActivityRepository;
@@ -35,6 +36,7 @@ import reactor.core.publisher.Mono;
 
 /** Lets the members of a duty list see it, confirm a shift, give one up and stand in. */
 @Component
+@RequiredArgsConstructor
 class DutyCommands implements ChatFeature {
 
     private static final Pattern NAME =
@@ -47,21 +49,6 @@ class DutyCommands implements ChatFeature {
     private final ActivityNotices notices;
     private final NotificationService notifications;
     private final Clock clock;
-
-    DutyCommands(
-            DutyService service,
-            ActivityService activityService,
-            ActivityRepository activities,
-            ActivityNotices notices,
-            NotificationService notifications,
-            Clock clock) {
-        this.service = service;
-        this.activityService = activityService;
-        this.activities = activities;
-        this.notices = notices;
-        this.notifications = notifications;
-        this.clock = clock;
-    }
 
     @Override
     public List<ChatCommand> commands() {

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.activity.Activity;
 import org.bandeng.activity.ActivityNotices;
 import org.bandeng.activity.ActivityRepository;
@@ -38,6 +39,7 @@ import reactor.core.publisher.Mono;
 /** The page of an activity. One that is outside the user's scope does not exist. */
 @Controller
 @RequestMapping("/inbox/activities/{id:[0-9]+}")
+@RequiredArgsConstructor
 class ActivityController {
 
     private final ActivityService service;
@@ -50,29 +52,6 @@ class ActivityController {
     private final PlannedTicketService plannedTickets;
     private final TemporaryQrCodes codes;
     private final Times times;
-
-    ActivityController(
-            ActivityService service,
-            DutyService duties,
-            WorksService works,
-            ActivityRepository activities,
-            ActivityNotices notices,
-            TopicRepository topics,
-            TicketRepository tickets,
-            PlannedTicketService plannedTickets,
-            TemporaryQrCodes codes,
-            Times times) {
-        this.service = service;
-        this.duties = duties;
-        this.works = works;
-        this.activities = activities;
-        this.notices = notices;
-        this.topics = topics;
-        this.tickets = tickets;
-        this.plannedTickets = plannedTickets;
-        this.codes = codes;
-        this.times = times;
-    }
 
     @ModelAttribute("activity")
     Mono<Activity> activity(@PathVariable long id, Form form, HttpMethod method) {

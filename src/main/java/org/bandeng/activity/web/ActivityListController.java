@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.activity.Activity;
 import org.bandeng.activity.ActivityNotices;
 import org.bandeng.activity.ActivityRepository;
@@ -40,6 +41,7 @@ import reactor.core.publisher.Mono;
 
 /** Lists activities and announces new ones. */
 @Controller
+@RequiredArgsConstructor
 class ActivityListController implements TicketPanel {
 
     /** 家电维修 10: a slot and its capacity. */
@@ -52,23 +54,6 @@ class ActivityListController implements TicketPanel {
     private final VolunteerRepository volunteers;
     private final StaffRepository staff;
     private final Clock clock;
-
-    ActivityListController(
-            ActivityService service,
-            ActivityRepository activities,
-            ActivityNotices notices,
-            TopicRepository topics,
-            VolunteerRepository volunteers,
-            StaffRepository staff,
-            Clock clock) {
-        this.service = service;
-        this.activities = activities;
-        this.notices = notices;
-        this.topics = topics;
-        this.volunteers = volunteers;
-        this.staff = staff;
-        this.clock = clock;
-    }
 
     @GetMapping("/inbox/activities")
     String list(Form form, Model model) {

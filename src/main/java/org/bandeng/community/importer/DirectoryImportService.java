@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
 import org.apache.commons.csv.CSVFormat;
 import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.community.CommunityProperties;
@@ -26,8 +28,6 @@ import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.text.FormulaEscaper;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.reactive.TransactionalOperator;
@@ -38,25 +38,14 @@ import reactor.core.publisher.Mono;
  * remain unchanged, so an import can be repeated.
  */
 @Component
+@RequiredArgsConstructor
+@Slf4j
 public class DirectoryImportService {
-
-    private static final Logger LOG = LoggerFactory.getLogger(DirectoryImportService.class);
 
     private final CommunityProperties properties;
     private final PlaceRepository places;
     private final AreaRoleRepository areaRoles;
     private final TransactionalOperator transaction;
-
-    DirectoryImportService(
-            CommunityProperties properties,
-            PlaceRepository places,
-            AreaRoleRepository areaRoles,
-            TransactionalOperator transaction) {
-        this.properties = properties;
-        this.places = places;
-        this.areaRoles = areaRoles;
-        this.transaction = transaction;
-    }
 
     /**
      * A file of places or people; its columns determine which.
@@ -139,7 +128,7 @@ public class DirectoryImportService {
                 ? Mono.empty()
                 : importFiles(files)
                         .doOnNext(changes ->
-                                LOG.info("Directory: {} rows of {} files changed", changes.size(), files.size()))
+                                log.info("Directory: {} rows of {} files changed", changes.size(), files.size()))
                         .then();
     }
 

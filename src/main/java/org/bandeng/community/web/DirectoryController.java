@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.AreaRole;
 import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.community.Grid;
@@ -42,6 +43,7 @@ import reactor.core.publisher.Mono;
 
 /** Serves the directory page: counts, units without a steward, import and export. */
 @Controller
+@RequiredArgsConstructor
 class DirectoryController {
 
     /** The limit in bytes. The browser must be able to post both files back in one form. */
@@ -54,17 +56,6 @@ class DirectoryController {
     private final AreaRoleRepository areaRoles;
     private final DirectoryImportService files;
     private final PublishedDialogs dialogs;
-
-    DirectoryController(
-            PlaceRepository places,
-            AreaRoleRepository areaRoles,
-            DirectoryImportService files,
-            PublishedDialogs dialogs) {
-        this.places = places;
-        this.areaRoles = areaRoles;
-        this.files = files;
-        this.dialogs = dialogs;
-    }
 
     @GetMapping("/inbox/directory")
     Mono<String> page(@AuthenticationPrincipal StaffUser user, Model model) {

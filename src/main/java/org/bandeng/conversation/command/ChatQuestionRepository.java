@@ -2,6 +2,7 @@ package org.bandeng.conversation.command;
 
 import java.time.Clock;
 import java.time.Instant;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.data.Sql;
 import org.bandeng.notification.ChatQuestion;
@@ -12,17 +13,12 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Stores the questions of features with the message that asked them. A reply's question is stored with the resident's message. */
 @Repository
+@RequiredArgsConstructor
 class ChatQuestionRepository {
 
     private final Sql sql;
     private final JsonMapper json;
     private final Clock clock;
-
-    ChatQuestionRepository(Sql sql, JsonMapper json, Clock clock) {
-        this.sql = sql;
-        this.json = json;
-        this.clock = clock;
-    }
 
     /**
      * A question that has reached the resident.

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.data.Sql;
 import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.EngineResult;
@@ -19,6 +20,7 @@ import tools.jackson.core.JacksonException;
 
 /** The recorded turns of conversations, used for testing drafts, for stories and for dialog statistics. */
 @Repository
+@RequiredArgsConstructor
 public class DialogHistory {
 
     /** The retention period, twice the period that pages show. */
@@ -26,11 +28,6 @@ public class DialogHistory {
 
     private final Clock clock;
     private final Sql sql;
-
-    DialogHistory(Clock clock, Sql sql) {
-        this.clock = clock;
-        this.sql = sql;
-    }
 
     /**
      * A recorded turn.

@@ -3,6 +3,7 @@ package org.bandeng.conversation.redis;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.OpenId;
 import org.bandeng.community.ResidentId;
 import org.bandeng.conversation.ConversationLock;
@@ -12,8 +13,6 @@ import org.bandeng.conversation.StoredConversation;
 import org.bandeng.data.RedisScripts;
 import org.bandeng.live.ChangeFeed;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
 import org.springframework.data.redis.core.script.RedisScript;
 import org.springframework.stereotype.Component;
@@ -31,9 +30,8 @@ import tools.jackson.databind.json.JsonMapper;
  * its fencing token.
  */
 @Component
+@Slf4j
 class RedisConversationLock implements ConversationLock {
-
-    private static final Logger LOG = LoggerFactory.getLogger(RedisConversationLock.class);
 
     private static final Duration LEASE = Duration.ofSeconds(15);
     private static final Duration WAITER_TIMEOUT = Duration.ofSeconds(3);
@@ -124,7 +122,7 @@ class RedisConversationLock implements ConversationLock {
             StoredConversation state = json.readValue(stored, StoredConversation.class);
             return state.version() == StoredConversation.VERSION ? state : StoredConversation.EMPTY;
         } catch (JacksonException e) {
-            LOG.warn(
+            log.warn(
                     "A conversation's state is in no known form and was dropped: {}",
                     e.getClass().getSimpleName());
             return StoredConversation.EMPTY;

@@ -20,6 +20,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.DueJob;
 import org.bandeng.dialog.Script;
@@ -28,8 +29,6 @@ import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.ProblemsException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
@@ -43,9 +42,8 @@ import reactor.core.scheduler.Schedulers;
  * rejected, and the last valid one stays active.
  */
 @Component
+@Slf4j
 public class DialogPublisher {
-
-    private static final Logger LOG = LoggerFactory.getLogger(DialogPublisher.class);
 
     /** How far back script versions are loaded for conversations that are still open. */
     private static final Duration VERSION_LOOKBACK = Duration.ofDays(30);
@@ -79,7 +77,7 @@ public class DialogPublisher {
     /** Stores the published versions and loads the older ones that open conversations may still use. */
     @EventListener(ApplicationReadyEvent.class)
     void initialize() {
-        DialogFiles.misnamed(dialogs.folder()).forEach(problem -> LOG.warn("{}", problem));
+        DialogFiles.misnamed(dialogs.folder()).forEach(problem -> log.warn("{}", problem));
         Map<String, FileTime> stamps = modificationTimes();
         seen = folderIsPublished() ? stamps : Map.of();
         storeVersions(dialogs.release().texts(), null, "")
@@ -94,7 +92,7 @@ public class DialogPublisher {
                 .filter(kept -> kept > 0
                         && !ShippedDialogs.areUnmodified(dialogs.release().texts()))
                 .flatMap(kept -> Mono.fromRunnable(this::checkPublished).subscribeOn(Schedulers.boundedElastic()))
-                .subscribe(done -> {}, problem -> LOG.error("The versions of the dialogs could not be kept", problem));
+                .subscribe(done -> {}, problem -> log.error("The versions of the dialogs could not be kept", problem));
     }
 
     private boolean folderIsPublished() {
@@ -108,7 +106,7 @@ public class DialogPublisher {
     /** Checks the published scripts and only logs their errors. At the first start there is no release to fall back to. */
     private void checkPublished() {
         List<Problem> problems = ScriptChecker.check(dialogs.scripts()).problems();
-        problems.forEach(problem -> LOG.error("Residents meet a script with a mistake: {}", problem));
+        problems.forEach(problem -> log.error("Residents meet a script with a mistake: {}", problem));
     }
 
     private java.util.Optional<Script> script(DialogVersionRepository.Version version) {
@@ -130,7 +128,7 @@ public class DialogPublisher {
                         .filter(stamps -> !stamps.equals(seen))
                         .flatMap(stamps -> publishFolder().doOnSuccess(done -> seen = stamps)))
                 .onErrorResume(problem -> {
-                    LOG.warn("The folder of the dialogs could not be read, trying again", problem);
+                    log.warn("The folder of the dialogs could not be read, trying again", problem);
                     return Mono.empty();
                 })
                 .then();
@@ -149,7 +147,7 @@ public class DialogPublisher {
                         .filter(taught -> !taught.equals(dialogs.taught()))
                         .doOnNext(dialogs::retrain))
                 .onErrorResume(problem -> {
-                    LOG.warn("What staff taught could not be learned, trying again", problem);
+                    log.warn("What staff taught could not be learned, trying again", problem);
                     return Mono.empty();
                 })
                 .then();
@@ -254,7 +252,7 @@ public class DialogPublisher {
 
     /** Publishes the changes in the folder, or rejects them if they are invalid. */
     private Mono<Void> publishFolder() {
-        DialogFiles.misnamed(dialogs.folder()).forEach(problem -> LOG.warn("{}", problem));
+        DialogFiles.misnamed(dialogs.folder()).forEach(problem -> log.warn("{}", problem));
         Map<String, String> before = dialogs.release().texts();
         try {
             Map<String, String> texts = DialogFiles.texts(dialogs.folder());
@@ -266,7 +264,7 @@ public class DialogPublisher {
             changed.entrySet().removeIf(each -> each.getValue().equals(before.get(each.getKey())));
             return storeVersions(changed, null, "").then(Mono.fromRunnable(() -> {
                 dialogs.publish(next);
-                LOG.info(
+                log.info(
                         "Published: {}",
                         changed.isEmpty() ? "files were taken away" : String.join(", ", changed.keySet()));
             }));
@@ -279,7 +277,7 @@ public class DialogPublisher {
     /** Clears the rejection once the folder matches the published release again. */
     private void clearRejection() {
         if (dialogs.refused() != null) {
-            LOG.info("The folder holds what is published again.");
+            log.info("The folder holds what is published again.");
             dialogs.publish(dialogs.release());
         }
     }

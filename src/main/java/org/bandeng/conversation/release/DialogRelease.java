@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import lombok.With;
 import org.bandeng.community.BusinessCalendar;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.dialog.Candidate;
@@ -39,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param texts the file contents by name
  */
 public record DialogRelease(
-        Scripts scripts,
+        @With Scripts scripts,
         NotificationTexts notices,
         BusinessCalendar calendar,
 
@@ -267,11 +268,6 @@ public record DialogRelease(
     /** Finds the place named in a text. */
     public PlaceReading placeIn(String words, PlaceDirectory directory) {
         return understanding.place(words, directory);
-    }
-
-    /** Returns a copy with the given scripts, which include older revisions for open conversations. */
-    public DialogRelease withScripts(Scripts more) {
-        return new DialogRelease(more, notices, calendar, announcements, faq, featureFiles, understanding, texts);
     }
 
     /** Returns the variables available to scripts at the given time. */

@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.data.Sql;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.yaml.ProblemsException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /**
@@ -22,18 +22,14 @@ import org.springframework.stereotype.Component;
  * The office's edits are preserved. Replaced files are backed up in {@value #EARLIER}.
  */
 @Component
+@RequiredArgsConstructor
+@Slf4j
 public class DialogUpdater {
 
     /** The backup folder inside the dialog folder. It holds the scripts needed for a downgrade. */
     private static final String EARLIER = "earlier";
 
-    private static final Logger LOG = LoggerFactory.getLogger(DialogUpdater.class);
-
     private final Sql sql;
-
-    public DialogUpdater(Sql sql) {
-        this.sql = sql;
-    }
 
     /** Identifies a shipped text by file name and revision. */
     private record Shipped(String file, String revision) {
@@ -59,7 +55,7 @@ public class DialogUpdater {
             }
             recordShipped(news);
         } catch (IOException | UncheckedIOException | ProblemsException e) {
-            LOG.warn("The scripts in {} were not updated with the program, trying again at the next start", folder, e);
+            log.warn("The scripts in {} were not updated with the program, trying again at the next start", folder, e);
         }
     }
 
@@ -99,7 +95,7 @@ public class DialogUpdater {
             }
         }
         if (!updated.isEmpty()) {
-            LOG.info("Scripts that nobody had changed were updated with the program: {}", String.join(", ", updated));
+            log.info("Scripts that nobody had changed were updated with the program: {}", String.join(", ", updated));
         }
     }
 

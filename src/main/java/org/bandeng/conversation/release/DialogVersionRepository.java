@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Map;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.Sql;
 import org.bandeng.data.SqlParameters;
@@ -16,15 +17,11 @@ import reactor.core.publisher.Mono;
 /** Stores every published version of each dialog file, with its publisher and time. */
 @Repository
 @DependsOnDatabaseInitialization
+@RequiredArgsConstructor
 public class DialogVersionRepository {
 
     private final Sql sql;
     private final Clock clock;
-
-    DialogVersionRepository(Sql sql, Clock clock) {
-        this.sql = sql;
-        this.clock = clock;
-    }
 
     /**
      * A published version.

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
@@ -17,17 +18,14 @@ import org.bandeng.notification.NoticeSource;
 import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.ProblemsException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 
 /** Holds the published dialog release. A new release replaces the old one atomically. */
 @Component
+@Slf4j
 public class PublishedDialogs implements NoticeSource, SmartInitializingSingleton {
-
-    private static final Logger LOG = LoggerFactory.getLogger(PublishedDialogs.class);
 
     private final Path folder;
     private final Path trained;
@@ -119,7 +117,7 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
     /** Aborts startup on script errors, before connections are accepted. */
     @Override
     public void afterSingletonsInstantiated() {
-        LOG.info("Residents meet {} scripts", release().scripts().all().size());
+        log.info("Residents meet {} scripts", release().scripts().all().size());
     }
 
     /**
@@ -197,7 +195,7 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
 
     void refuse(Rejection release) {
         refused = release;
-        release.problems().forEach(problem -> LOG.error("Not published: {}", problem));
-        LOG.error("Residents go on with the dialogs that were published last; mend these places and save.");
+        release.problems().forEach(problem -> log.error("Not published: {}", problem));
+        log.error("Residents go on with the dialogs that were published last; mend these places and save.");
     }
 }

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Resident;
@@ -50,6 +51,7 @@ import reactor.core.publisher.Mono;
 
 /** Lets staff read a resident's conversation, reply, and hand it back to the bot. */
 @Controller
+@RequiredArgsConstructor
 public class ConversationController {
 
     private static final int LINES = 200;
@@ -74,47 +76,6 @@ public class ConversationController {
     private final PlaceRepository places;
     private final StaffRepository staff;
     private final HomeVisitTasks homeVisits;
-
-    ConversationController(
-            ResidentRepository residents,
-            TicketRepository tickets,
-            AccessService access,
-            Transcript transcript,
-            StaffReplyService replies,
-            MessageQuota messageQuota,
-            DeliveryAttemptRepository attempts,
-            MediaService media,
-            CorrectionOptions corrections,
-            DraftController drafts,
-            CannedAnswerRepository answers,
-            OpenDialogs openDialogs,
-            TicketFormatter words,
-            Times times,
-            NoteRepository notes,
-            PhoneContacts contacts,
-            PlaceRepository places,
-            StaffRepository staff,
-            HomeVisitTasks homeVisits) {
-        this.messageQuota = messageQuota;
-        this.attempts = attempts;
-        this.media = media;
-        this.corrections = corrections;
-        this.drafts = drafts;
-        this.answers = answers;
-        this.openDialogs = openDialogs;
-        this.words = words;
-        this.residents = residents;
-        this.tickets = tickets;
-        this.access = access;
-        this.transcript = transcript;
-        this.replies = replies;
-        this.times = times;
-        this.notes = notes;
-        this.contacts = contacts;
-        this.places = places;
-        this.staff = staff;
-        this.homeVisits = homeVisits;
-    }
 
     /** The data of the reply form. {@code ticket} is the number of the ticket on whose page it was submitted. */
     record ReplyForm(

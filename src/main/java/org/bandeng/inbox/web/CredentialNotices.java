@@ -1,6 +1,7 @@
 package org.bandeng.inbox.web;
 
 import java.time.Duration;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.ui.Times;
@@ -15,6 +16,7 @@ import reactor.core.publisher.Mono;
  * it.
  */
 @Component
+@RequiredArgsConstructor
 class CredentialNotices {
 
     private static final Duration DISPLAY_PERIOD = Duration.ofDays(3);
@@ -23,12 +25,6 @@ class CredentialNotices {
     private final AuditLog audit;
     private final StaffRepository accounts;
     private final Times times;
-
-    CredentialNotices(AuditLog audit, StaffRepository accounts, Times times) {
-        this.audit = audit;
-        this.accounts = accounts;
-        this.times = times;
-    }
 
     /**
      * One credential change.

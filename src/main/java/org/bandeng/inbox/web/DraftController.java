@@ -1,6 +1,7 @@
 package org.bandeng.inbox.web;
 
 import java.time.Clock;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.Sql;
@@ -18,6 +19,7 @@ import reactor.core.publisher.Mono;
 
 /** Stores unsent staff replies, so they are available later and on other devices. */
 @Controller
+@RequiredArgsConstructor
 class DraftController {
 
     /** Exceeds the reply limit, so a text that must be shortened is not lost. */
@@ -25,11 +27,6 @@ class DraftController {
 
     private final Sql sql;
     private final Clock clock;
-
-    DraftController(Sql sql, Clock clock) {
-        this.sql = sql;
-        this.clock = clock;
-    }
 
     /** The content of the reply field. */
     record DraftForm(@Nullable String text) {}

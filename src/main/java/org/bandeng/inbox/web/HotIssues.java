@@ -3,6 +3,7 @@ package org.bandeng.inbox.web;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
@@ -17,6 +18,7 @@ import reactor.core.publisher.Mono;
 
 /** Lists the issues that several people reported, highest heat score first. */
 @Component
+@RequiredArgsConstructor
 class HotIssues {
 
     private static final int MAX_ISSUES = 50;
@@ -27,12 +29,6 @@ class HotIssues {
     private final IssueRepository issues;
     private final PlaceRepository places;
     private final Times times;
-
-    HotIssues(IssueRepository issues, PlaceRepository places, Times times) {
-        this.issues = issues;
-        this.places = places;
-        this.times = times;
-    }
 
     /**
      * An issue formatted for display.

@@ -60,7 +60,7 @@ public record ListFilter(
     private static final String DUE = "due";
 
     /** Builds the user's ticket filter, limited by {@code visibility}. */
-    public TicketFilter.Builder asTicketFilter(
+    public TicketFilter asTicketFilter(
             StaffUser user, TicketVisibility visibility, PlaceDirectory directory, ZoneId zone) {
         boolean mine = MINE.equals(view);
         TicketFilter.View part = mine
@@ -72,24 +72,25 @@ public record ListFilter(
         StaffId chosen = person == null ? null : new StaffId(person);
         Instant last = day(until, zone, 1);
         return TicketFilter.in(part, visibility)
-                .status(Stream.of(TicketStatus.values())
+                .withStatus(Stream.of(TicketStatus.values())
                         .filter(each -> each.code().equals(status))
                         .findFirst()
                         .orElse(null))
-                .category(text(category))
-                .assignee(mine ? visibility.staff() : chosen)
-                .level(Stream.of(Level.values())
+                .withCategory(text(category))
+                .withAssignee(mine ? visibility.staff() : chosen)
+                .withLevel(Stream.of(Level.values())
                         .filter(each -> each.code().equals(level))
                         .findFirst()
                         .orElse(null))
-                .places(places(directory))
-                .mark(mark)
-                .opened(day(from, zone, 0), last)
-                .tag(text(tag))
-                .text(searchText())
-                .byReporter(user.isHandler())
-                .mask(user.isHandler() ? UnaryOperator.identity() : PersonalData::mask)
-                .byDeadline(DUE.equals(order));
+                .withPlaces(places(directory))
+                .withMark(mark)
+                .withFrom(day(from, zone, 0))
+                .withUntil(last)
+                .withTag(text(tag))
+                .withText(searchText())
+                .withByReporter(user.isHandler())
+                .withMask(user.isHandler() ? UnaryOperator.identity() : PersonalData::mask)
+                .withByDeadline(DUE.equals(order));
     }
 
     String searchText() {

@@ -1,6 +1,7 @@
 package org.bandeng.inbox.web;
 
 import java.time.Duration;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.inbox.AccessService;
 import org.bandeng.live.ChangeFeed;
@@ -18,15 +19,11 @@ import reactor.core.publisher.Mono;
 
 /** Notifies open pages of changes. Each page then fetches the new content itself, with the user's current permissions. */
 @RestController
+@RequiredArgsConstructor
 class LiveUpdateController {
 
     private final ChangeFeed live;
     private final AccessService access;
-
-    LiveUpdateController(ChangeFeed live, AccessService access) {
-        this.live = live;
-        this.access = access;
-    }
 
     /**
      * Streams the id of each visible resident whose data changes. Starts with 0 (any resident) if something changed in the

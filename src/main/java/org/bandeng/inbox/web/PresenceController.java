@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.web.StaffUser;
 import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
 import org.springframework.security.core.annotation.AuthenticationPrincipal;
@@ -16,6 +17,7 @@ import reactor.core.publisher.Mono;
 
 /** Shows which colleagues have the same conversation open or are typing, so that two do not reply at once. */
 @Controller
+@RequiredArgsConstructor
 class PresenceController {
 
     /** An open page sends a heartbeat every four seconds. */
@@ -25,11 +27,6 @@ class PresenceController {
 
     private final ReactiveStringRedisTemplate redis;
     private final Clock clock;
-
-    PresenceController(ReactiveStringRedisTemplate redis, Clock clock) {
-        this.redis = redis;
-        this.clock = clock;
-    }
 
     /** The data of a page's heartbeat. */
     record Heartbeat(boolean typing) {}

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceRepository;
@@ -29,6 +30,7 @@ import reactor.core.publisher.Mono;
 
 /** The left column of the workbench: the queue, its filters and the search. */
 @Controller
+@RequiredArgsConstructor
 public class QueueController {
 
     public static final int ROWS = 30;
@@ -47,31 +49,6 @@ public class QueueController {
     private final StaffRepository staff;
     private final SavedViewController views;
     private final Times times;
-
-    QueueController(
-            QueueRepository queue,
-            TicketQueries lists,
-            HotIssues hotIssues,
-            CredentialNotices credentials,
-            AccessService access,
-            PlaceRepository places,
-            CorrectionOptions corrections,
-            PhoneContacts contacts,
-            StaffRepository staff,
-            SavedViewController views,
-            Times times) {
-        this.queue = queue;
-        this.lists = lists;
-        this.hotIssues = hotIssues;
-        this.credentials = credentials;
-        this.access = access;
-        this.places = places;
-        this.corrections = corrections;
-        this.contacts = contacts;
-        this.staff = staff;
-        this.views = views;
-        this.times = times;
-    }
 
     @GetMapping("/inbox")
     Mono<String> page(
@@ -146,8 +123,7 @@ public class QueueController {
         Function<String, Mono<TicketQueries.Page>> find = words -> places.directory()
                 .flatMap(directory -> lists.page(
                         filter.asTicketFilter(user, reader.visibility(), directory, times.zone())
-                                .text(words)
-                                .build(),
+                                .withText(words),
                         filter.cursor(),
                         ROWS));
         Flux<QueueEntry> residents = text.length() < 2 || filter.isNarrowed() || filter.cursor() != null

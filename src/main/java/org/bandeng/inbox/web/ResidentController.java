@@ -1,6 +1,7 @@
 package org.bandeng.inbox.web;
 
 import java.util.List;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceId;
@@ -33,6 +34,7 @@ import reactor.core.publisher.Mono;
 
 /** The list of residents, their contact cards and the notes about them. */
 @Controller
+@RequiredArgsConstructor
 class ResidentController {
 
     private static final int MAX_RESIDENTS = 100;
@@ -47,29 +49,6 @@ class ResidentController {
     private final AccessService access;
     private final ChangeFeed live;
     private final Times times;
-
-    ResidentController(
-            QueueRepository queue,
-            NoteRepository notes,
-            PhoneContacts contacts,
-            ResidentRepository residents,
-            PlaceRepository places,
-            StaffRepository staff,
-            HomeVisitTasks homeVisits,
-            AccessService access,
-            ChangeFeed live,
-            Times times) {
-        this.queue = queue;
-        this.notes = notes;
-        this.contacts = contacts;
-        this.residents = residents;
-        this.places = places;
-        this.staff = staff;
-        this.homeVisits = homeVisits;
-        this.access = access;
-        this.live = live;
-        this.times = times;
-    }
 
     @GetMapping("/inbox/residents")
     Mono<String> list(

@@ -1,5 +1,6 @@
 package org.bandeng.inbox.web;
 
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.Sql;
 import org.bandeng.web.StaffUser;
@@ -14,6 +15,7 @@ import reactor.core.publisher.Mono;
 
 /** Manages 我的视图: list filters that a staff member saves under a name. */
 @Controller
+@RequiredArgsConstructor
 class SavedViewController {
 
     private static final int MAX_NAME_LENGTH = 20;
@@ -21,10 +23,6 @@ class SavedViewController {
     private static final int MAX_VIEWS = 100;
 
     private final Sql sql;
-
-    SavedViewController(Sql sql) {
-        this.sql = sql;
-    }
 
     /**
      * A saved filter.

@@ -3,6 +3,7 @@ package org.bandeng.inbox.web;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.inbox.AccessService;
 import org.bandeng.web.AuditLog;
@@ -26,6 +27,7 @@ import reactor.core.publisher.Mono;
  */
 @Component
 @Order(Ordered.LOWEST_PRECEDENCE - 1)
+@RequiredArgsConstructor
 class ScopeFilter implements WebFilter {
 
     private static final PathPattern TICKET = pattern("/inbox/tickets/{number}/{*rest}");
@@ -38,11 +40,6 @@ class ScopeFilter implements WebFilter {
 
     private final AccessService access;
     private final AuditLog audit;
-
-    ScopeFilter(AccessService access, AuditLog audit) {
-        this.access = access;
-        this.audit = audit;
-    }
 
     private static PathPattern pattern(String pattern) {
         return PathPatternParser.defaultInstance.parse(pattern);

@@ -1,6 +1,7 @@
 package org.bandeng.media.web;
 
 import java.time.Duration;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.media.MediaService;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.core.io.Resource;
@@ -16,16 +17,13 @@ import reactor.core.publisher.Mono;
 
 /** Serves residents' pictures, voice messages and videos to staff only. */
 @RestController
+@RequiredArgsConstructor
 class MediaController {
 
     /** Lets a conversation reload without downloading its pictures again. */
     private static final Duration CACHED = Duration.ofMinutes(10);
 
     private final MediaService media;
-
-    MediaController(MediaService media) {
-        this.media = media;
-    }
 
     @GetMapping("/inbox/media/{id}")
     Mono<ResponseEntity<Resource>> download(@PathVariable long id) {

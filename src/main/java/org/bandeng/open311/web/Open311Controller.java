@@ -13,6 +13,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.dialog.Script;
@@ -24,8 +26,6 @@ import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketStatus;
 import org.bandeng.ticket.search.TicketQueries;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.util.MultiValueMap;
@@ -40,9 +40,9 @@ import reactor.core.publisher.Mono;
 
 /** The GeoReport v2 endpoints. There is only one jurisdiction, so {@code jurisdiction_id} is ignored. */
 @RestController
+@RequiredArgsConstructor
+@Slf4j
 public class Open311Controller {
-
-    private static final Logger LOG = LoggerFactory.getLogger(Open311Controller.class);
 
     /** "Default query limit is a span of 90 days or first 1000 requests returned, whichever is smallest." */
     private static final Duration MAX_PERIOD = Duration.ofDays(90);
@@ -56,21 +56,6 @@ public class Open311Controller {
     private final TicketQueries lists;
     private final PlaceRepository places;
     private final Clock clock;
-
-    Open311Controller(
-            OpenDataMapper data,
-            Open311ReportService reports,
-            TicketRepository tickets,
-            TicketQueries lists,
-            PlaceRepository places,
-            Clock clock) {
-        this.data = data;
-        this.reports = reports;
-        this.tickets = tickets;
-        this.lists = lists;
-        this.places = places;
-        this.clock = clock;
-    }
 
     /** Rejects a request with a description and a status from the specification's error table. */
     public static final class Open311Exception extends RuntimeException {
@@ -254,7 +239,7 @@ public class Open311Controller {
                         refused ->
                                 Mono.just(Open311Response.error(refused.status, String.valueOf(refused.getMessage()))))
                 .onErrorResume(problem -> {
-                    LOG.warn("A call of Open311 could not be answered", problem);
+                    log.warn("A call of Open311 could not be answered", problem);
                     return Mono.just(
                             Open311Response.error(HttpStatus.BAD_REQUEST, "General service error; please tell us"));
                 })

@@ -2,6 +2,7 @@ package org.bandeng.ops.web;
 
 import java.util.List;
 import java.util.Set;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.community.CommunityProperties;
 import org.bandeng.community.Place;
@@ -34,6 +35,7 @@ import reactor.core.publisher.Mono;
  * opened.
  */
 @Controller
+@RequiredArgsConstructor
 class SetupController {
 
     private final AccountMenu menu;
@@ -49,35 +51,6 @@ class SetupController {
     private final CommunityProperties community;
     private final Transcript transcript;
     private final Times times;
-
-    SetupController(
-            AccountMenu menu,
-            MessageTemplates templates,
-            ApiCircuitBreaker gate,
-            WeChatProperties account,
-            PublicAddress address,
-            PlaceRepository places,
-            AreaRoleRepository areaRoles,
-            StaffRepository staff,
-            FirstAccount firstAccount,
-            PublishedDialogs dialogs,
-            CommunityProperties community,
-            Transcript transcript,
-            Times times) {
-        this.menu = menu;
-        this.templates = templates;
-        this.circuitBreaker = gate;
-        this.account = account;
-        this.address = address;
-        this.places = places;
-        this.areaRoles = areaRoles;
-        this.staff = staff;
-        this.firstAccount = firstAccount;
-        this.dialogs = dialogs;
-        this.community = community;
-        this.transcript = transcript;
-        this.times = times;
-    }
 
     /**
      * A checklist item.

@@ -1,5 +1,6 @@
 package org.bandeng.portal.web;
 
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentRepository;
@@ -22,6 +23,7 @@ import reactor.core.publisher.Mono;
 
 /** Lets residents report a problem on a web page instead of in the chat. */
 @Controller
+@RequiredArgsConstructor
 class ResidentReportController {
 
     private final WeChatLoginController login;
@@ -30,21 +32,6 @@ class ResidentReportController {
     private final PlaceRepository places;
     private final WebReports reports;
     private final PictureUploadService pictures;
-
-    ResidentReportController(
-            WeChatLoginController login,
-            TicketLinkService links,
-            ResidentRepository residents,
-            PlaceRepository places,
-            WebReports reports,
-            PictureUploadService pictures) {
-        this.login = login;
-        this.links = links;
-        this.residents = residents;
-        this.places = places;
-        this.reports = reports;
-        this.pictures = pictures;
-    }
 
     @GetMapping("/r/report")
     Mono<String> page(ServerWebExchange exchange, @RequestParam(defaultValue = "") String said, Model model) {

@@ -1,5 +1,6 @@
 package org.bandeng.portal.web;
 
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.ResidentRepository;
@@ -42,6 +43,7 @@ import reactor.core.publisher.Mono;
 
 /** Serves a resident's tickets: one ticket through its signed link, and the list after a WeChat login. */
 @Controller
+@RequiredArgsConstructor
 class ResidentTicketController {
 
     private static final int MAX_TICKETS = 30;
@@ -60,37 +62,6 @@ class ResidentTicketController {
     private final TransactionalOperator transaction;
     private final ParticipationService participation;
     private final PlaceRepository places;
-
-    ResidentTicketController(
-            TicketLinkService links,
-            WeChatLoginController login,
-            TicketViews sheets,
-            TicketRepository tickets,
-            TicketService ticketService,
-            SurveyService surveys,
-            ResidentRepository residents,
-            WebComments webComments,
-            MediaService media,
-            PictureUploadService pictures,
-            ChangeFeed live,
-            TransactionalOperator transaction,
-            ParticipationService participation,
-            PlaceRepository places) {
-        this.links = links;
-        this.login = login;
-        this.sheets = sheets;
-        this.tickets = tickets;
-        this.ticketService = ticketService;
-        this.surveys = surveys;
-        this.residents = residents;
-        this.webComments = webComments;
-        this.media = media;
-        this.pictures = pictures;
-        this.live = live;
-        this.transaction = transaction;
-        this.participation = participation;
-        this.places = places;
-    }
 
     /** Lists the logged-in resident's tickets and participation. */
     @GetMapping("/r/me")

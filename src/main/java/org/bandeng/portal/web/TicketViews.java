@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.Transcript;
@@ -27,6 +28,7 @@ import reactor.core.publisher.Mono;
 
 /** Builds the residents' views of their tickets. */
 @Component
+@RequiredArgsConstructor
 class TicketViews {
 
     private static final DateTimeFormatter THIS_YEAR = DateTimeFormatter.ofPattern("M月d日 HH:mm");
@@ -40,25 +42,6 @@ class TicketViews {
     private final TicketFormatter ticketFormatter;
     private final MessageSource words;
     private final Clock clock;
-
-    TicketViews(
-            TicketRepository tickets,
-            SurveyService surveys,
-            Transcript transcript,
-            StaffRepository staff,
-            PublishedDialogs dialogs,
-            TicketFormatter ticketFormatter,
-            MessageSource words,
-            Clock clock) {
-        this.tickets = tickets;
-        this.surveys = surveys;
-        this.transcript = transcript;
-        this.staff = staff;
-        this.dialogs = dialogs;
-        this.ticketFormatter = ticketFormatter;
-        this.words = words;
-        this.clock = clock;
-    }
 
     Mono<TicketView> of(Ticket ticket) {
         return staff.names()

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.sandbox.Phones;
 import org.bandeng.sandbox.SimulatedAccount;
 import org.bandeng.sandbox.SimulatedMediaStore;
@@ -33,6 +34,7 @@ import tools.jackson.databind.JsonNode;
 @RestController
 @RequestMapping("/sandbox")
 @Conditional(SandboxMode.class)
+@RequiredArgsConstructor
 class AccountApiController {
 
     private static final int MAX_BYTES = 10 * 1024 * 1024;
@@ -41,14 +43,6 @@ class AccountApiController {
     private final SimulatedAccount account;
     private final SimulatedMediaStore pictures;
     private final Phones phones;
-
-    AccountApiController(
-            SimulatedPlatform platform, SimulatedAccount account, SimulatedMediaStore pictures, Phones phones) {
-        this.platform = platform;
-        this.account = account;
-        this.pictures = pictures;
-        this.phones = phones;
-    }
 
     @PostMapping("/cgi-bin/menu/create")
     Mono<Map<String, Object>> createMenu(

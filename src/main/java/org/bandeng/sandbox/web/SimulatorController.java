@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.data.RandomCodes;
 import org.bandeng.sandbox.Fault;
 import org.bandeng.sandbox.Faults;
@@ -51,6 +52,7 @@ import reactor.core.publisher.Mono;
 @Controller
 @RequestMapping("/simulator")
 @Conditional(SandboxMode.class)
+@RequiredArgsConstructor
 class SimulatorController {
 
     static final String COOKIE = "bandeng-phone";
@@ -72,21 +74,6 @@ class SimulatorController {
     private final SimulatedAccount account;
     private final Faults faults;
     private final Clock clock;
-
-    SimulatorController(
-            Phones phones,
-            SimulatedMediaStore pictures,
-            WebhookClient webhookClient,
-            SimulatedAccount account,
-            Faults faults,
-            Clock clock) {
-        this.account = account;
-        this.faults = faults;
-        this.phones = phones;
-        this.pictures = pictures;
-        this.webhookClient = webhookClient;
-        this.clock = clock;
-    }
 
     /** A chat bubble with sanitized HTML. Only links remain, as in WeChat. */
     record Bubble(String from, String html, String picture, Map<String, String> choices) {

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.CommunityProperties;
 import org.bandeng.community.Grid;
 import org.bandeng.community.Place;
@@ -39,6 +40,7 @@ import reactor.core.scheduler.Schedulers;
 
 /** 数字: shows statistics for a date range and a printable weekly report. */
 @Controller
+@RequiredArgsConstructor
 class StatisticsController {
 
     private static final int DEFAULT_DAYS = 30;
@@ -54,21 +56,6 @@ class StatisticsController {
     private final StaffRepository staff;
     private final CommunityProperties community;
     private final Times times;
-
-    StatisticsController(
-            TicketStatistics ticketStatistics,
-            AccessService access,
-            PlaceRepository places,
-            StaffRepository staff,
-            CommunityProperties community,
-            Times times) {
-        this.ticketStatistics = ticketStatistics;
-        this.access = access;
-        this.places = places;
-        this.staff = staff;
-        this.community = community;
-        this.times = times;
-    }
 
     /** A table row for a category, grid area or person. */
     record Line(String name, Summary summary) {

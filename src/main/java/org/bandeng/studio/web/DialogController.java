@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.FuzzyPinyin;
 import org.bandeng.conversation.history.DialogHistory;
 import org.bandeng.conversation.release.DialogPublisher;
@@ -55,6 +56,7 @@ import reactor.core.scheduler.Schedulers;
 
 /** Serves the list of scripts, and each file's page with its statistics and versions. */
 @Controller
+@RequiredArgsConstructor
 class DialogController {
 
     static final Duration HISTORY_PERIOD = Duration.ofDays(30);
@@ -70,21 +72,6 @@ class DialogController {
     private final DialogHistory history;
     private final DraftService drafts;
     private final Times times;
-
-    DialogController(
-            PublishedDialogs dialogs,
-            DialogPublisher publisher,
-            DialogVersionRepository versions,
-            DialogHistory history,
-            DraftService drafts,
-            Times times) {
-        this.dialogs = dialogs;
-        this.publisher = publisher;
-        this.versions = versions;
-        this.history = history;
-        this.drafts = drafts;
-        this.times = times;
-    }
 
     /** Returns the file name if it is an editable published file or a valid name for a new script. Fails with 404 otherwise. */
     static String requireEditable(String file, DialogRelease release) {

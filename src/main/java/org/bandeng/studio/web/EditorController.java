@@ -4,6 +4,8 @@ import java.io.UncheckedIOException;
 import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
+import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.conversation.history.DialogHistory;
 import org.bandeng.conversation.release.DialogPublisher;
@@ -16,8 +18,6 @@ import org.bandeng.web.StaffUser;
 import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.ProblemsException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpStatus;
 import org.springframework.security.core.annotation.AuthenticationPrincipal;
 import org.springframework.stereotype.Controller;
@@ -33,9 +33,10 @@ import reactor.core.publisher.Mono;
 /** Handles the actions of the file editor. They return page fragments, so the page does not reload and the draft is not lost. */
 @Controller
 @RequestMapping("/inbox/dialogs/{file}")
+@RequiredArgsConstructor
+@Slf4j
 class EditorController {
 
-    private static final Logger LOG = LoggerFactory.getLogger(EditorController.class);
     private static final String REPORT = "studio/parts :: report";
     private static final int REPLAYED_RESIDENTS = 500;
     private static final int MAX_MESSAGES = 50;
@@ -46,21 +47,6 @@ class EditorController {
     private final DialogHistory history;
     private final PlaceRepository places;
     private final Clock clock;
-
-    EditorController(
-            DraftService drafts,
-            DialogPublisher publisher,
-            PublishedDialogs dialogs,
-            DialogHistory history,
-            PlaceRepository places,
-            Clock clock) {
-        this.drafts = drafts;
-        this.publisher = publisher;
-        this.dialogs = dialogs;
-        this.history = history;
-        this.places = places;
-        this.clock = clock;
-    }
 
     /**
      * The editor's form data.
@@ -181,7 +167,7 @@ class EditorController {
 
     @ExceptionHandler
     String handleWriteFailure(UncheckedIOException locked, Model model) {
-        LOG.warn("A dialog could not be saved", locked);
+        log.warn("A dialog could not be saved", locked);
         model.addAttribute("said", "locked");
         return REPORT;
     }

@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
+import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.conversation.release.DialogPublisher;
 import org.bandeng.conversation.release.DialogVersionRepository;
 import org.bandeng.dialog.yaml.DialogFiles;
@@ -14,8 +16,6 @@ import org.bandeng.ui.Form;
 import org.bandeng.ui.Times;
 import org.bandeng.web.StaffUser;
 import org.bandeng.yaml.ProblemsException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.context.MessageSource;
 import org.springframework.security.core.annotation.AuthenticationPrincipal;
 import org.springframework.stereotype.Controller;
@@ -30,23 +30,16 @@ import reactor.core.publisher.Mono;
 /** Serves the settings forms. Every change, including a revert to an earlier version, is previewed before it is saved. */
 @Controller
 @RequestMapping("/inbox/{name:faq|answers|hours|routing}")
+@RequiredArgsConstructor
+@Slf4j
 class SettingsController {
 
-    private static final Logger LOG = LoggerFactory.getLogger(SettingsController.class);
     private static final int VERSIONS = 20;
 
     private final List<SettingsForm> forms;
     private final DialogVersionRepository versions;
     private final MessageSource messages;
     private final Times times;
-
-    SettingsController(
-            List<SettingsForm> forms, DialogVersionRepository versions, MessageSource messages, Times times) {
-        this.forms = forms;
-        this.versions = versions;
-        this.messages = messages;
-        this.times = times;
-    }
 
     /** The description of a row that a change adds or removes. */
     record Change(String table, String row, boolean added) {}
@@ -106,7 +99,7 @@ class SettingsController {
                         broken -> Mono.just(show(
                                 settings, tables, base, language, model.addAttribute("problems", broken.problems()))))
                 .onErrorResume(UncheckedIOException.class, locked -> {
-                    LOG.warn("{} could not be saved", settings.file, locked);
+                    log.warn("{} could not be saved", settings.file, locked);
                     return Mono.just(show(settings, tables, base, language, model.addAttribute("said", "locked")));
                 });
     }

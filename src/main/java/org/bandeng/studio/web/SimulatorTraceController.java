@@ -6,6 +6,7 @@ import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.conversation.history.DialogHistory;
@@ -39,6 +40,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @Controller
 @Conditional(SandboxMode.class)
+@RequiredArgsConstructor
 class SimulatorTraceController {
 
     private static final String COOKIE = "bandeng-phone";
@@ -49,19 +51,6 @@ class SimulatorTraceController {
     private final PlaceRepository places;
     private final JsonMapper json;
     private final Clock clock;
-
-    SimulatorTraceController(
-            DialogHistory dialogHistory,
-            PublishedDialogs dialogs,
-            PlaceRepository places,
-            JsonMapper json,
-            Clock clock) {
-        this.dialogHistory = dialogHistory;
-        this.dialogs = dialogs;
-        this.places = places;
-        this.json = json;
-        this.clock = clock;
-    }
 
     /** A filled slot. */
     record Slot(String name, String label, String value, String text) {}

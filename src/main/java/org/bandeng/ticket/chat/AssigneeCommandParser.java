@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.LinkCodes;
 import org.bandeng.community.ScopeRepository;
 import org.bandeng.community.StaffMember;
@@ -32,6 +33,7 @@ import reactor.core.publisher.Mono;
  * meaning.
  */
 @Component
+@RequiredArgsConstructor
 class AssigneeCommandParser {
 
     /** The id of a tapped choice: work:ACTION:TICKET. */
@@ -91,21 +93,6 @@ class AssigneeCommandParser {
     private final TicketFormatter words;
     private final Clock clock;
     private final ScopeRepository scopes;
-
-    AssigneeCommandParser(
-            StaffRepository staff,
-            LinkCodes linkCodes,
-            TicketRepository tickets,
-            TicketFormatter words,
-            Clock clock,
-            ScopeRepository scopes) {
-        this.staff = staff;
-        this.linkCodes = linkCodes;
-        this.tickets = tickets;
-        this.words = words;
-        this.clock = clock;
-        this.scopes = scopes;
-    }
 
     private static void register(String deed, String... words) {
         for (String word : words) {

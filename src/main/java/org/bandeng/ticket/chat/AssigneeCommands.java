@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
@@ -34,6 +35,7 @@ import reactor.core.publisher.Mono;
 
 /** Executes assignees' WeChat commands in the turn's transaction. */
 @Component
+@RequiredArgsConstructor
 class AssigneeCommands {
 
     /** Commands whose note is read by a resident or colleague. */
@@ -46,21 +48,6 @@ class AssigneeCommands {
     private final Transcript transcript;
     private final TicketFormatter words;
     private final Clock clock;
-
-    AssigneeCommands(
-            StaffRepository staff,
-            TicketRepository tickets,
-            TicketService ticketService,
-            Transcript transcript,
-            TicketFormatter words,
-            Clock clock) {
-        this.staff = staff;
-        this.tickets = tickets;
-        this.ticketService = ticketService;
-        this.transcript = transcript;
-        this.words = words;
-        this.clock = clock;
-    }
 
     /** Executes a command. The outcome reports success or failure and the ticket's state. */
     Mono<Input.Outcome> execute(DialogAction.Work work, MessageContext context) {

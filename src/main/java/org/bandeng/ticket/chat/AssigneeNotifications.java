@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffRepository;
@@ -24,6 +25,7 @@ import reactor.core.publisher.Mono;
 
 /** Notifies assignees in WeChat when a ticket is assigned to them, needs attention or is taken away. */
 @Component
+@RequiredArgsConstructor
 class AssigneeNotifications implements TicketListener {
 
     private final Outbox outbox;
@@ -32,21 +34,6 @@ class AssigneeNotifications implements TicketListener {
     private final TicketRepository tickets;
     private final TicketPictures pictures;
     private final TicketFormatter words;
-
-    AssigneeNotifications(
-            Outbox outbox,
-            PublishedDialogs dialogs,
-            StaffRepository staff,
-            TicketRepository tickets,
-            TicketPictures pictures,
-            TicketFormatter words) {
-        this.outbox = outbox;
-        this.dialogs = dialogs;
-        this.staff = staff;
-        this.tickets = tickets;
-        this.pictures = pictures;
-        this.words = words;
-    }
 
     @Override
     public Mono<Void> onEvent(Ticket ticket, TicketEvent event) {

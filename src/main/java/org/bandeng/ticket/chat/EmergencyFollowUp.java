@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.StoredConversation;
 import org.bandeng.conversation.release.DialogRelease;
@@ -25,6 +26,7 @@ import reactor.core.publisher.Mono;
 
 /** Treats a resident's messages as follow-ups to their emergency while it is ongoing. */
 @Component
+@RequiredArgsConstructor
 class EmergencyFollowUp {
 
     /** The event for a resident who says that the emergency is over or was a false alarm. */
@@ -53,11 +55,6 @@ class EmergencyFollowUp {
 
     private final TicketActionExecutor actions;
     private final Clock clock;
-
-    EmergencyFollowUp(TicketActionExecutor actions, Clock clock) {
-        this.actions = actions;
-        this.clock = clock;
-    }
 
     /**
      * Converts a message to an event about the resident's emergency. Returns empty if there is no emergency or the message is

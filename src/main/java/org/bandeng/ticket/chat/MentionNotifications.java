@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
@@ -25,6 +26,7 @@ import reactor.core.publisher.Mono;
  * colleagues who may not see the ticket, so a mention never reveals a ticket outside their scope.
  */
 @Component
+@RequiredArgsConstructor
 class MentionNotifications implements TicketListener {
 
     private final Mentions mentions;
@@ -34,23 +36,6 @@ class MentionNotifications implements TicketListener {
     private final PublishedDialogs dialogs;
     private final TicketFormatter words;
     private final Clock clock;
-
-    MentionNotifications(
-            Mentions mentions,
-            StaffRepository staff,
-            TicketViewers ticketViewers,
-            Outbox outbox,
-            PublishedDialogs dialogs,
-            TicketFormatter words,
-            Clock clock) {
-        this.mentions = mentions;
-        this.staff = staff;
-        this.ticketViewers = ticketViewers;
-        this.outbox = outbox;
-        this.dialogs = dialogs;
-        this.words = words;
-        this.clock = clock;
-    }
 
     @Override
     public Mono<Void> onEvent(Ticket ticket, TicketEvent event) {

@@ -2,6 +2,7 @@ package org.bandeng.ticket.chat;
 
 import java.time.Instant;
 import java.util.List;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.ResidentId;
 import org.bandeng.data.Sql;
@@ -14,15 +15,12 @@ import reactor.core.publisher.Mono;
 
 /** Loads the tickets that a resident's reply may refer to. */
 @Repository
+@RequiredArgsConstructor
 class RecentTickets {
 
     private static final int MAX_TICKETS = 12;
 
     private final Sql sql;
-
-    RecentTickets(Sql sql) {
-        this.sql = sql;
-    }
 
     /** Returns the tickets that a resident reported or follows, latest first. */
     Mono<List<RecentTicket>> of(ResidentId resident, Scripts scripts) {

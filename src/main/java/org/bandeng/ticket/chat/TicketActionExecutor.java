@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.CommunityProperties;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceId;
@@ -35,6 +36,7 @@ import reactor.core.publisher.Mono;
 
 /** Executes dialog actions. Actions that write data run in the turn's transaction. */
 @Component
+@RequiredArgsConstructor
 class TicketActionExecutor implements DialogActionExecutor {
 
     private static final int TICKETS_SHOWN = 8;
@@ -50,31 +52,6 @@ class TicketActionExecutor implements DialogActionExecutor {
     private final StaffRepository staff;
     private final AssigneeCommands assigneeCommands;
     private final TicketFormatter words;
-
-    TicketActionExecutor(
-            TicketService ticketService,
-            TicketRepository tickets,
-            SimilarTickets similarTickets,
-            SurveyService surveys,
-            ResidentRepository residents,
-            Transcript transcript,
-            OutboxRelay relay,
-            CommunityProperties community,
-            StaffRepository staff,
-            AssigneeCommands assigneeCommands,
-            TicketFormatter words) {
-        this.ticketService = ticketService;
-        this.tickets = tickets;
-        this.similarTickets = similarTickets;
-        this.surveys = surveys;
-        this.residents = residents;
-        this.transcript = transcript;
-        this.relay = relay;
-        this.community = community;
-        this.staff = staff;
-        this.assigneeCommands = assigneeCommands;
-        this.words = words;
-    }
 
     @Override
     public Mono<Input.Outcome> execute(DialogAction dialogAction, MessageContext context) {

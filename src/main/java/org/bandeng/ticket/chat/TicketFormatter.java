@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.NotificationTexts;
@@ -23,6 +24,7 @@ import org.springframework.stereotype.Component;
 
 /** Formats a ticket's status, responsible office and deadline for residents. */
 @Component
+@RequiredArgsConstructor
 public class TicketFormatter {
 
     private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("yyyy年M月d日 HH:mm");
@@ -31,11 +33,6 @@ public class TicketFormatter {
 
     private final PublishedDialogs dialogs;
     private final Clock clock;
-
-    TicketFormatter(PublishedDialogs dialogs, Clock clock) {
-        this.dialogs = dialogs;
-        this.clock = clock;
-    }
 
     /** Returns the status text, such as 已派单, or the resolution of a closed ticket. */
     public static String status(Ticket ticket, NotificationTexts texts) {

@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceId;
 import org.bandeng.conversation.DialogRunner;
@@ -39,6 +40,7 @@ import reactor.core.publisher.Mono;
 
 /** Decides whether a message answers the open dialog, is about one of the resident's tickets, or reports something new. */
 @Component
+@RequiredArgsConstructor
 class TicketMessageHandler implements RequestHandler {
 
     /** Matches a bare ticket number with an optional prefix such as 编号. Longer numbers may be phone numbers. */
@@ -66,27 +68,6 @@ class TicketMessageHandler implements RequestHandler {
     private final AssigneeCommandParser assigneeCommandParser;
     private final TicketFormatter ticketFormatter;
     private final Clock clock;
-
-    TicketMessageHandler(
-            DialogRunner dialogs,
-            StaffHandover handover,
-            TicketActionExecutor actions,
-            SurveyService surveys,
-            RecentTickets recentTickets,
-            EmergencyFollowUp emergencyFollowUp,
-            AssigneeCommandParser assigneeCommandParser,
-            TicketFormatter ticketFormatter,
-            Clock clock) {
-        this.dialogs = dialogs;
-        this.handover = handover;
-        this.actions = actions;
-        this.surveys = surveys;
-        this.recentTickets = recentTickets;
-        this.emergencyFollowUp = emergencyFollowUp;
-        this.assigneeCommandParser = assigneeCommandParser;
-        this.ticketFormatter = ticketFormatter;
-        this.clock = clock;
-    }
 
     @Override
     public Mono<TurnResult> handleCommand(MessageContext context, String words, String choice) {

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentId;
@@ -35,6 +36,7 @@ import reactor.core.publisher.Mono;
 
 /** Notifies a ticket's reporters of relevant changes made by other people or by timers. Nobody is notified of their own actions. */
 @Component
+@RequiredArgsConstructor
 class TicketNotifications implements TicketListener {
 
     /** Notifications that include the rating request. */
@@ -52,29 +54,6 @@ class TicketNotifications implements TicketListener {
     private final TicketFormatter words;
     private final TicketLinks links;
     private final PlaceRepository places;
-
-    TicketNotifications(
-            Outbox outbox,
-            PublishedDialogs dialogs,
-            StaffRepository staff,
-            ResidentRepository residents,
-            TicketRepository tickets,
-            SurveyService surveys,
-            Transcript transcript,
-            TicketFormatter words,
-            TicketLinks links,
-            PlaceRepository places) {
-        this.outbox = outbox;
-        this.dialogs = dialogs;
-        this.staff = staff;
-        this.residents = residents;
-        this.tickets = tickets;
-        this.surveys = surveys;
-        this.transcript = transcript;
-        this.words = words;
-        this.links = links;
-        this.places = places;
-    }
 
     @Override
     public Mono<Void> onEvent(Ticket ticket, TicketEvent event) {

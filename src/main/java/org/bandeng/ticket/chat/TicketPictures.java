@@ -1,5 +1,6 @@
 package org.bandeng.ticket.chat;
 
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.data.Sql;
 import org.bandeng.ticket.ResolutionPhotos;
@@ -11,13 +12,10 @@ import reactor.core.publisher.Mono;
 
 /** Queries the conversation pictures attached to tickets. */
 @Repository
+@RequiredArgsConstructor
 class TicketPictures implements ResolutionPhotos {
 
     private final Sql sql;
-
-    TicketPictures(Sql sql) {
-        this.sql = sql;
-    }
 
     /** Counts pictures that staff sent to the resident or sent in from their own WeChat. */
     @Override

@@ -1,5 +1,6 @@
 package org.bandeng.ticket.chat;
 
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ScopeRepository;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
@@ -12,17 +13,12 @@ import reactor.core.publisher.Mono;
 
 /** Finds the staff who may see a ticket. */
 @Component
+@RequiredArgsConstructor
 public class TicketViewers {
 
     private final StaffRepository staff;
     private final ScopeRepository scopes;
     private final TicketRepository tickets;
-
-    TicketViewers(StaffRepository staff, ScopeRepository scopes, TicketRepository tickets) {
-        this.staff = staff;
-        this.scopes = scopes;
-        this.tickets = tickets;
-    }
 
     /** Returns the inbox users who can see the ticket and the stewards it was ever assigned to. */
     public Flux<StaffMember> viewersOf(Ticket ticket) {

@@ -1,5 +1,6 @@
 package org.bandeng.ticket.chat;
 
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.Transcript;
@@ -17,6 +18,7 @@ import reactor.core.publisher.Mono;
 
 /** Stores residents' comments from web pages in the same transcript as their chat messages. */
 @Service
+@RequiredArgsConstructor
 public class WebComments {
 
     /** The maximum comment length in characters. */
@@ -28,21 +30,6 @@ public class WebComments {
     private final TicketService ticketService;
     private final ChangeFeed live;
     private final TransactionalOperator transaction;
-
-    WebComments(
-            ResidentRepository residents,
-            Transcript transcript,
-            TicketRepository tickets,
-            TicketService ticketService,
-            ChangeFeed live,
-            TransactionalOperator transaction) {
-        this.residents = residents;
-        this.transcript = transcript;
-        this.tickets = tickets;
-        this.ticketService = ticketService;
-        this.live = live;
-        this.transaction = transaction;
-    }
 
     /** Strips the text and cuts it to {@link #MAX_LENGTH}. Returns an empty string for null. */
     public static String normalize(@Nullable String words) {

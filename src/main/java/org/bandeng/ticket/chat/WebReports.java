@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Optional;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
@@ -30,6 +31,7 @@ import reactor.core.publisher.Mono;
 
 /** Opens tickets from residents' web reports. The text is analysed like a chat message, but no questions are asked. */
 @Component
+@RequiredArgsConstructor
 public class WebReports {
 
     /** An identical report within this time is a duplicate submission. */
@@ -44,27 +46,6 @@ public class WebReports {
     private final ChangeFeed live;
     private final TransactionalOperator transaction;
     private final Clock clock;
-
-    WebReports(
-            PublishedDialogs dialogs,
-            PlaceRepository places,
-            ResidentRepository residents,
-            Transcript transcript,
-            TicketService ticketService,
-            TicketRepository tickets,
-            ChangeFeed live,
-            TransactionalOperator transaction,
-            Clock clock) {
-        this.dialogs = dialogs;
-        this.places = places;
-        this.residents = residents;
-        this.transcript = transcript;
-        this.ticketService = ticketService;
-        this.tickets = tickets;
-        this.live = live;
-        this.transaction = transaction;
-        this.clock = clock;
-    }
 
     /** Returns whether the report has a location: in the place field, in the text or as the resident's home. */
     public Mono<Boolean> hasLocation(Resident resident, String words, String where) {

@@ -3,6 +3,8 @@ package org.bandeng.ticket.issue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
@@ -18,8 +20,6 @@ import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketEvent;
 import org.bandeng.ticket.TicketListener;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Flux;
@@ -31,9 +31,9 @@ import reactor.core.scheduler.Schedulers;
  * category, so the cost does not grow with the total number of tickets.
  */
 @Component
+@RequiredArgsConstructor
+@Slf4j
 class DuplicateFinder implements TicketListener {
-
-    private static final Logger LOG = LoggerFactory.getLogger(DuplicateFinder.class);
 
     /** Tickets opened further apart than this are not compared. */
     private static final Duration COMPARISON_WINDOW = Duration.ofDays(60);
@@ -54,13 +54,6 @@ class DuplicateFinder implements TicketListener {
     private final PlaceRepository places;
     private final Comparison comparison;
     private final TransactionalOperator transaction;
-
-    DuplicateFinder(Sql sql, PlaceRepository places, Comparison comparison, TransactionalOperator transaction) {
-        this.sql = sql;
-        this.places = places;
-        this.comparison = comparison;
-        this.transaction = transaction;
-    }
 
     private record UnclusteredTicket(
             long id, String category, @Nullable PlaceId place, Instant openedAt, ComparedWords words) {}
@@ -98,7 +91,7 @@ class DuplicateFinder implements TicketListener {
         return transaction
                 .transactional(tryLock().filter(mine -> mine).flatMap(mine -> cluster(ticket, directory)))
                 .onErrorResume(problem -> {
-                    LOG.warn("Ticket {} is taken for a problem of its own", ticket.id(), problem);
+                    log.warn("Ticket {} is taken for a problem of its own", ticket.id(), problem);
                     return nextIssueId()
                             .flatMap(issue -> assignIssue(ticket, issue))
                             .thenReturn(ticket.id());

@@ -3,6 +3,7 @@ package org.bandeng.ticket.issue;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.data.Sql;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketRepository;
@@ -13,6 +14,7 @@ import reactor.core.publisher.Mono;
 
 /** Queries issues: problems that several people reported. */
 @Repository
+@RequiredArgsConstructor
 public class IssueRepository {
 
     private static final Duration MAX_AGE = Duration.ofDays(60);
@@ -21,12 +23,6 @@ public class IssueRepository {
     private final Sql sql;
     private final TicketRepository tickets;
     private final Clock clock;
-
-    IssueRepository(Sql sql, TicketRepository tickets, Clock clock) {
-        this.sql = sql;
-        this.tickets = tickets;
-        this.clock = clock;
-    }
 
     private record Row(long id, long count, long people, long open, Instant from, Instant to, double heat) {}
 

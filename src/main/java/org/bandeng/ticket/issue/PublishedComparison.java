@@ -1,18 +1,16 @@
 package org.bandeng.ticket.issue;
 
+import lombok.RequiredArgsConstructor;
 import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.nlu.TextVectorizer;
 import org.springframework.stereotype.Component;
 
 /** Compares tickets using the currently published dialogs. */
 @Component
+@RequiredArgsConstructor
 class PublishedComparison implements Comparison {
 
     private final PublishedDialogs dialogs;
-
-    PublishedComparison(PublishedDialogs dialogs) {
-        this.dialogs = dialogs;
-    }
 
     @Override
     public TextVectorizer vectorizer() {

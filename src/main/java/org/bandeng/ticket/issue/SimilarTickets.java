@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.ResidentId;
@@ -23,6 +24,7 @@ import reactor.core.scheduler.Schedulers;
 
 /** Finds neighbours' open tickets that match a new report. */
 @Repository
+@RequiredArgsConstructor
 public class SimilarTickets {
 
     /** Older tickets are ignored, even if they are still open. */
@@ -47,13 +49,6 @@ public class SimilarTickets {
     private final TicketRepository tickets;
     private final Comparison comparison;
     private final Clock clock;
-
-    SimilarTickets(Sql sql, TicketRepository tickets, Comparison comparison, Clock clock) {
-        this.sql = sql;
-        this.tickets = tickets;
-        this.comparison = comparison;
-        this.clock = clock;
-    }
 
     /** @param here whether the ticket is at exactly the same place */
     private record Open(TicketNumber number, boolean here, ComparedWords words) {}

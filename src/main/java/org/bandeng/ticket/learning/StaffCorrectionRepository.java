@@ -3,6 +3,7 @@ package org.bandeng.ticket.learning;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.StaffId;
@@ -19,6 +20,7 @@ import reactor.core.publisher.Mono;
 
 /** Stores staff corrections and provides them as training examples. */
 @Repository
+@RequiredArgsConstructor
 public class StaffCorrectionRepository implements LearnedExamplesSource {
 
     /** Longer texts are cut, because a correction says little about a long story. */
@@ -33,11 +35,6 @@ public class StaffCorrectionRepository implements LearnedExamplesSource {
 
     private final Sql sql;
     private final Clock clock;
-
-    StaffCorrectionRepository(Sql sql, Clock clock) {
-        this.sql = sql;
-        this.clock = clock;
-    }
 
     /** Stores the ticket's first message as an example of its category. Skips emergencies and very short texts. */
     public Mono<Void> learnCategory(Ticket ticket, StaffId staff) {

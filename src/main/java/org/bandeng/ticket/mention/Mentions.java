@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.data.Sql;
@@ -14,15 +15,12 @@ import reactor.core.publisher.Mono;
 
 /** Parses and stores mentions of colleagues in private notes, such as {@code @王芳}. */
 @Repository
+@RequiredArgsConstructor
 public class Mentions {
 
     private static final Pattern E_MAIL = Pattern.compile("[\\w.+-]+@[\\w-]+\\.\\w");
 
     private final Sql sql;
-
-    Mentions(Sql sql) {
-        this.sql = sql;
-    }
 
     /** Returns whether the text contains a mention, even of a nickname or misspelt name. E-mail addresses do not count. */
     public static boolean containsMention(String text) {

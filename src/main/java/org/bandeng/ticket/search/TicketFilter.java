@@ -2,6 +2,7 @@ package org.bandeng.ticket.search;
 
 import java.time.Instant;
 import java.util.function.UnaryOperator;
+import lombok.With;
 import org.bandeng.community.Scope;
 import org.bandeng.community.StaffId;
 import org.bandeng.ticket.Level;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param byReporter whether the text may also be the name of a reporter without WeChat, or 居民 plus a reporter's id
  * @param byDeadline whether to sort by deadline; otherwise urgent tickets come first, then the most recently changed
  */
+@With
 public record TicketFilter(
         View view,
         TicketVisibility visibility,
@@ -40,6 +42,10 @@ public record TicketFilter(
         UnaryOperator<String> mask,
         boolean byReporter,
         boolean byDeadline) {
+
+    public TicketFilter {
+        byDeadline |= view.isAboutTime();
+    }
 
     /** A predefined subset of tickets. */
     public enum View {
@@ -69,115 +75,22 @@ public record TicketFilter(
     }
 
     /** Starts a filter for a view of the tickets that a user may see. */
-    public static Builder in(View view, TicketVisibility visibility) {
-        return new Builder(view, visibility);
-    }
-
-    /** Builds a filter from optional criteria. */
-    public static final class Builder {
-
-        private final View view;
-        private final TicketVisibility visibility;
-        private @Nullable TicketStatus status;
-        private String category = "";
-        private @Nullable StaffId assignee;
-        private @Nullable Level level;
-        private @Nullable Scope places;
-        private @Nullable Integer mark;
-        private @Nullable Instant from;
-        private @Nullable Instant until;
-        private String tag = "";
-        private String text = "";
-        private UnaryOperator<String> mask = UnaryOperator.identity();
-        private boolean byReporter;
-        private boolean byDeadline;
-
-        private Builder(View view, TicketVisibility visibility) {
-            this.view = view;
-            this.visibility = visibility;
-            this.byDeadline = view.isAboutTime();
-        }
-
-        public Builder status(@Nullable TicketStatus wanted) {
-            status = wanted;
-            return this;
-        }
-
-        public Builder category(String wanted) {
-            category = wanted;
-            return this;
-        }
-
-        public Builder assignee(@Nullable StaffId wanted) {
-            assignee = wanted;
-            return this;
-        }
-
-        public Builder level(@Nullable Level wanted) {
-            level = wanted;
-            return this;
-        }
-
-        public Builder places(@Nullable Scope wanted) {
-            places = wanted;
-            return this;
-        }
-
-        public Builder mark(@Nullable Integer wanted) {
-            mark = wanted;
-            return this;
-        }
-
-        public Builder opened(@Nullable Instant notBefore, @Nullable Instant before) {
-            from = notBefore;
-            until = before;
-            return this;
-        }
-
-        public Builder tag(String wanted) {
-            tag = wanted;
-            return this;
-        }
-
-        public Builder text(String wanted) {
-            text = wanted;
-            return this;
-        }
-
-        /** Sets the function that hides text the user may not see. */
-        public Builder mask(UnaryOperator<String> wanted) {
-            mask = wanted;
-            return this;
-        }
-
-        public Builder byReporter(boolean wanted) {
-            byReporter = wanted;
-            return this;
-        }
-
-        /** Sorts by deadline, earliest first, and leaves out tickets that are no longer open. */
-        public Builder byDeadline(boolean wanted) {
-            byDeadline = wanted || view.isAboutTime();
-            return this;
-        }
-
-        public TicketFilter build() {
-            return new TicketFilter(
-                    view,
-                    visibility,
-                    status,
-                    category,
-                    assignee,
-                    level,
-                    places,
-                    mark,
-                    from,
-                    until,
-                    tag,
-                    text,
-                    mask,
-                    byReporter,
-                    byDeadline);
-        }
+    public static TicketFilter in(View view, TicketVisibility visibility) {
+        return new TicketFilter(
+                view,
+                visibility,
+                null,
+                "",
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                "",
+                "",
+                UnaryOperator.identity(),
+                false,
+                false);
     }
 }

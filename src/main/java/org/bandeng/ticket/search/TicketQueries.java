@@ -12,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.Scope;
 import org.bandeng.community.StaffId;
@@ -27,6 +28,7 @@ import reactor.core.publisher.Mono;
 
 /** Queries ticket lists. Uses keyset paging, so later pages are as fast as the first. */
 @Repository
+@RequiredArgsConstructor
 public class TicketQueries {
 
     private static final String ORDER = " order by (urgent and open) desc, updated_at desc, id desc ";
@@ -40,12 +42,6 @@ public class TicketQueries {
     private final Clock clock;
     private final PhoneContacts contacts;
     private final Sql sql;
-
-    TicketQueries(Clock clock, PhoneContacts contacts, Sql sql) {
-        this.clock = clock;
-        this.contacts = contacts;
-        this.sql = sql;
-    }
 
     /**
      * A page of a list.

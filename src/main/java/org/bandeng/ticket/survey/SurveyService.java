@@ -3,6 +3,7 @@ package org.bandeng.ticket.survey;
 import java.time.Clock;
 import java.util.Collection;
 import java.util.Map;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.Sql;
@@ -27,6 +28,7 @@ import reactor.core.publisher.Mono;
 
 /** Creates surveys after each resolution and records the ratings. */
 @Service
+@RequiredArgsConstructor
 public class SurveyService implements TicketListener, ResolutionFeedback {
 
     /** The highest rating that counts as dissatisfied and can reopen the ticket. */
@@ -38,16 +40,11 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
 
     private final Sql sql;
     private final TicketRepository tickets;
-    private final ObjectProvider<TicketService> ticketService;
-    private final Clock clock;
 
-    /** @param ticketService resolved lazily, because that service depends on this listener */
-    SurveyService(Sql sql, TicketRepository tickets, ObjectProvider<TicketService> ticketService, Clock clock) {
-        this.sql = sql;
-        this.tickets = tickets;
-        this.ticketService = ticketService;
-        this.clock = clock;
-    }
+    /** Resolved lazily, because that service depends on this listener. */
+    private final ObjectProvider<TicketService> ticketService;
+
+    private final Clock clock;
 
     /** Returns the highest rating that counts as dissatisfied. For emergencies this includes the neutral rating. */
     private static int low(Ticket ticket) {

@@ -7,6 +7,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
@@ -26,8 +28,6 @@ import org.bandeng.ticket.TicketStatus;
 import org.bandeng.ticket.mention.MentionException;
 import org.bandeng.web.StaffUser;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.security.core.annotation.AuthenticationPrincipal;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -40,9 +40,9 @@ import reactor.core.publisher.Mono;
 
 /** Applies one action to several tickets. Shows a preview first, then changes the tickets that nobody has modified since. */
 @Controller
+@RequiredArgsConstructor
+@Slf4j
 class BulkActionController {
-
-    private static final Logger LOG = LoggerFactory.getLogger(BulkActionController.class);
 
     private static final int MAX_TICKETS = 100;
     private static final int MAX_TEXT_LENGTH = 300;
@@ -55,19 +55,6 @@ class BulkActionController {
     private final TicketActions ticketActions;
     private final TicketRelations ties;
     private final StaffRepository staff;
-
-    BulkActionController(
-            TicketRepository tickets,
-            AccessService access,
-            TicketActions ticketActions,
-            TicketRelations ties,
-            StaffRepository staff) {
-        this.tickets = tickets;
-        this.access = access;
-        this.ticketActions = ticketActions;
-        this.ties = ties;
-        this.staff = staff;
-    }
 
     /** The available bulk actions. */
     enum BulkAction {
@@ -225,7 +212,7 @@ class BulkActionController {
                         .onErrorResume(IllegalTicketActionException.class, no -> row(number, "impossible"))
                         .onErrorResume(MentionException.class, no -> row(number, "mention"))
                         .onErrorResume(problem -> {
-                            LOG.error("Ticket {} could not be changed with others", number, problem);
+                            log.error("Ticket {} could not be changed with others", number, problem);
                             return row(number, "failed");
                         }));
     }

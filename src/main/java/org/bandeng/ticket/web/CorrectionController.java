@@ -1,6 +1,7 @@
 package org.bandeng.ticket.web;
 
 import java.util.Optional;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.PlaceRepository;
@@ -35,6 +36,7 @@ import reactor.core.publisher.Mono;
 
 /** Corrects a ticket's category, place or summary, and lists the learned corrections. */
 @Controller
+@RequiredArgsConstructor
 class CorrectionController {
 
     private static final int MAX_CORRECTIONS = 200;
@@ -48,27 +50,6 @@ class CorrectionController {
     private final TicketService service;
     private final TicketRepository tickets;
     private final PlaceRepository places;
-
-    CorrectionController(
-            TicketActions ticketActions,
-            AccessService access,
-            CorrectionOptions corrections,
-            StaffCorrectionRepository staffCorrections,
-            StaffRepository staff,
-            Times times,
-            TicketService service,
-            TicketRepository tickets,
-            PlaceRepository places) {
-        this.ticketActions = ticketActions;
-        this.access = access;
-        this.corrections = corrections;
-        this.staffCorrections = staffCorrections;
-        this.staff = staff;
-        this.times = times;
-        this.service = service;
-        this.tickets = tickets;
-        this.places = places;
-    }
 
     /** The submitted correction and the ticket version that the user saw. */
     record CorrectionForm(

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.BusinessCalendar;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.conversation.history.DialogHistory;
@@ -31,6 +32,7 @@ import reactor.core.publisher.Mono;
  * files.
  */
 @Controller
+@RequiredArgsConstructor
 class RoutingController {
 
     /** The number of days ahead that the calendar shows. */
@@ -41,15 +43,6 @@ class RoutingController {
     private final AuditLog audit;
     private final MessageSource messages;
     private final Times times;
-
-    RoutingController(
-            PublishedDialogs dialogs, RetentionJob retention, AuditLog audit, MessageSource messages, Times times) {
-        this.dialogs = dialogs;
-        this.retention = retention;
-        this.audit = audit;
-        this.messages = messages;
-        this.times = times;
-    }
 
     /** A day whose opening hours differ from the usual ones for its weekday. */
     record Day(LocalDate date, String weekday, String hours) {}

@@ -2,6 +2,7 @@ package org.bandeng.ticket.web;
 
 import java.util.Optional;
 import java.util.regex.Pattern;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.Place;
 import org.bandeng.community.ResidentId;
@@ -29,6 +30,7 @@ import reactor.core.publisher.Mono;
 
 /** Lets staff open tickets for callers or for problems they noticed themselves. */
 @Controller
+@RequiredArgsConstructor
 class StaffReportController {
 
     private static final int MAX_NAME_LENGTH = 20;
@@ -44,23 +46,6 @@ class StaffReportController {
     private final StaffRepository staff;
     private final CorrectionOptions corrections;
     private final AccessService access;
-
-    StaffReportController(
-            TicketService ticketService,
-            TicketActions told,
-            TransactionalOperator transaction,
-            PhoneContacts phoneContacts,
-            StaffRepository staff,
-            CorrectionOptions corrections,
-            AccessService access) {
-        this.ticketService = ticketService;
-        this.ticketActions = told;
-        this.transaction = transaction;
-        this.phoneContacts = phoneContacts;
-        this.staff = staff;
-        this.corrections = corrections;
-        this.access = access;
-    }
 
     /** The submitted report form. */
     record Report(

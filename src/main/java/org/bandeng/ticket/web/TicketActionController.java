@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
@@ -56,6 +57,7 @@ import reactor.core.publisher.Mono;
 
 /** Handles the action forms on the ticket page. */
 @Controller
+@RequiredArgsConstructor
 class TicketActionController {
 
     /** The manual actions, in page order. */
@@ -97,29 +99,6 @@ class TicketActionController {
     private final TransactionalOperator transaction;
     private final TicketService service;
     private final NotificationService notifications;
-
-    TicketActionController(
-            TicketActions ticketActions,
-            TicketRepository tickets,
-            StaffRepository staff,
-            StaffReplyService replies,
-            MediaService media,
-            PublishedDialogs dialogs,
-            Clock clock,
-            TransactionalOperator transaction,
-            TicketService service,
-            NotificationService notifications) {
-        this.ticketActions = ticketActions;
-        this.tickets = tickets;
-        this.staff = staff;
-        this.replies = replies;
-        this.media = media;
-        this.dialogs = dialogs;
-        this.clock = clock;
-        this.transaction = transaction;
-        this.service = service;
-        this.notifications = notifications;
-    }
 
     /**
      * A submitted action form.

@@ -3,6 +3,7 @@ package org.bandeng.ticket.web;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.ResidentRepository;
@@ -52,6 +53,7 @@ import reactor.core.publisher.Mono;
 
 /** Shows a ticket with its history, available actions and conversation. */
 @Controller
+@RequiredArgsConstructor
 class TicketController {
 
     private final TicketRepository tickets;
@@ -75,51 +77,6 @@ class TicketController {
     private final List<TicketPanel> panels;
     private final TicketQueries lists;
     private final PlaceRepository places;
-
-    TicketController(
-            TicketRepository tickets,
-            AccessService access,
-            TicketService ticketService,
-            TicketFormatter words,
-            PublishedDialogs dialogs,
-            ResidentRepository residents,
-            ConversationController conversation,
-            ReadMarkRepository readMarks,
-            UndoController undo,
-            Transcript transcript,
-            SurveyService surveys,
-            StaffRepository staff,
-            CorrectionOptions corrections,
-            IssueRepository issues,
-            TicketTaskService tasks,
-            PhoneContacts phoneContacts,
-            TicketViewers ticketViewers,
-            Times times,
-            List<TicketPanel> panels,
-            TicketQueries lists,
-            PlaceRepository places) {
-        this.tickets = tickets;
-        this.access = access;
-        this.ticketService = ticketService;
-        this.words = words;
-        this.dialogs = dialogs;
-        this.residents = residents;
-        this.conversation = conversation;
-        this.readMarks = readMarks;
-        this.undo = undo;
-        this.transcript = transcript;
-        this.surveys = surveys;
-        this.staff = staff;
-        this.corrections = corrections;
-        this.issues = issues;
-        this.tasks = tasks;
-        this.phoneContacts = phoneContacts;
-        this.ticketViewers = ticketViewers;
-        this.times = times;
-        this.panels = panels;
-        this.lists = lists;
-        this.places = places;
-    }
 
     /**
      * A row of the history.

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import lombok.RequiredArgsConstructor;
 import org.apache.commons.csv.CSVFormat;
 import org.bandeng.community.Grid;
 import org.bandeng.community.PlaceDirectory;
@@ -47,6 +48,7 @@ import reactor.core.scheduler.Schedulers;
 
 /** Exports the filtered ticket list as CSV or XLSX. */
 @Controller
+@RequiredArgsConstructor
 class TicketExportController {
 
     /** The maximum number of rows. Excel allows a million, but nobody needs that many. */
@@ -83,23 +85,6 @@ class TicketExportController {
     private final StaffRepository staff;
     private final MessageSource words;
     private final Clock clock;
-
-    TicketExportController(
-            TicketQueries lists,
-            AccessService access,
-            PlaceRepository places,
-            SurveyService surveys,
-            StaffRepository staff,
-            MessageSource words,
-            Clock clock) {
-        this.lists = lists;
-        this.access = access;
-        this.places = places;
-        this.surveys = surveys;
-        this.staff = staff;
-        this.words = words;
-        this.clock = clock;
-    }
 
     @GetMapping("/inbox/tickets.csv")
     ResponseEntity<Flux<DataBuffer>> csv(
@@ -148,9 +133,7 @@ class TicketExportController {
         return staff.all().collectMap(StaffMember::id, StaffMember::name).flatMapMany(names -> places.directory()
                 .flatMapMany(directory -> access.visibilityOf(user)
                         .flatMapMany(visibility -> lists.all(
-                                filter.asTicketFilter(user, visibility, directory, clock.getZone())
-                                        .build(),
-                                MAX_ROWS))
+                                filter.asTicketFilter(user, visibility, directory, clock.getZone()), MAX_ROWS))
                         .buffer(BATCH_SIZE)
                         .concatMap(some -> surveys.latestRatings(
                                         some.stream().map(Ticket::number).toList())

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.inbox.AccessService;
 import org.bandeng.inbox.CorrectionOptions;
 import org.bandeng.inbox.TicketActions;
@@ -32,6 +33,7 @@ import reactor.core.publisher.Mono;
 
 /** Handles the forms for merging, splitting, linking, tasks, labels and ratings given by phone. */
 @Controller
+@RequiredArgsConstructor
 class TicketRelationController {
 
     private static final int MAX_TEXT_LENGTH = 300;
@@ -44,25 +46,6 @@ class TicketRelationController {
     private final SurveyService surveys;
     private final CorrectionOptions corrections;
     private final TransactionalOperator transaction;
-
-    TicketRelationController(
-            TicketActions ticketActions,
-            AccessService access,
-            TicketRelations ties,
-            TicketTaskService tasks,
-            TicketRepository tickets,
-            SurveyService surveys,
-            CorrectionOptions corrections,
-            TransactionalOperator transaction) {
-        this.ticketActions = ticketActions;
-        this.access = access;
-        this.ties = ties;
-        this.tasks = tasks;
-        this.tickets = tickets;
-        this.surveys = surveys;
-        this.corrections = corrections;
-        this.transaction = transaction;
-    }
 
     /** The submitted fields. Each form uses only a few. */
     record RelationForm(

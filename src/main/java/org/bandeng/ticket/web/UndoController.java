@@ -5,6 +5,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.inbox.TicketActions;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.ChangeReason;
@@ -32,6 +33,7 @@ import reactor.core.publisher.Mono;
  * notifications; nothing is deleted. Only reversible actions are offered.
  */
 @Controller
+@RequiredArgsConstructor
 class UndoController {
 
     /** How long an action can be undone. */
@@ -51,19 +53,6 @@ class UndoController {
     private final TicketActions ticketActions;
     private final Times times;
     private final TicketService service;
-
-    UndoController(
-            TicketRepository tickets,
-            TicketRelations ties,
-            TicketActions ticketActions,
-            Times times,
-            TicketService service) {
-        this.tickets = tickets;
-        this.ties = ties;
-        this.ticketActions = ticketActions;
-        this.times = times;
-        this.service = service;
-    }
 
     /** Returns the action that the user can undo, or empty if there is none. */
     Optional<TicketAction> undoableAction(StaffUser user, List<TicketEvent> history) {

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.ResponsibilityService;
@@ -48,6 +49,7 @@ import reactor.core.publisher.Mono;
 
 /** Lets staff hold a meeting in the chat, and residents sign in. */
 @Component
+@RequiredArgsConstructor
 class MeetingCommands implements ChatFeature {
 
     private static final Pattern ENDS =
@@ -68,29 +70,6 @@ class MeetingCommands implements ChatFeature {
     private final StaffRepository staff;
     private final ResponsibilityService responsibility;
     private final Clock clock;
-
-    MeetingCommands(
-            MeetingService meetings,
-            TopicService service,
-            TopicRepository topics,
-            ParticipantRepository participants,
-            TopicNotifications notices,
-            PollRepository polls,
-            PollService pollService,
-            StaffRepository staff,
-            ResponsibilityService responsibility,
-            Clock clock) {
-        this.meetings = meetings;
-        this.service = service;
-        this.topics = topics;
-        this.participants = participants;
-        this.notices = notices;
-        this.polls = polls;
-        this.pollService = pollService;
-        this.staff = staff;
-        this.responsibility = responsibility;
-        this.clock = clock;
-    }
 
     @Override
     public List<ChatCommand> commands() {

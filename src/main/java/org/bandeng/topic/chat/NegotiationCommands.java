@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.command.ChatCommand;
 import org.bandeng.conversation.command.ChatCommand.Arguments;
@@ -31,6 +32,7 @@ import reactor.core.publisher.Mono;
 
 /** Takes what the parties of a closed topic write. Nothing of it appears in the ordinary inbox. */
 @Component
+@RequiredArgsConstructor
 class NegotiationCommands implements ChatFeature {
 
     private static final String STATEMENT = "negotiation-statement";
@@ -44,19 +46,6 @@ class NegotiationCommands implements ChatFeature {
     private final ParticipantRepository participants;
     private final TopicNotifications notices;
     private final NotificationService notifications;
-
-    NegotiationCommands(
-            NegotiationService service,
-            TopicRepository topics,
-            ParticipantRepository participants,
-            TopicNotifications notices,
-            NotificationService notifications) {
-        this.service = service;
-        this.topics = topics;
-        this.participants = participants;
-        this.notices = notices;
-        this.notifications = notifications;
-    }
 
     @Override
     public List<ChatCommand> commands() {

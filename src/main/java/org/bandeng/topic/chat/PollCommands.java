@@ -7,6 +7,7 @@ import static org.bandeng.notification.ChatQuestion.Type.TEXT;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.MessageContext;
@@ -31,6 +32,7 @@ import reactor.core.publisher.Mono;
 
 /** Takes residents' votes. The inbox shows neither a vote nor its reply. */
 @Component
+@RequiredArgsConstructor
 class PollCommands implements ChatFeature {
 
     private static final String ADDRESS = "poll-address";
@@ -41,21 +43,6 @@ class PollCommands implements ChatFeature {
     private final TopicService topicService;
     private final TopicNotifications notices;
     private final ResidentRepository residents;
-
-    PollCommands(
-            PollService service,
-            PollRepository polls,
-            TopicRepository topics,
-            TopicService topicService,
-            TopicNotifications notices,
-            ResidentRepository residents) {
-        this.service = service;
-        this.polls = polls;
-        this.topics = topics;
-        this.topicService = topicService;
-        this.notices = notices;
-        this.residents = residents;
-    }
 
     @Override
     public List<ChatCommand> commands() {

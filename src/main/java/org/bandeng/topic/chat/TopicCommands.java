@@ -7,6 +7,7 @@ import static org.bandeng.notification.ChatQuestion.Type.TEXT;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.Place;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.command.ChatCommand;
@@ -27,6 +28,7 @@ import reactor.core.publisher.Mono;
 
 /** Lets residents propose, look up, discuss and rate topics. */
 @Component
+@RequiredArgsConstructor
 class TopicCommands implements ChatFeature {
 
     /** Turns an entry into an ordinary message, for a resident who meant something else. */
@@ -40,21 +42,6 @@ class TopicCommands implements ChatFeature {
     private final TopicNotifications notices;
     private final PollCommands polls;
     private final NegotiationCommands negotiations;
-
-    TopicCommands(
-            TopicService service,
-            TopicRepository topics,
-            ParticipantRepository participants,
-            TopicNotifications notices,
-            PollCommands polls,
-            NegotiationCommands negotiations) {
-        this.service = service;
-        this.topics = topics;
-        this.participants = participants;
-        this.notices = notices;
-        this.polls = polls;
-        this.negotiations = negotiations;
-    }
 
     @Override
     public List<ChatCommand> commands() {

@@ -5,6 +5,7 @@ import static org.bandeng.topic.web.TopicAccess.after;
 
 import java.time.Duration;
 import java.util.List;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.ResidentId;
 import org.bandeng.data.ValidationException;
@@ -43,6 +44,7 @@ import reactor.core.publisher.Mono;
 /** The forms of a topic's meeting: date, sign-in, advisers, minutes and photos. */
 @Controller
 @RequestMapping("/inbox/topics/{id:[0-9]+}")
+@RequiredArgsConstructor
 class MeetingController {
 
     private static final int LARGEST_PHOTO = 20 * 1024 * 1024;
@@ -58,31 +60,6 @@ class MeetingController {
     private final PhoneContacts contacts;
     private final MediaService media;
     private final TemporaryQrCodes codes;
-
-    MeetingController(
-            TopicService service,
-            MeetingService meetings,
-            TopicRepository topics,
-            ParticipantRepository participants,
-            TopicForms forms,
-            TopicNotifications notices,
-            NotificationService notifications,
-            VolunteerService volunteers,
-            PhoneContacts contacts,
-            MediaService media,
-            TemporaryQrCodes codes) {
-        this.service = service;
-        this.meetings = meetings;
-        this.topics = topics;
-        this.participants = participants;
-        this.forms = forms;
-        this.notices = notices;
-        this.notifications = notifications;
-        this.volunteers = volunteers;
-        this.contacts = contacts;
-        this.media = media;
-        this.codes = codes;
-    }
 
     @PostMapping("/meeting")
     Mono<String> schedule(Topic topic, Form form) {

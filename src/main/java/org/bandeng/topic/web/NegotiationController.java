@@ -4,6 +4,7 @@ import static org.bandeng.data.ValidationException.require;
 import static org.bandeng.topic.web.TopicAccess.after;
 
 import java.time.Duration;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.data.ValidationException;
 import org.bandeng.topic.MeetingService;
 import org.bandeng.topic.NegotiationService;
@@ -25,6 +26,7 @@ import reactor.core.publisher.Mono;
 /** The forms of a closed topic: who takes part, the terms, and the sheet to sign. */
 @Controller
 @RequestMapping("/inbox/topics/{id:[0-9]+}")
+@RequiredArgsConstructor
 class NegotiationController {
 
     private final NegotiationService service;
@@ -32,19 +34,6 @@ class NegotiationController {
     private final TopicRepository topics;
     private final ParticipantRepository participants;
     private final TemporaryQrCodes codes;
-
-    NegotiationController(
-            NegotiationService service,
-            MeetingService meetings,
-            TopicRepository topics,
-            ParticipantRepository participants,
-            TemporaryQrCodes codes) {
-        this.service = service;
-        this.meetings = meetings;
-        this.topics = topics;
-        this.participants = participants;
-        this.codes = codes;
-    }
 
     @GetMapping("/parties/{party}/code")
     Mono<String> code(Topic topic, @PathVariable long party, Model model) {

@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentRepository;
@@ -36,6 +37,7 @@ import reactor.core.publisher.Mono;
 
 /** The residents' page of a topic, and the public list of measures. Voting, commenting and rating need WeChat's login. */
 @Controller
+@RequiredArgsConstructor
 class PublicTopicController {
 
     private final TopicService service;
@@ -48,29 +50,6 @@ class PublicTopicController {
     private final ResidentRepository residents;
     private final PlaceRepository places;
     private final Times times;
-
-    PublicTopicController(
-            TopicService service,
-            TopicRepository topics,
-            ParticipantRepository participants,
-            TopicNotifications notices,
-            PollRepository polls,
-            PollService pollService,
-            WeChatLoginController login,
-            ResidentRepository residents,
-            PlaceRepository places,
-            Times times) {
-        this.service = service;
-        this.topics = topics;
-        this.participants = participants;
-        this.notices = notices;
-        this.polls = polls;
-        this.pollService = pollService;
-        this.login = login;
-        this.residents = residents;
-        this.places = places;
-        this.times = times;
-    }
 
     /** What a resident sends: a vote for a poll, a mark, or a reason. */
     record Answer(

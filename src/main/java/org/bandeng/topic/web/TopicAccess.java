@@ -1,5 +1,6 @@
 package org.bandeng.topic.web;
 
+import lombok.RequiredArgsConstructor;
 import org.bandeng.topic.Topic;
 import org.bandeng.topic.TopicRepository;
 import org.bandeng.ui.Form;
@@ -15,15 +16,11 @@ import reactor.core.publisher.Mono;
 
 /** Loads the topic that a URL names for the controllers below it. A topic that the user may not see does not exist. */
 @ControllerAdvice(assignableTypes = {TopicController.class, MeetingController.class, NegotiationController.class})
+@RequiredArgsConstructor
 class TopicAccess {
 
     private final TopicRepository topics;
     private final AuditLog audit;
-
-    TopicAccess(TopicRepository topics, AuditLog audit) {
-        this.topics = topics;
-        this.audit = audit;
-    }
 
     @ModelAttribute("topic")
     Mono<Topic> topic(@PathVariable long id, Form form, ServerWebExchange exchange) {

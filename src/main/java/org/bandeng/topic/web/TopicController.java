@@ -5,6 +5,7 @@ import static org.bandeng.topic.web.TopicAccess.after;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
@@ -37,6 +38,7 @@ import reactor.core.publisher.Mono;
 /** The page of a topic with its reports, poll, decision and result. */
 @Controller
 @RequestMapping("/inbox/topics/{id:[0-9]+}")
+@RequiredArgsConstructor
 class TopicController {
 
     private final TopicService service;
@@ -53,37 +55,6 @@ class TopicController {
     private final StaffRepository staff;
     private final PlaceRepository places;
     private final Times times;
-
-    TopicController(
-            TopicService service,
-            MeetingService meetings,
-            TopicRepository topics,
-            ParticipantRepository participants,
-            TopicNotifications notices,
-            TopicForms forms,
-            PollRepository polls,
-            PollService pollService,
-            PlannedTicketService plannedTickets,
-            TicketRepository tickets,
-            VolunteerRepository volunteers,
-            StaffRepository staff,
-            PlaceRepository places,
-            Times times) {
-        this.service = service;
-        this.meetings = meetings;
-        this.topics = topics;
-        this.participants = participants;
-        this.notices = notices;
-        this.forms = forms;
-        this.polls = polls;
-        this.pollService = pollService;
-        this.plannedTickets = plannedTickets;
-        this.tickets = tickets;
-        this.volunteers = volunteers;
-        this.staff = staff;
-        this.places = places;
-        this.times = times;
-    }
 
     @GetMapping
     String page(Topic topic, Form form, Model model) {

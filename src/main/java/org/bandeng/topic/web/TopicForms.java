@@ -9,6 +9,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.List;
 import java.util.stream.IntStream;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.StaffMember;
@@ -24,6 +25,7 @@ import org.springframework.stereotype.Component;
 
 /** Reads the parts that several forms of a topic share. */
 @Component
+@RequiredArgsConstructor
 class TopicForms {
 
     /** As many rows as the decision form may have. */
@@ -31,11 +33,6 @@ class TopicForms {
 
     private final TopicNotifications notices;
     private final Clock clock;
-
-    TopicForms(TopicNotifications notices, Clock clock) {
-        this.notices = notices;
-        this.clock = clock;
-    }
 
     Topic.Draft draft(Form form) {
         Place place = form.place("place");

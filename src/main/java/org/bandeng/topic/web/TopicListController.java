@@ -1,6 +1,7 @@
 package org.bandeng.topic.web;
 
 import java.util.List;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.ticket.PlannedTicketService;
 import org.bandeng.ticket.Ticket;
@@ -20,6 +21,7 @@ import reactor.core.publisher.Mono;
 
 /** Lists topics and opens new ones. */
 @Controller
+@RequiredArgsConstructor
 class TopicListController implements TicketPanel {
 
     private final TopicService service;
@@ -30,25 +32,6 @@ class TopicListController implements TicketPanel {
     private final PlannedTicketService tickets;
     private final PlaceRepository places;
     private final Times times;
-
-    TopicListController(
-            TopicService service,
-            NegotiationService negotiations,
-            TopicRepository topics,
-            TopicNotifications notices,
-            TopicForms forms,
-            PlannedTicketService tickets,
-            PlaceRepository places,
-            Times times) {
-        this.service = service;
-        this.negotiations = negotiations;
-        this.topics = topics;
-        this.notices = notices;
-        this.forms = forms;
-        this.tickets = tickets;
-        this.places = places;
-        this.times = times;
-    }
 
     @GetMapping("/inbox/topics")
     String list(Form form, Model model) {

@@ -7,6 +7,7 @@ import static org.bandeng.conversation.command.ChatCommand.typed;
 import java.time.Clock;
 import java.util.List;
 import java.util.stream.Stream;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.MessageContext;
@@ -26,6 +27,7 @@ import reactor.core.publisher.Mono;
 
 /** Takes what stewards and coordinators say about a visit, before any other dialog. Nobody else reads it. */
 @Component
+@RequiredArgsConstructor
 class VisitCommands implements ChatFeature {
 
     private static final String WHICH = "visit-which";
@@ -34,13 +36,6 @@ class VisitCommands implements ChatFeature {
     private final VisitRepository visits;
     private final StaffRepository staff;
     private final Clock clock;
-
-    VisitCommands(VisitService service, VisitRepository visits, StaffRepository staff, Clock clock) {
-        this.service = service;
-        this.visits = visits;
-        this.staff = staff;
-        this.clock = clock;
-    }
 
     /** A recipient's latest visit, and the colleague who writes. */
     private record Latest(Recipient recipient, Visit visit, StaffId colleague) {}

@@ -3,6 +3,7 @@ package org.bandeng.visit.web;
 import java.time.DayOfWeek;
 import java.time.LocalTime;
 import java.util.List;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
@@ -24,6 +25,7 @@ import reactor.core.publisher.Mono;
 /** Lists those whom the user looks after. Nobody else sees them, not even an administrator. */
 @Controller
 @RequestMapping("/inbox/visits")
+@RequiredArgsConstructor
 class VisitController {
 
     private static final String LIST = "redirect:/inbox/visits";
@@ -33,13 +35,6 @@ class VisitController {
     private final VisitRepository visits;
     private final StaffRepository staff;
     private final Times times;
-
-    VisitController(VisitService service, VisitRepository visits, StaffRepository staff, Times times) {
-        this.service = service;
-        this.visits = visits;
-        this.staff = staff;
-        this.times = times;
-    }
 
     record Row(Recipient recipient, List<Visit> visits, boolean deliverable) {}
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.ChineseNumerals;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.Transcript;
@@ -30,6 +31,7 @@ import reactor.core.publisher.Mono;
 
 /** Lets residents offer a skill, take a request and say how it went. */
 @Component
+@RequiredArgsConstructor
 class VolunteerCommands implements ChatFeature {
 
     private static final Pattern DURATION = Pattern.compile("([0-9]{1,3}|[一二两三四五六七八九十]{1,3})?个?(半|\\.5)?个?(小时|钟头|分钟)");
@@ -38,14 +40,6 @@ class VolunteerCommands implements ChatFeature {
     private final VolunteerRepository volunteers;
     private final TicketRepository tickets;
     private final Transcript transcript;
-
-    VolunteerCommands(
-            VolunteerService service, VolunteerRepository volunteers, TicketRepository tickets, Transcript transcript) {
-        this.service = service;
-        this.volunteers = volunteers;
-        this.tickets = tickets;
-        this.transcript = transcript;
-    }
 
     @Override
     public List<ChatCommand> commands() {

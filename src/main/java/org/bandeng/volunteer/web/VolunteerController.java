@@ -1,6 +1,7 @@
 package org.bandeng.volunteer.web;
 
 import java.util.List;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.ScopeRepository;
 import org.bandeng.ticket.Ticket;
@@ -23,6 +24,7 @@ import reactor.core.publisher.Mono;
 
 /** Lists volunteers with their assignments, and asks them for a ticket. */
 @Controller
+@RequiredArgsConstructor
 class VolunteerController implements TicketPanel {
 
     private final VolunteerService service;
@@ -30,19 +32,6 @@ class VolunteerController implements TicketPanel {
     private final TicketRepository tickets;
     private final ScopeRepository scopes;
     private final Times times;
-
-    VolunteerController(
-            VolunteerService service,
-            VolunteerRepository volunteers,
-            TicketRepository tickets,
-            ScopeRepository scopes,
-            Times times) {
-        this.service = service;
-        this.volunteers = volunteers;
-        this.tickets = tickets;
-        this.scopes = scopes;
-        this.times = times;
-    }
 
     record Row(Volunteer volunteer, List<VolunteerAssignment> assignments) {}
 

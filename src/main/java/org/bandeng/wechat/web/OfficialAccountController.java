@@ -1,5 +1,7 @@
 package org.bandeng.wechat.web;
 
+import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.notification.Outbox;
 import org.bandeng.ui.Times;
 import org.bandeng.web.PublicAddress;
@@ -9,8 +11,6 @@ import org.bandeng.wechat.AccountMenu;
 import org.bandeng.wechat.ApiCircuitBreaker;
 import org.bandeng.wechat.MessageTemplates;
 import org.bandeng.wechat.WeChatProperties;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.security.core.annotation.AuthenticationPrincipal;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -21,9 +21,10 @@ import reactor.core.publisher.Mono;
 
 /** Shows the official account's status: its menu, templates, API calls and events. */
 @Controller
+@RequiredArgsConstructor
+@Slf4j
 class OfficialAccountController {
 
-    private static final Logger LOG = LoggerFactory.getLogger(OfficialAccountController.class);
     private static final int EVENTS = 20;
 
     private final AccountMenu menu;
@@ -35,25 +36,6 @@ class OfficialAccountController {
     private final PublicAddress address;
     private final Times times;
 
-    OfficialAccountController(
-            AccountMenu menu,
-            MessageTemplates templates,
-            ApiCircuitBreaker gate,
-            AccountEventRepository events,
-            Outbox outbox,
-            WeChatProperties properties,
-            PublicAddress address,
-            Times times) {
-        this.menu = menu;
-        this.templates = templates;
-        this.gate = gate;
-        this.events = events;
-        this.outbox = outbox;
-        this.properties = properties;
-        this.address = address;
-        this.times = times;
-    }
-
     /** An event about the account, in one line. */
     record Event(String kind, String detail, String time) {}
 
@@ -62,7 +44,7 @@ class OfficialAccountController {
         Mono<String> published = menu.isPublished()
                 .map(same -> same ? "yes" : "no")
                 .onErrorResume(problem -> {
-                    LOG.warn("The menu could not be looked at", problem);
+                    log.warn("The menu could not be looked at", problem);
                     return Mono.just("unknown");
                 });
         model.addAttribute("user", user)
@@ -87,7 +69,7 @@ class OfficialAccountController {
         return menu.publish()
                 .thenReturn("redirect:/inbox/wechat?said=published")
                 .onErrorResume(problem -> {
-                    LOG.warn("The menu could not be published", problem);
+                    log.warn("The menu could not be published", problem);
                     return Mono.just("redirect:/inbox/wechat?said=failed");
                 });
     }

@@ -3,6 +3,8 @@ package org.bandeng.wechat.web;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.CommunityProperties;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
@@ -12,8 +14,6 @@ import org.bandeng.ui.QrPicture;
 import org.bandeng.web.StaffUser;
 import org.bandeng.wechat.PlaceQrCodes;
 import org.bandeng.wechat.WeChatProperties;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.security.core.annotation.AuthenticationPrincipal;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -24,23 +24,16 @@ import reactor.core.publisher.Mono;
 
 /** Creates and prints the QR codes of buildings and units. */
 @Controller
+@RequiredArgsConstructor
+@Slf4j
 class QrCodeController {
 
-    private static final Logger LOG = LoggerFactory.getLogger(QrCodeController.class);
     private static final Set<String> SIZES = Set.of("a4", "a6");
 
     private final PlaceRepository places;
     private final PlaceQrCodes codes;
     private final CommunityProperties community;
     private final WeChatProperties weChat;
-
-    QrCodeController(
-            PlaceRepository places, PlaceQrCodes codes, CommunityProperties community, WeChatProperties weChat) {
-        this.places = places;
-        this.codes = codes;
-        this.community = community;
-        this.weChat = weChat;
-    }
 
     /**
      * A compound with its codes.
@@ -89,7 +82,7 @@ class QrCodeController {
     @PostMapping("/inbox/qr")
     Mono<String> make() {
         return codes.createMissing().map(made -> "redirect:/inbox/qr?said=made").onErrorResume(problem -> {
-            LOG.warn("Not all QR codes could be made", problem);
+            log.warn("Not all QR codes could be made", problem);
             return Mono.just("redirect:/inbox/qr?said=failed");
         });
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,10 +16,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Reads the SQL in the sources: only its owner writes a table. Other features may join it in their queries. */
+/** Reads the SQL in the sources: only its owner writes a table. Other features call the owner, except for the joins listed here. */
 class TableOwnersTest {
 
     private static final Path SOURCES = Path.of("src/main/java/org/bandeng");
+    private static final Pattern READ = Pattern.compile("(?:from|join|using) (\\w+)");
     private static final Pattern WRITE =
             Pattern.compile("(?:insert into|delete from|update(?= \\w+(?: \\w+)?\\s+set\\b)) (\\w+)");
 
@@ -33,15 +35,48 @@ class TableOwnersTest {
 
     @Test
     void eachTableIsWrittenByOneFeature() throws IOException {
-        Map<String, Set<String>> writers = new TreeMap<>();
-        for (Path file : sources()) {
-            WRITE.matcher(Files.readString(file)).results().forEach(write -> writers.computeIfAbsent(
-                            write.group(1), table -> new TreeSet<>())
-                    .add(SOURCES.relativize(file).getName(0).toString()));
-        }
+        Map<String, Set<String>> writers = featuresByTable(WRITE);
         assertThat(writers).containsEntry("ticket", Set.of("ticket")).hasSizeGreaterThan(50);
         writers.values().removeIf(features -> features.size() == 1);
         assertThat(writers).isEqualTo(SHARED);
+    }
+
+    /** Most of these queries filter or sort by another feature's rows before a limit. A call for each row would be too slow. */
+    @Test
+    void onlyKnownQueriesReadForeignTables() throws IOException {
+        Map<String, Set<String>> readers = featuresByTable(READ);
+        Map<String, List<String>> foreign = new TreeMap<>();
+        featuresByTable(WRITE).forEach((table, owners) -> readers.getOrDefault(table, Set.of()).stream()
+                .filter(feature -> !owners.contains(feature))
+                .forEach(feature -> foreign.computeIfAbsent(feature, key -> new ArrayList<>())
+                        .add(table)));
+
+        assertThat(foreign.entrySet())
+                .map(Object::toString)
+                .containsExactly(
+                        "conversation=[delivery, staff, ticket, ticket_follower]",
+                        "inbox=[conversation_wait, dialog_turn, doorstep_task, media, message, resident, staff, survey, ticket, ticket_event, ticket_follower, ticket_mention, ticket_task]",
+                        "media=[message]",
+                        "ops=[delivery, ticket]",
+                        "poll=[resident]",
+                        "privacy=[message, ticket]",
+                        "ticket=[media, message, resident, staff]",
+                        "ticket.search=[survey, ticket, ticket_event]",
+                        "topic=[ticket]",
+                        "visit=[staff]",
+                        "volunteer=[resident]",
+                        "wechat=[resident]");
+    }
+
+    private static Map<String, Set<String>> featuresByTable(Pattern use) throws IOException {
+        Map<String, Set<String>> features = new TreeMap<>();
+        for (Path file : sources()) {
+            String code = Files.readString(file).replaceAll("(?m)^\\s*(?:/?\\*|//).*", "");
+            use.matcher(code).results().forEach(match -> features.computeIfAbsent(
+                            match.group(1), table -> new TreeSet<>())
+                    .add(SOURCES.relativize(file).getName(0).toString()));
+        }
+        return features;
     }
 
     @Test

@@ -1,6 +1,6 @@
 package org.bandeng.community;
 
-import java.util.Locale;
+import org.bandeng.data.Coded;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +18,7 @@ public record StaffMember(
         @Nullable ResidentId weChat) {
 
     /** A permission level. Each role includes the permissions of the roles before it. */
-    public enum Role {
+    public enum Role implements Coded {
         /** Works on assigned tickets in WeChat: 红管家, 志愿者, 师傅. */
         STEWARD,
         /** Views tickets and statistics within their scope. Cannot see phone numbers or change anything. */
@@ -29,11 +29,6 @@ public record StaffMember(
         DISPATCHER,
         /** Manages accounts, the directory and settings. */
         ADMIN;
-
-        /** The name in the database and in message keys. */
-        public String code() {
-            return name().toLowerCase(Locale.ROOT);
-        }
 
         /** Returns whether this role includes the other role's permissions. */
         public boolean isAtLeast(Role other) {

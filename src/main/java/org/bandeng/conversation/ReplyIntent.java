@@ -2,14 +2,14 @@ package org.bandeng.conversation;
 
 import java.text.Normalizer;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.bandeng.data.Coded;
 import org.bandeng.nlu.Intent;
 import org.bandeng.nlu.Prediction;
 
 /** The intent of a resident's reply to a message of ours, as named in the {@code follow-up} script. */
-public enum ReplyIntent {
+public enum ReplyIntent implements Coded {
     /** A rating from 1 to 5: 5, 五星, 满意. */
     MARK,
     /** A selection from the list just shown: 第二个. */
@@ -77,11 +77,6 @@ public enum ReplyIntent {
     /** Matches texts that show the work is still wanted: 先别取消, 别来太早, 明天再来, 再不修我不报了. */
     private static final Pattern STILL_WANTED = Pattern.compile(
             "(?:别|不要|不用|不能|甭)(?:给我|急着|先)?(?:取消|撤)|别来(?:太|得)|没(?:说|有|想|让)要?(?:取消|撤)|不是要?(?:取消|撤)|等[明后]天|(?:今天|[上中下]午|晚上)[先就]?(?:别|不用)来|再不|的话|(?:明天|后天|改天|下午|晚点|周.)再?来");
-
-    /** The name in scripts. */
-    public String code() {
-        return name().toLowerCase(Locale.ROOT);
-    }
 
     /** Returns whether a text says that the problem is not fixed, even if it also contains a rating. */
     public static boolean isUndone(String words) {

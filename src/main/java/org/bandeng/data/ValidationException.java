@@ -1,9 +1,10 @@
 package org.bandeng.data;
 
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /** Input breaks a rule. Pages show the message {@code rejected.CODE}, and nothing was changed. */
-public final class ValidationException extends RuntimeException {
+public class ValidationException extends RuntimeException {
 
     private final String code;
     private final String field;
@@ -17,6 +18,13 @@ public final class ValidationException extends RuntimeException {
         this.code = code;
         this.field = field;
     }
+    /** Creates the exception for a rule that concerns no single field. */
+    protected ValidationException(String code, String message, @Nullable Throwable cause) {
+        super(message, cause);
+        this.code = code;
+        this.field = "";
+    }
+
     /** Throws unless the rule holds. */
     public static void require(boolean rule, String code, String field) {
         if (!rule) {

@@ -4,11 +4,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.conversation.release.PublishedDialogs;
+import org.bandeng.data.ValidationException;
 import org.bandeng.dialog.Script;
 import org.bandeng.nlu.place.PlaceReading;
 import org.bandeng.ticket.Ticket;
@@ -101,5 +103,11 @@ public class CorrectionOptions {
                 .findFirst()
                 .filter(any -> !words.isBlank())
                 .orElse("");
+    }
+
+    /** Returns the title of a category. Throws {@link ValidationException} if there is no such category. */
+    public String titleOf(String category) {
+        return Optional.ofNullable(categories().get(category))
+                .orElseThrow(() -> new ValidationException("category", ""));
     }
 }

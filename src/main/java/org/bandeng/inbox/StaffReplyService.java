@@ -7,7 +7,9 @@ import org.bandeng.community.ResidentId;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.conversation.release.PublishedDialogs;
+import org.bandeng.data.ValidationException;
 import org.bandeng.live.ChangeFeed;
+import org.bandeng.media.MediaService;
 import org.bandeng.notification.Outbox;
 import org.bandeng.notification.OutgoingMessage;
 import org.bandeng.text.Markup;
@@ -28,6 +30,7 @@ public class StaffReplyService {
 
     private final ResidentRepository residents;
     private final Outbox outbox;
+    private final MediaService media;
     private final ChangeFeed live;
     private final PublishedDialogs dialogs;
     private final TransactionalOperator transaction;
@@ -65,15 +68,14 @@ public class StaffReplyService {
     /**
      * Sends a picture to a resident. A picture does not count as an answer, so the conversation is not handed over.
      *
-     * @param picture the stored picture's id
+     * @param picture a file that is no picture fails with {@link ValidationException}
      */
-    public Mono<Void> sendPicture(ResidentId resident, StaffId staff, long picture, @Nullable Long ticketId) {
-        OutgoingMessage.Options options =
-                new OutgoingMessage.Options("reply", Map.of(), Map.of(), picture, ticketId, null, null, false, false);
-        return runAndRefresh(
-                resident,
-                outbox.put(OutgoingMessage.fromStaff(resident, staff, "", options))
-                        .then());
+    public Mono<Void> sendPicture(ResidentId resident, StaffId staff, byte[] picture, @Nullable Long ticketId) {
+        return media.storePicture(resident, picture)
+                .map(id -> new OutgoingMessage.Options(
+                        "reply", Map.of(), Map.of(), id, ticketId, null, null, false, false))
+                .map(options -> OutgoingMessage.fromStaff(resident, staff, "", options))
+                .flatMap(message -> runAndRefresh(resident, outbox.put(message).then()));
     }
 
     /** Hands the conversation back to the bot. Notifies the resident if it was with staff. */

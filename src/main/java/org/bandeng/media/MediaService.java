@@ -9,6 +9,7 @@ import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.ResidentId;
 import org.bandeng.data.DueJob;
 import org.bandeng.data.Sql;
+import org.bandeng.data.ValidationException;
 import org.bandeng.live.ChangeFeed;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -82,13 +83,13 @@ public class MediaService {
     }
 
     /** Thrown when a picture is unsupported, unreadable or too large. */
-    public static final class UnsupportedMediaException extends RuntimeException {
+    public static final class UnsupportedMediaException extends ValidationException {
         UnsupportedMediaException() {
-            super("Not a picture of a kind that is kept, or too large");
+            super("no-picture", "Not a picture of a kind that is kept, or too large", null);
         }
 
         UnsupportedMediaException(Throwable cause) {
-            super("A picture that cannot be read: " + cause.getMessage(), cause);
+            super("no-picture", "A picture that cannot be read: " + cause.getMessage(), cause);
         }
     }
 

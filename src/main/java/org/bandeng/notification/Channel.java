@@ -1,9 +1,9 @@
 package org.bandeng.notification;
 
-import java.util.Locale;
+import org.bandeng.data.Coded;
 
 /** The channels for sending a message to a resident. */
-public enum Channel {
+public enum Channel implements Coded {
     /** The response to a webhook call. It uses no quota, but there is only one per call. */
     PASSIVE,
     /** 客服消息, within the windows of {@link MessagingWindow}. */
@@ -12,9 +12,4 @@ public enum Channel {
     SUBSCRIBE,
     /** 模板消息, as long as the resident follows and has not refused. */
     TEMPLATE;
-
-    /** The name in the database and in message keys. */
-    public String code() {
-        return name().toLowerCase(Locale.ROOT);
-    }
 }

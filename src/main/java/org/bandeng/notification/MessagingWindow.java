@@ -1,12 +1,13 @@
 package org.bandeng.notification;
 
 import java.time.Duration;
+import org.bandeng.data.Coded;
 
 /**
  * The number of customer-service messages that an interaction allows, and for how long ("客服消息下发条数限制", WeChat docs, since June
  * 2023). Quotas do not accumulate: each interaction resets them.
  */
-public enum MessagingWindow {
+public enum MessagingWindow implements Coded {
     /** The resident sent text, voice, a picture or a position. */
     MESSAGE(5, Duration.ofHours(48)),
     /** The resident tapped a menu entry that triggers a reply, subscribed or scanned a QR code. */
@@ -28,10 +29,5 @@ public enum MessagingWindow {
 
     public Duration window() {
         return window;
-    }
-
-    /** Returns the name used in the database. */
-    public String code() {
-        return name().toLowerCase(java.util.Locale.ROOT);
     }
 }

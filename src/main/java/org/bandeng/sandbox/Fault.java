@@ -1,7 +1,9 @@
 package org.bandeng.sandbox;
 
+import org.bandeng.data.Coded;
+
 /** A WeChat failure that an operator can switch on to see how the application reacts. */
-public enum Fault {
+public enum Fault implements Coded {
     /** The resident has been inactive for 48 hours: 45015. */
     WINDOW_CLOSED,
     /** The resident's message quota is used up: 45047. */
@@ -20,9 +22,4 @@ public enum Fault {
     DOWN,
     /** The message is delivered, but the API call times out. */
     SILENT;
-
-    /** Returns the name used in forms and message keys. */
-    public String code() {
-        return name().toLowerCase(java.util.Locale.ROOT).replace('_', '-');
-    }
 }

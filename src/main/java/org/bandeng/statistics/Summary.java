@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import org.bandeng.ticket.search.TicketTimes;
 import org.jspecify.annotations.Nullable;
 
 /**

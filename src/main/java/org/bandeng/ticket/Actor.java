@@ -1,8 +1,8 @@
 package org.bandeng.ticket;
 
-import java.util.Locale;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
+import org.bandeng.data.Coded;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,16 +37,11 @@ public record Actor(Kind kind, @Nullable StaffId staff) {
     }
 
     /** The kinds of actor. */
-    public enum Kind {
+    public enum Kind implements Coded {
         RESIDENT,
         NEIGHBOUR,
         STEWARD,
         STAFF,
         SYSTEM;
-
-        /** The name in the database and in message keys. */
-        public String code() {
-            return name().toLowerCase(Locale.ROOT);
-        }
     }
 }

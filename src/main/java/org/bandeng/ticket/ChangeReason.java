@@ -1,9 +1,9 @@
 package org.bandeng.ticket;
 
-import java.util.Locale;
+import org.bandeng.data.Coded;
 
 /** The reason for a ticket change, such as reassignment, escalation or reopening. */
-public enum ChangeReason {
+public enum ChangeReason implements Coded {
     /** A rule in {@code routing.yaml} matched. */
     ROUTED,
     /** No rule matched, so a dispatcher decides. */
@@ -34,9 +34,4 @@ public enum ChangeReason {
     CONFIRMED,
     /** No reporter answered. */
     NO_ANSWER;
-
-    /** The name in the database and in message keys. */
-    public String code() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
 }

@@ -1,7 +1,7 @@
 package org.bandeng.ticket;
 
 import java.util.List;
-import java.util.Locale;
+import org.bandeng.data.Coded;
 
 /**
  * The priority and tags that staff use to sort and find tickets.
@@ -24,14 +24,9 @@ public record Labels(Priority priority, List<String> tags) {
     }
 
     /** The order in which staff work on tickets. Emergencies use {@link Ticket#urgent()} instead. */
-    public enum Priority {
+    public enum Priority implements Coded {
         LOW,
         NORMAL,
         HIGH;
-
-        /** The name in the database, in URLs and message keys. */
-        public String code() {
-            return name().toLowerCase(Locale.ROOT);
-        }
     }
 }

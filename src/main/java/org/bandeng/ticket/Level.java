@@ -1,15 +1,15 @@
 package org.bandeng.ticket;
 
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.bandeng.data.Coded;
 import org.bandeng.ticket.routing.Routing;
 
 /**
  * The escalation levels, lowest first: 小事不出楼栋、大事不出社区. A stalled ticket is escalated to the next level configured in {@link
  * Routing}.
  */
-public enum Level {
+public enum Level implements Coded {
     /** 楼栋: the people of the stairwell. This level has no office, so a ticket is escalated at once if nobody is on duty. */
     BUILDING,
     /** 小区: the office responsible for the place. */
@@ -18,11 +18,6 @@ public enum Level {
     COMMUNITY,
     /** 街道: the office above the community. */
     STREET;
-
-    /** The name in YAML, in the database, in URLs and message keys. */
-    public String code() {
-        return name().toLowerCase(Locale.ROOT);
-    }
 
     public static Optional<Level> of(String code) {
         return Stream.of(values()).filter(level -> level.code().equals(code)).findFirst();

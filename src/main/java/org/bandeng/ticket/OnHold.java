@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
-import java.util.Locale;
+import org.bandeng.data.Coded;
 
 /**
  * The reason why a ticket is on hold.
@@ -32,7 +32,7 @@ public record OnHold(Reason what, Instant since) {
     }
 
     /** The reasons for a hold. Some pause the SLA clock. */
-    public enum Reason {
+    public enum Reason implements Coded {
         /** 等居民: waits for the resident to answer or give access. Pauses the SLA clock. */
         RESIDENT(true),
         /** 等配件: waits for ordered parts. Pauses the SLA clock. */
@@ -49,11 +49,6 @@ public record OnHold(Reason what, Instant since) {
         /** Returns whether the time on hold is excluded from the deadline. */
         public boolean stopsTheClock() {
             return still;
-        }
-
-        /** The name in the database, in URLs and message keys. */
-        public String code() {
-            return name().toLowerCase(Locale.ROOT);
         }
     }
 }

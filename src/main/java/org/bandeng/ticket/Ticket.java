@@ -1,11 +1,9 @@
 package org.bandeng.ticket;
 
 import java.time.Instant;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 import lombok.AccessLevel;
 import lombok.With;
-import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.ResidentId;
@@ -117,11 +115,6 @@ public record Ticket(
 
     /** Shows neighbours only the directory's name of the place, because the reporter's own words may name their door. */
     public Ticket asSeenBy(ResidentId reader, PlaceDirectory directory) {
-        return resident.equals(reader)
-                ? this
-                : withPlaceText(Optional.ofNullable(place)
-                        .flatMap(directory::place)
-                        .map(Place::fullName)
-                        .orElse(""));
+        return resident.equals(reader) ? this : withPlaceText(directory.nameOf(place));
     }
 }

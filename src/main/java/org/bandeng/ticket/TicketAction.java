@@ -18,13 +18,14 @@ import static org.bandeng.ticket.TicketStatus.WITHDRAWN;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
+import org.bandeng.data.Coded;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The transitions of the ticket state machine. Each action lists its source statuses, target status and allowed actors.
  * Everything else is refused. See {@code docs/tickets.md} for a diagram.
  */
-public enum TicketAction {
+public enum TicketAction implements Coded {
     /** 点单: opens the ticket. The dispatchers are responsible until it is dispatched. */
     OPEN(Set.of(), OPENED, by(RESIDENT, STEWARD, STAFF, SYSTEM)),
     /** 派单: assigns the ticket to an office or a person, by rule or manually. */
@@ -135,7 +136,8 @@ public enum TicketAction {
         return by.contains(actor);
     }
 
-    /** The name in the database, in URLs and message keys. */
+    /** Keeps underscores, because the history stores this code. */
+    @Override
     public String code() {
         return name().toLowerCase(Locale.ROOT);
     }

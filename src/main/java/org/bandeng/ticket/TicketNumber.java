@@ -43,6 +43,11 @@ public record TicketNumber(long value) {
         return value >= 10 && check(value) == 0 ? Optional.of(new TicketNumber(value)) : Optional.empty();
     }
 
+    /** Converts a path variable. Throws {@link IllegalArgumentException} if it is no ticket number. */
+    public static TicketNumber valueOf(String digits) {
+        return new TicketNumber(Long.parseLong(digits));
+    }
+
     private static int check(long value) {
         return Long.toString(value).chars().reduce(0, (interim, digit) -> DAMM[interim][digit - '0']);
     }

@@ -1,9 +1,10 @@
 package org.bandeng.ticket;
 
 import java.util.Locale;
+import org.bandeng.data.Coded;
 
 /** The status of a ticket. */
-public enum TicketStatus {
+public enum TicketStatus implements Coded {
     /** Registered but not dispatched yet. */
     OPENED,
     /** 已派单: assigned to an office or a person. */
@@ -31,10 +32,5 @@ public enum TicketStatus {
     /** The name in the database. */
     public String stored() {
         return name().toLowerCase(Locale.ROOT);
-    }
-
-    /** The name in URLs, notices and message keys. */
-    public String code() {
-        return stored().replace('_', '-');
     }
 }

@@ -1,8 +1,8 @@
 package org.bandeng.ticket;
 
 import java.time.Instant;
-import java.util.Locale;
 import org.bandeng.community.StaffId;
+import org.bandeng.data.Coded;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,15 +32,10 @@ public record TicketTask(
     }
 
     /** The kinds of task. */
-    public enum Kind {
+    public enum Kind implements Coded {
         /** 分办: a subtask for another party. It must be done before the ticket can be resolved. */
         PART,
         /** 回访: a follow-up call to the resident by somebody other than the resolver. */
         CALL_BACK;
-
-        /** The name in the database and in message keys. */
-        public String code() {
-            return name().toLowerCase(Locale.ROOT).replace('_', '-');
-        }
     }
 }

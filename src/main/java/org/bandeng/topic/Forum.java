@@ -1,10 +1,10 @@
 package org.bandeng.topic;
 
 import java.util.List;
-import java.util.Locale;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
+import org.bandeng.data.Coded;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,16 +22,11 @@ public record Forum(String id, String name, Reach reach, String convenor, List<S
     }
 
     /** How far a topic reaches. */
-    public enum Reach {
+    public enum Reach implements Coded {
         UNIT,
         BUILDING,
         COMPOUND,
         COMMUNITY;
-
-        /** The name in the file. */
-        public String code() {
-            return name().toLowerCase(Locale.ROOT);
-        }
 
         /** Whether the topics of a forum are about places of that kind; those of a community are about no place of it. */
         public boolean isOf(Place.Kind kind) {

@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import org.bandeng.community.Place;
 import org.bandeng.community.Scope;
 import org.bandeng.community.StaffMember;
+import org.bandeng.data.Coded;
 import org.bandeng.data.ValidationException;
 import org.bandeng.text.Markup;
 import org.bandeng.web.StaffUser;
@@ -69,6 +70,11 @@ public record Form(
             throw new ValidationException("invalid", name);
         }
     }
+    /** Returns the constant whose code was chosen. */
+    public <E extends Enum<E> & Coded> E choice(String name, Class<E> type) {
+        return Coded.find(type, value(name)).orElseThrow(() -> new ValidationException("invalid", name));
+    }
+
     /** Returns a place within the user's scope; null if the field is empty, which means the whole community. */
     public @Nullable Place place(String name) {
         List<Place> found = has(name) ? placeReader.apply(text(name, 100)) : List.of();
@@ -86,7 +92,8 @@ public record Form(
                 .orElseThrow(() -> new ValidationException("required", name));
     }
 
-    private String value(String name) {
+    /** Returns a text of any length without markup; it may be empty. */
+    public String value(String name) {
         return Markup.strip(Objects.requireNonNullElse(fields.getFirst(name), ""))
                 .replaceAll("[\\p{Cntrl}&&[^\\n]]", "")
                 .strip();

@@ -12,6 +12,9 @@ import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.data.ValidationException;
 import org.bandeng.web.StaffUser;
 import org.springframework.core.MethodParameter;
+import org.springframework.http.codec.multipart.FormFieldPart;
+import org.springframework.util.LinkedMultiValueMap;
+import org.springframework.util.MultiValueMap;
 import org.springframework.web.bind.WebDataBinder;
 import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.bind.annotation.ExceptionHandler;
@@ -47,10 +50,22 @@ class FormAdvice implements WebFluxConfigurer, HandlerMethodArgumentResolver {
 
     @Override
     public Mono<Object> resolveArgument(MethodParameter parameter, BindingContext context, ServerWebExchange exchange) {
-        return StaffUser.current().flatMap(user -> scopes.of(user.id()).flatMap(scope -> exchange.getFormData()
+        return StaffUser.current().flatMap(user -> scopes.of(user.id()).flatMap(scope -> fields(exchange)
                 .zipWith(
                         places.directory(),
                         (fields, directory) -> new Form(fields, user, scope, words -> placesNamed(words, directory)))));
+    }
+
+    /** Reads the text fields, also those of a form that has a file. */
+    private static Mono<MultiValueMap<String, String>> fields(ServerWebExchange exchange) {
+        return exchange.getFormData().zipWith(exchange.getMultipartData(), (plain, parts) -> {
+            MultiValueMap<String, String> fields = new LinkedMultiValueMap<>(plain);
+            parts.values().stream()
+                    .flatMap(List::stream)
+                    .filter(FormFieldPart.class::isInstance)
+                    .forEach(part -> fields.add(part.name(), ((FormFieldPart) part).value()));
+            return fields;
+        });
     }
 
     private List<Place> placesNamed(String words, PlaceDirectory directory) {
@@ -68,7 +83,10 @@ class FormAdvice implements WebFluxConfigurer, HandlerMethodArgumentResolver {
     @ExceptionHandler
     String rejected(ValidationException problem, ServerWebExchange exchange) {
         Matcher page = PAGE.matcher(exchange.getRequest().getPath().value());
-        return "redirect:%s?problem=%s&field=%s"
-                .formatted(page.lookingAt() ? page.group() : "/inbox", problem.code(), problem.field());
+        return "redirect:%s?problem=%s%s"
+                .formatted(
+                        page.lookingAt() ? page.group() : "/inbox",
+                        problem.code(),
+                        problem.field().isEmpty() ? "" : "&field=" + problem.field());
     }
 }

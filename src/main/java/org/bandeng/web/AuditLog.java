@@ -3,10 +3,9 @@ package org.bandeng.web;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Locale;
-import java.util.stream.Stream;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.StaffId;
+import org.bandeng.data.Coded;
 import org.bandeng.data.Sql;
 import org.bandeng.data.SqlParameters;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +40,7 @@ public class AuditLog {
     }
 
     /** The audited actions. */
-    public enum Action {
+    public enum Action implements Coded {
         LOGIN,
         LOGIN_FAILED,
         /** The page of a ticket was opened; the subject is its number. */
@@ -68,11 +67,6 @@ public class AuditLog {
         REFUSED,
         /** Somebody changed their own password or second factor. */
         ACCOUNT;
-
-        /** The name in the database and in message keys. */
-        public String code() {
-            return name().toLowerCase(Locale.ROOT).replace('_', '-');
-        }
 
         /** Returns whether the action is read-only. */
         public boolean isReading() {
@@ -190,10 +184,7 @@ public class AuditLog {
 
     /** Returns the action with this code; null if there is none. */
     public static @Nullable Action action(String code) {
-        return Stream.of(Action.values())
-                .filter(action -> action.code().equals(code))
-                .findFirst()
-                .orElse(null);
+        return Coded.find(Action.class, code).orElse(null);
     }
 
     /** Deletes entries older than the retention period. */

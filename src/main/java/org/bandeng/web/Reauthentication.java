@@ -1,8 +1,8 @@
 package org.bandeng.web;
 
-import java.util.Locale;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffRepository;
+import org.bandeng.data.Coded;
 import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.stereotype.Component;
 import org.springframework.web.server.ServerWebExchange;
@@ -23,16 +23,11 @@ public class Reauthentication {
     private final LoginThrottle throttle;
 
     /** The result of a check. */
-    public enum Result {
+    public enum Result implements Coded {
         RIGHT,
         WRONG,
         /** The attempt was not checked, because too many have failed. */
         TOO_MANY;
-
-        /** Returns the name used in URLs and message keys. */
-        public String code() {
-            return name().toLowerCase(Locale.ROOT).replace('_', '-');
-        }
     }
 
     /** Checks the current password. */

@@ -4,14 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bandeng.community.PlaceId;
+import org.bandeng.community.Scope;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
+import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.TicketRepository;
+import org.bandeng.ticket.TicketVisibility;
+import org.bandeng.ticket.issue.IssueRepository;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,6 +53,30 @@ class HotIssuesIT {
         Document page = page("/inbox?view=hot");
         String issue = page.select(".issue:contains(" + first + ")").text();
         assertThat(issue).contains("噪音扰民", "2 件", "2 人", second.toString()).doesNotContain("李桂芳", dog.toString());
+    }
+
+    @Test
+    void anIssueIsHiddenIfOneOfItsTicketsIsOutOfScope() {
+        TicketNumber one = register("6号楼1单元", "工地半夜打桩吵得睡不着", "noise");
+        TicketNumber other = register("6号楼2单元", "工地半夜打桩太吵睡不着", "noise");
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(issueOf(one)).isNotEmpty().isEqualTo(issueOf(other)));
+        Set<PlaceId> all = program.bean(TicketRepository.class)
+                .ofIssue(Long.parseLong(issueOf(one)), Instant.EPOCH, 100)
+                .map(Ticket::place)
+                .collect(Collectors.toSet())
+                .block();
+
+        assertThat(hotIssuesIn(all)).contains(issueOf(one));
+        assertThat(hotIssuesIn(Set.of(all.iterator().next()))).doesNotContain(issueOf(one));
+    }
+
+    private List<String> hotIssuesIn(Set<PlaceId> places) {
+        return program.bean(IssueRepository.class)
+                .hottest(new TicketVisibility(null, Scope.of(places)), 50)
+                .map(issue -> String.valueOf(issue.id()))
+                .collectList()
+                .block();
     }
 
     @Test

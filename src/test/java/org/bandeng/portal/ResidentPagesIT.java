@@ -22,6 +22,8 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.bandeng.community.OpenId;
+import org.bandeng.community.ResidentRepository;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestEnvironment;
@@ -29,6 +31,7 @@ import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.TicketService;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.BeforeEach;
@@ -196,6 +199,24 @@ class ResidentPagesIT {
         Document list = Jsoup.parse(open("/r/me").body());
         assertThat(list.text()).contains("编号 " + number, "照明报修");
         assertThat(open(list.select("a.line").attr("href")).statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void aFollowerSeesTheTicketWithoutItsDoorOrLink() throws Exception {
+        TicketNumber number = accepted();
+        program.rows("update ticket set place_text = 'A座501室' where number = %s returning id".formatted(number));
+        TestResident neighbour = TestResident.of(program);
+        neighbour.says("你好");
+        program.bean(ResidentRepository.class)
+                .findByOpenId(new OpenId(neighbour.openId()))
+                .flatMap(resident -> program.bean(TicketService.class).join(number, resident.id(), ""))
+                .block();
+        weChatKnows("FOLLOWER", neighbour.openId(), 0);
+        open("/r/oauth?code=FOLLOWER&state=" + state(location(open("/r/me"))));
+
+        assertThat(open("/r/me").body())
+                .contains(number.toString(), "幸福里3号楼2单元")
+                .doesNotContain("501室", "/r/t/");
     }
 
     @Test

@@ -9,7 +9,6 @@ import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.inbox.StaffReplyService;
-import org.bandeng.media.MediaService;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.IllegalTicketActionException;
 import org.bandeng.ticket.NewTicket;
@@ -125,14 +124,9 @@ public final class Staff {
 
     public void shows(TicketNumber number, byte[] picture) {
         Ticket ticket = program.bean(TicketRepository.class).byNumber(number).block();
-        program.bean(MediaService.class)
-                .storePicture(ticket.resident(), picture)
-                .flatMap(kept -> program.bean(StaffReplyService.class)
-                        .sendPicture(
-                                ticket.resident(),
-                                member.id(),
-                                kept,
-                                ticket.id().value()))
+        program.bean(StaffReplyService.class)
+                .sendPicture(
+                        ticket.resident(), member.id(), picture, ticket.id().value())
                 .block();
     }
 

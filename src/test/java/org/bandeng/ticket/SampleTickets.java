@@ -28,7 +28,7 @@ import org.bandeng.yaml.Problem;
 import org.jspecify.annotations.Nullable;
 
 /** Tickets under the rules and the calendar that the program is shipped with. */
-final class SampleTickets {
+public final class SampleTickets {
 
     static final ZoneId SHANGHAI = ZoneId.of("Asia/Shanghai");
     static final PlaceDirectory DEMO = FileDirectory.demo();
@@ -105,7 +105,7 @@ final class SampleTickets {
     }
 
     /** Returns a sample ticket with the given status. */
-    static Ticket standing(TicketStatus status, StaffId assignee) {
+    public static Ticket standing(TicketStatus status, StaffId assignee) {
         Instant now = at("2026-11-23T09:00");
         Assignment assignment = dispatchedAt(now).assignment().withAssignee(assignee);
         return switch (status) {

@@ -10,9 +10,7 @@ import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.ui.Times;
 import org.bandeng.web.AuditLog;
-import org.bandeng.web.StaffUser;
 import org.springframework.context.MessageSource;
-import org.springframework.security.core.annotation.AuthenticationPrincipal;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -39,7 +37,6 @@ class AuditController {
 
     @GetMapping("/inbox/audit")
     Mono<String> page(
-            @AuthenticationPrincipal StaffUser user,
             @RequestParam(defaultValue = "0") long person,
             @RequestParam(defaultValue = "") String action,
             @RequestParam(defaultValue = "0") long before,
@@ -50,7 +47,6 @@ class AuditController {
                 .zipWith(
                         staff.all().collectMap(StaffMember::id, StaffMember::name, java.util.LinkedHashMap::new),
                         (entries, people) -> {
-                            model.addAttribute("user", user);
                             model.addAttribute("people", people);
                             model.addAttribute("actions", AuditLog.Action.values());
                             model.addAttribute("person", person);

@@ -15,7 +15,6 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebSession;
 import reactor.core.publisher.Mono;
@@ -48,13 +47,7 @@ class SecondFactorController {
     }
 
     @GetMapping("/inbox/account/second-factor")
-    Mono<String> page(
-            @AuthenticationPrincipal StaffUser user,
-            @RequestParam(defaultValue = "") String said,
-            WebSession session,
-            Model model) {
-        model.addAttribute("user", user);
-        model.addAttribute("said", said);
+    Mono<String> page(@AuthenticationPrincipal StaffUser user, WebSession session, Model model) {
         model.addAttribute("missing", required.isMissing(user));
         return accounts.totpKey(user.id()).hasElement().map(begun -> {
             model.addAttribute("begun", begun);

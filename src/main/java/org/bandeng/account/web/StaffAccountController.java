@@ -89,28 +89,25 @@ class StaffAccountController {
     }
 
     @PostMapping("/inbox/staff")
-    Mono<String> add(
-            @AuthenticationPrincipal StaffUser user,
-            @ModelAttribute NewAccount form,
-            ServerWebExchange exchange,
-            Model model) {
+    Mono<String> add(@ModelAttribute NewAccount form, ServerWebExchange exchange, Model model) {
+
         Rights rights = new Rights(form.role(), form.scope());
         AuditLog.setDetail(exchange, "%s: %s".formatted(form.username(), rights.describe()));
         if (!form.isComplete()) {
-            return refuse("incomplete", user, form, exchange, model);
+            return refuse("incomplete", form, exchange, model);
         }
         // An account without a scope sees everything. So validate the scope first and create both in one transaction.
         return scopes.unknownNames(rights.areaNames())
                 .flatMap(unknown -> unknown.isEmpty()
                         ? add(form, rights).thenReturn(redirectWithMessage("added"))
-                        : refuse("unknown", user, form, exchange, model))
-                .onErrorResume(DuplicateKeyException.class, taken -> refuse("taken", user, form, exchange, model));
+                        : refuse("unknown", form, exchange, model))
+                .onErrorResume(DuplicateKeyException.class, taken -> refuse("taken", form, exchange, model));
     }
 
-    private Mono<String> refuse(String why, StaffUser user, NewAccount form, ServerWebExchange exchange, Model model) {
+    private Mono<String> refuse(String why, NewAccount form, ServerWebExchange exchange, Model model) {
         AuditLog.setDetail(exchange, "%s refused: %s".formatted(form.username(), why));
         model.addAttribute("said", why).addAttribute("typed", form);
-        return people.fill(user, "", model).thenReturn(VIEW);
+        return people.fill("", model).thenReturn(VIEW);
     }
 
     private Mono<List<String>> add(NewAccount form, Rights rights) {

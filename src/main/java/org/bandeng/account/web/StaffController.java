@@ -19,14 +19,13 @@ import org.bandeng.community.StaffRepository;
 import org.bandeng.community.importer.DirectoryImportService;
 import org.bandeng.community.importer.DirectoryMistakesException;
 import org.bandeng.inbox.TicketActions;
+import org.bandeng.ui.Form;
 import org.bandeng.ui.Times;
 import org.bandeng.web.StaffUser;
-import org.jspecify.annotations.Nullable;
 import org.springframework.security.core.annotation.AuthenticationPrincipal;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -68,19 +67,14 @@ class StaffController {
     record AreaRoleView(String role, String scope, int rank, String duty) {}
 
     @GetMapping("/inbox/staff")
-    Mono<String> page(
-            @AuthenticationPrincipal StaffUser user,
-            @RequestParam(defaultValue = "") String text,
-            @RequestParam(defaultValue = "") String said,
-            Model model) {
-        model.addAttribute("said", said);
-        return fill(user, text.strip(), model).thenReturn(VIEW);
+    Mono<String> page(@RequestParam(defaultValue = "") String text, Model model) {
+
+        return fill(text.strip(), model).thenReturn(VIEW);
     }
 
-    Mono<Void> fill(StaffUser user, String text, Model model) {
+    Mono<Void> fill(String text, Model model) {
         model.addAttribute("scopes", scopes.names()).addAttribute("factors", staff.withSecondFactor());
-        model.addAttribute("user", user)
-                .addAttribute("text", text)
+        model.addAttribute("text", text)
                 .addAttribute("gone", staff.leftSince(times.now().minus(RECENTLY)));
         return Mono.defer(areaRoles::assignments)
                 .flatMap(roles -> places.directory().flatMap(directory -> staff.findActive()
@@ -117,45 +111,32 @@ class StaffController {
                 : directory.grid(areaRole.grid()).map(Grid::fullName).orElse("");
     }
 
-    /** The form that gives an area role to an existing or new person. */
-    record AreaRoleForm(
-            @Nullable String name,
-            @Nullable String code,
-            @Nullable String role,
-            @Nullable String scope,
-            @Nullable Integer rank,
-            @Nullable String duty) {}
-
     @PostMapping("/inbox/staff/roles")
-    Mono<String> add(@AuthenticationPrincipal StaffUser user, @ModelAttribute AreaRoleForm form, Model model) {
+    Mono<String> add(Form form, Model model) {
         return files.assignRole(
-                        text(form.name()),
-                        text(form.code()),
-                        text(form.role()),
-                        text(form.scope()),
-                        form.rank() == null ? 1 : form.rank(),
-                        text(form.duty()))
-                .then(fill(user, text(form.name()), model))
+                        form.value("name"),
+                        form.value("code"),
+                        form.value("role"),
+                        form.value("scope"),
+                        form.has("rank") ? form.number("rank") : 1,
+                        form.value("duty"))
+                .then(fill(form.value("name"), model))
                 .onErrorResume(DirectoryMistakesException.class, mistakes -> {
                     model.addAttribute("mistakes", mistakes.mistakes());
-                    return fill(user, "", model);
+                    return fill("", model);
                 })
                 .thenReturn(VIEW);
     }
 
-    private static String text(@Nullable String typed) {
-        return typed == null ? "" : typed.strip();
-    }
-
     /** Issues a WeChat link code and shows it once. */
     @PostMapping("/inbox/staff/{id}/invitation")
-    Mono<String> invite(@AuthenticationPrincipal StaffUser user, @PathVariable long id, Model model) {
+    Mono<String> invite(@PathVariable long id, Model model) {
         return staff.find(new StaffId(id))
                 .flatMap(member -> linkCodes.issue(new StaffId(id)).doOnNext(code -> {
                     model.addAttribute("invited", member.name());
                     model.addAttribute("code", code);
                 }))
-                .then(fill(user, "", model))
+                .then(fill("", model))
                 .thenReturn(VIEW);
     }
 

@@ -65,14 +65,12 @@ class ActivityController {
     @GetMapping
     String page(Activity activity, Form form, Model model) {
         boolean own = form.scope().contains(activity.placeId());
-        model.addAttribute("user", form.user())
-                .addAttribute("editable", form.user().isDispatcher() && own)
+        model.addAttribute("editable", form.user().isDispatcher() && own)
                 .addAttribute("when", notices.time(activity))
                 .addAttribute("signUps", activities.signUps(activity.id()).filter(each -> own))
                 .addAttribute("shifts", duties.shifts(activity).filter(each -> own))
                 .addAttribute("topic", Mono.justOrEmpty(activity.topicId()).flatMap(topics::find))
-                .addAttribute("reports", reports(activity, form))
-                .addAttribute("times", times);
+                .addAttribute("reports", reports(activity, form));
         return "activity/activity";
     }
 

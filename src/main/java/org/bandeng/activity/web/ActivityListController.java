@@ -57,8 +57,7 @@ class ActivityListController implements TicketPanel {
 
     @GetMapping("/inbox/activities")
     String list(Form form, Model model) {
-        model.addAttribute("user", form.user())
-                .addAttribute("activities", activities.visibleTo(form.scope()))
+        model.addAttribute("activities", activities.visibleTo(form.scope()))
                 .addAttribute("notices", notices)
                 .addAttribute("topics", decided(form))
                 .addAttribute("volunteers", volunteers.confirmed(form.scope()))

@@ -1,7 +1,7 @@
 package org.bandeng.community.importer;
 
 import java.util.List;
-import java.util.Locale;
+import org.bandeng.data.Coded;
 
 /**
  * An error in a directory file, with its location.
@@ -18,7 +18,7 @@ public record DirectoryMistake(String file, long row, String column, Kind kind, 
     }
 
     /** The error types, each with a message that helps to fix it. */
-    public enum Kind {
+    public enum Kind implements Coded {
         MISSING("there is no such file, or it may not be read"),
         TOO_LARGE("a file has more than 200 kB; part it"),
         WORKBOOK("this workbook is too large once it is unpacked; save the sheet as CSV"),
@@ -44,11 +44,6 @@ public record DirectoryMistake(String file, long row, String column, Kind kind, 
 
         Kind(String says) {
             this.says = says;
-        }
-
-        /** The name in message keys. */
-        public String code() {
-            return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
     }
 

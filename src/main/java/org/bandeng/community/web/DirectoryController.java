@@ -58,11 +58,11 @@ class DirectoryController {
     private final PublishedDialogs dialogs;
 
     @GetMapping("/inbox/directory")
-    Mono<String> page(@AuthenticationPrincipal StaffUser user, Model model) {
-        return fill(user, model).thenReturn(VIEW);
+    Mono<String> page(Model model) {
+        return fill(model).thenReturn(VIEW);
     }
 
-    private Mono<Void> fill(StaffUser user, Model model) {
+    private Mono<Void> fill(Model model) {
         return Mono.defer(places::directory)
                 .flatMap(directory -> areaRoles.assignments().doOnNext(assignments -> {
                     List<StaffMember> people = assignments.roles().stream()
@@ -70,7 +70,6 @@ class DirectoryController {
                             .distinct()
                             .toList();
                     List<Place> orphans = unitsWithoutSteward(directory, assignments);
-                    model.addAttribute("user", user);
                     model.addAttribute("counts", counts(directory));
                     model.addAttribute("people", people.size());
                     model.addAttribute(
@@ -129,22 +128,21 @@ class DirectoryController {
                             "changes", changes.stream().limit(MAX_ROWS).toList());
                     model.addAttribute("changeCount", changes.size());
                 }))
-                .then(fill(user, model))
-                .onErrorResume(DirectoryMistakesException.class, mistakes -> mistakes(user, mistakes, model))
+                .then(fill(model))
+                .onErrorResume(DirectoryMistakesException.class, mistakes -> mistakes(mistakes, model))
                 .onErrorResume(
                         DataBufferLimitException.class,
                         large -> mistakes(
-                                user,
                                 new DirectoryMistakesException(
                                         List.of(DirectoryMistake.of("", DirectoryMistake.Kind.TOO_LARGE))),
                                 model))
                 .thenReturn(VIEW);
     }
 
-    private Mono<Void> mistakes(StaffUser user, DirectoryMistakesException mistakes, Model model) {
+    private Mono<Void> mistakes(DirectoryMistakesException mistakes, Model model) {
         model.addAttribute(
                 "mistakes", mistakes.mistakes().stream().limit(MAX_ROWS).toList());
-        return fill(user, model);
+        return fill(model);
     }
 
     /**
@@ -152,7 +150,7 @@ class DirectoryController {
      * would split the texts at commas.
      */
     @PostMapping("/inbox/directory")
-    Mono<String> importFiles(@AuthenticationPrincipal StaffUser user, ServerWebExchange exchange, Model model) {
+    Mono<String> importFiles(ServerWebExchange exchange, Model model) {
         return exchange.getFormData()
                 .flatMap(form -> {
                     List<String> names = form.getOrDefault("name", List.of());
@@ -164,19 +162,19 @@ class DirectoryController {
                     return files.importFiles(given);
                 })
                 .doOnNext(changes -> model.addAttribute("taken", changes.size()))
-                .then(fill(user, model))
-                .onErrorResume(DirectoryMistakesException.class, mistakes -> mistakes(user, mistakes, model))
+                .then(fill(model))
+                .onErrorResume(DirectoryMistakesException.class, mistakes -> mistakes(mistakes, model))
                 .thenReturn(VIEW);
     }
 
     /** Adds or updates a place. The form fields match the file's columns. */
     @PostMapping("/inbox/directory/place")
-    Mono<String> savePlace(@AuthenticationPrincipal StaffUser user, ServerWebExchange exchange, Model model) {
+    Mono<String> savePlace(ServerWebExchange exchange, Model model) {
         return exchange.getFormData()
                 .flatMap(form -> files.savePlace(form.toSingleValueMap()))
-                .then(fill(user, model))
+                .then(fill(model))
                 .doOnSuccess(done -> model.addAttribute("taken", 1))
-                .onErrorResume(DirectoryMistakesException.class, mistakes -> mistakes(user, mistakes, model))
+                .onErrorResume(DirectoryMistakesException.class, mistakes -> mistakes(mistakes, model))
                 .thenReturn(VIEW);
     }
 

@@ -12,39 +12,44 @@ import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.ResidentRepository;
+import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.OpenDialogs;
 import org.bandeng.conversation.Transcript;
+import org.bandeng.data.ValidationException;
 import org.bandeng.inbox.AccessService;
 import org.bandeng.inbox.CannedAnswerRepository;
 import org.bandeng.inbox.CorrectionOptions;
+import org.bandeng.inbox.DraftRepository;
 import org.bandeng.inbox.NoteRepository;
 import org.bandeng.inbox.StaffReplyService;
-import org.bandeng.media.MediaService;
 import org.bandeng.media.MediaSource;
 import org.bandeng.notification.DeliveryAttemptRepository;
 import org.bandeng.notification.HomeVisitTasks;
 import org.bandeng.notification.MessageQuota;
 import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.chat.TicketFormatter;
 import org.bandeng.ticket.mention.Mentions;
+import org.bandeng.ui.Form;
 import org.bandeng.ui.Times;
 import org.bandeng.web.StaffUser;
 import org.bandeng.web.Uploads;
 import org.jspecify.annotations.Nullable;
-import org.springframework.core.io.buffer.DataBufferLimitException;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.codec.multipart.FilePart;
 import org.springframework.security.core.annotation.AuthenticationPrincipal;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RequestPart;
+import org.springframework.web.bind.annotation.ResponseBody;
+import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.server.ResponseStatusException;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -64,9 +69,8 @@ public class ConversationController {
     private final StaffReplyService replies;
     private final MessageQuota messageQuota;
     private final DeliveryAttemptRepository attempts;
-    private final MediaService media;
     private final CorrectionOptions corrections;
-    private final DraftController drafts;
+    private final DraftRepository drafts;
     private final CannedAnswerRepository answers;
     private final OpenDialogs openDialogs;
     private final TicketFormatter words;
@@ -77,29 +81,14 @@ public class ConversationController {
     private final StaffRepository staff;
     private final HomeVisitTasks homeVisits;
 
-    /** The data of the reply form. {@code ticket} is the number of the ticket on whose page it was submitted. */
-    record ReplyForm(
-            @Nullable String text,
-            @Nullable String ticket,
-            @Nullable Long answer,
-            @Nullable Boolean important,
-            @Nullable Boolean keepDraft,
-            @Nullable FilePart picture) {}
-
     @GetMapping("/inbox/residents/{id}")
-    Mono<String> page(
-            @AuthenticationPrincipal StaffUser user,
-            @PathVariable long id,
-            @RequestParam(defaultValue = "") String problem,
-            Model model) {
-        model.addAttribute("problem", problem);
+    Mono<String> page(@AuthenticationPrincipal StaffUser user, @PathVariable long id, Model model) {
         model.addAttribute("categories", corrections.categories());
         model.addAttribute(
                 "callable",
                 staff.withAccounts()
                         .filter(member -> !member.id().equals(user.id()) && member.role() != StaffMember.Role.VIEWER)
                         .map(StaffMember::name));
-        model.addAttribute("user", user);
         model.addAttribute("tickets", access.visibilityOf(user).flatMapMany(visibility -> tickets.reportedBy(
                         new ResidentId(id), TICKETS)
                 .filter(visibility::covers)));
@@ -147,7 +136,6 @@ public class ConversationController {
      */
     private Mono<Resident> addThread(StaffUser user, Resident resident, Model model) {
         model.addAttribute("resident", resident)
-                .addAttribute("times", times)
                 .addAttribute("doorstep", homeVisits.findOpen(resident.id()))
                 .addAttribute(
                         "reach",
@@ -220,73 +208,56 @@ public class ConversationController {
     record AttemptView(DeliveryAttemptRepository.Attempt attempt, String time) {}
 
     @PostMapping("/inbox/residents/{id}/messages")
-    Mono<String> reply(
-            @AuthenticationPrincipal StaffUser user, @PathVariable long id, @ModelAttribute ReplyForm written) {
-        // Browsers send line breaks as CRLF.
-        String text = written.text() == null
-                ? ""
-                : written.text().replace("\r\n", "\n").strip();
-        FilePart chosen = written.picture();
-        // A browser sends an empty part when no file was chosen.
-        FilePart picture = chosen == null || chosen.filename().isEmpty() ? null : chosen;
-        boolean unfit = text.length() > StaffReplyService.MAX_LENGTH || (text.isEmpty() && picture == null);
-        if (unfit || Mentions.containsMention(text)) {
-            return drafts.save(user, id, new DraftController.DraftForm(text))
-                    .thenReturn(redirectBack(id, written.ticket(), unfit ? "reply-length" : "mention"));
-        }
+    Mono<String> reply(@PathVariable long id, @RequestPart(required = false) @Nullable FilePart picture, Form form) {
+        ResidentId resident = new ResidentId(id);
+        StaffId author = form.user().id();
         return resident(id)
-                .flatMap(resident -> ticketId(written.ticket(), resident).flatMap(ticket -> {
-                    Long about = ticket == 0 ? null : ticket;
-                    Mono<Void> words = text.isEmpty()
-                            ? Mono.empty()
-                            : replies.sendText(
-                                    resident.id(),
-                                    user.id(),
-                                    user.displayName(),
-                                    text,
-                                    about,
-                                    Boolean.TRUE.equals(written.important()));
-                    return picture == null
-                            ? words
-                            : sendPicture(resident, user, picture, about).then(words);
-                }))
-                .then(written.keepDraft() != null ? Mono.empty() : drafts.delete(user.id(), new ResidentId(id)))
-                .then(written.answer() == null ? Mono.empty() : answers.recordUse(written.answer()))
-                .thenReturn(redirectBack(id, written.ticket(), ""))
-                .onErrorReturn(
-                        MediaService.UnsupportedMediaException.class, redirectBack(id, written.ticket(), "no-picture"))
-                .onErrorReturn(DataBufferLimitException.class, redirectBack(id, written.ticket(), "no-picture"));
+                .then(Mono.justOrEmpty(TicketNumber.parse(form.value("ticket"))))
+                .flatMap(tickets::byNumber)
+                .filter(ticket -> ticket.resident().equals(resident))
+                .map(ticket -> ticket.id().value())
+                .singleOptional()
+                .flatMap(ticket -> send(resident, ticket.orElse(null), form, Uploads.chosen(picture)))
+                .then(form.has("keepDraft") ? Mono.empty() : drafts.delete(author, resident))
+                .then(form.has("answer") ? answers.recordUse(form.number("answer")) : Mono.empty())
+                .thenReturn(redirectBack(id, form))
+                .onErrorResume(ValidationException.class, rejected -> drafts.save(author, resident, form.value("text"))
+                        .thenReturn(redirectBack(id, form) + "?problem=" + rejected.code()));
     }
 
-    private Mono<Void> sendPicture(Resident resident, StaffUser user, FilePart picture, @Nullable Long ticket) {
-        return Uploads.read(picture, MediaSource.MAX_BYTES)
-                .flatMap(bytes -> media.storePicture(resident.id(), bytes))
-                .flatMap(kept -> replies.sendPicture(resident.id(), user.id(), kept, ticket));
+    private Mono<Void> send(ResidentId resident, @Nullable Long ticket, Form form, @Nullable FilePart picture) {
+        String text = Mentions.requireNone(form.value("text"));
+        ValidationException.require(
+                text.length() <= StaffReplyService.MAX_LENGTH && (!text.isEmpty() || picture != null),
+                "reply-length",
+                "");
+        StaffUser user = form.user();
+        return Uploads.readPicture(picture, MediaSource.MAX_BYTES)
+                .flatMap(bytes -> replies.sendPicture(resident, user.id(), bytes, ticket))
+                .then(
+                        text.isEmpty()
+                                ? Mono.empty()
+                                : replies.sendText(
+                                        resident, user.id(), user.displayName(), text, ticket, form.has("important")));
+    }
+
+    @PostMapping("/inbox/residents/{id}/draft")
+    @ResponseBody
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    Mono<Void> saveDraft(@PathVariable long id, Form form) {
+        return drafts.save(form.user().id(), new ResidentId(id), form.value("text"));
     }
 
     @PostMapping("/inbox/residents/{id}/hand-back")
-    Mono<String> handBack(
-            @AuthenticationPrincipal StaffUser user, @PathVariable long id, @ModelAttribute ReplyForm written) {
-        return resident(id)
-                .flatMap(resident -> replies.handBack(resident.id()))
-                .thenReturn(redirectBack(id, written.ticket(), ""));
+    Mono<String> handBack(@PathVariable long id, Form form) {
+        return resident(id).flatMap(resident -> replies.handBack(resident.id())).thenReturn(redirectBack(id, form));
     }
 
     @PostMapping("/inbox/residents/{id}/messages/{message}/again")
-    Mono<String> resend(@PathVariable long id, @PathVariable long message, @ModelAttribute ReplyForm written) {
+    Mono<String> resend(@PathVariable long id, @PathVariable long message, Form form) {
         return resident(id)
                 .flatMap(resident -> replies.sendAgain(resident, message))
-                .thenReturn(redirectBack(id, written.ticket(), ""));
-    }
-
-    /** Returns the ticket's id if it belongs to the resident, otherwise 0. */
-    private Mono<Long> ticketId(@Nullable String number, Resident resident) {
-        return Mono.justOrEmpty(org.bandeng.ticket.TicketNumber.parse(number == null ? "" : number))
-                .flatMap(tickets::byNumber)
-                .filter(ticket -> ticket.resident().equals(resident.id()))
-                .map(Ticket::id)
-                .map(each -> each.value())
-                .defaultIfEmpty(0L);
+                .thenReturn(redirectBack(id, form));
     }
 
     private Mono<Resident> resident(long id) {
@@ -295,8 +266,9 @@ public class ConversationController {
                 .switchIfEmpty(Mono.error(() -> new ResponseStatusException(HttpStatus.NOT_FOUND)));
     }
 
-    static String redirectBack(long resident, @Nullable String ticket, String problem) {
-        String page = ticket != null && ticket.matches("[0-9]+") ? "tickets/" + ticket : "residents/" + resident;
-        return "redirect:/inbox/" + page + (problem.isEmpty() ? "" : "?problem=" + problem);
+    /** Returns to the page that the form was on: a ticket's or the resident's. */
+    static String redirectBack(long resident, Form form) {
+        String ticket = form.value("ticket");
+        return "redirect:/inbox/" + (ticket.matches("[0-9]+") ? "tickets/" + ticket : "residents/" + resident);
     }
 }

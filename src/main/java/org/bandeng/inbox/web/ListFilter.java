@@ -15,6 +15,7 @@ import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.Scope;
 import org.bandeng.community.StaffId;
+import org.bandeng.data.Coded;
 import org.bandeng.inbox.QueueRepository;
 import org.bandeng.inbox.SearchText;
 import org.bandeng.nlu.PersonalData;
@@ -65,23 +66,14 @@ public record ListFilter(
         boolean mine = MINE.equals(view);
         TicketFilter.View part = mine
                 ? TicketFilter.View.OPEN
-                : Stream.of(TicketFilter.View.values())
-                        .filter(each -> each.code().equals(view))
-                        .findFirst()
-                        .orElse(TicketFilter.View.ALL);
+                : Coded.find(TicketFilter.View.class, view).orElse(TicketFilter.View.ALL);
         StaffId chosen = person == null ? null : new StaffId(person);
         Instant last = day(until, zone, 1);
         return TicketFilter.in(part, visibility)
-                .withStatus(Stream.of(TicketStatus.values())
-                        .filter(each -> each.code().equals(status))
-                        .findFirst()
-                        .orElse(null))
+                .withStatus(Coded.find(TicketStatus.class, status).orElse(null))
                 .withCategory(text(category))
                 .withAssignee(mine ? visibility.staff() : chosen)
-                .withLevel(Stream.of(Level.values())
-                        .filter(each -> each.code().equals(level))
-                        .findFirst()
-                        .orElse(null))
+                .withLevel(Coded.find(Level.class, level).orElse(null))
                 .withPlaces(places(directory))
                 .withMark(mark)
                 .withFrom(day(from, zone, 0))

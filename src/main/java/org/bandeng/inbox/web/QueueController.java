@@ -76,9 +76,7 @@ public class QueueController {
             @AuthenticationPrincipal StaffUser user, @ModelAttribute("filter") ListFilter filter, Model model) {
         return access.reader(user).map(reader -> {
             Mono<Page> page = page(user, reader, filter);
-            model.addAttribute("user", user)
-                    .addAttribute("times", times)
-                    .addAttribute("counts", queue.counts(reader))
+            model.addAttribute("counts", queue.counts(reader))
                     .addAttribute("savedViews", views.of(user.id()))
                     .addAttribute("issues", filter.isHot() ? hotIssues.of(reader.visibility()) : List.of())
                     .addAttribute(
@@ -153,8 +151,7 @@ public class QueueController {
     }
 
     @GetMapping("/inbox/settings")
-    String settings(@AuthenticationPrincipal StaffUser user, Model model) {
-        model.addAttribute("user", user);
+    String settings() {
         return "inbox/settings";
     }
 }

@@ -19,7 +19,6 @@ import org.bandeng.live.ChangeFeed;
 import org.bandeng.notification.HomeVisitTasks;
 import org.bandeng.ticket.mention.Mentions;
 import org.bandeng.ui.Form;
-import org.bandeng.ui.Times;
 import org.bandeng.web.StaffUser;
 import org.springframework.http.HttpStatus;
 import org.springframework.security.core.annotation.AuthenticationPrincipal;
@@ -48,7 +47,6 @@ class ResidentController {
     private final HomeVisitTasks homeVisits;
     private final AccessService access;
     private final ChangeFeed live;
-    private final Times times;
 
     @GetMapping("/inbox/residents")
     Mono<String> list(
@@ -59,9 +57,7 @@ class ResidentController {
                     .filter(place -> !words.isEmpty() && place.fullName().contains(words))
                     .map(Place::id)
                     .toList();
-            model.addAttribute("user", user)
-                    .addAttribute("text", text)
-                    .addAttribute("times", times)
+            model.addAttribute("text", text)
                     .addAttribute("directory", directory)
                     .addAttribute(
                             "contacts", queue.contacts(reader, words, contacts.hash(words), homes, MAX_RESIDENTS));
@@ -115,7 +111,6 @@ class ResidentController {
     }
 
     private Mono<String> refreshAndRedirect(ResidentId resident, Form form) {
-        return live.publish(resident)
-                .thenReturn(ConversationController.redirectBack(resident.value(), form.optional("ticket", 18), ""));
+        return live.publish(resident).thenReturn(ConversationController.redirectBack(resident.value(), form));
     }
 }

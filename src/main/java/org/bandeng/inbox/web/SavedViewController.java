@@ -3,11 +3,10 @@ package org.bandeng.inbox.web;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.Sql;
+import org.bandeng.ui.Form;
 import org.bandeng.web.StaffUser;
-import org.jspecify.annotations.Nullable;
 import org.springframework.security.core.annotation.AuthenticationPrincipal;
 import org.springframework.stereotype.Controller;
-import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import reactor.core.publisher.Flux;
@@ -31,8 +30,6 @@ class SavedViewController {
      */
     record SavedView(long id, String name, String query) {}
 
-    record SavedViewForm(@Nullable String name, @Nullable String query) {}
-
     /** Returns a staff member's views in the order in which they were saved. */
     Flux<SavedView> of(StaffId staff) {
         return sql.query(
@@ -44,9 +41,9 @@ class SavedViewController {
 
     /** Saves the current filter, replacing a view with the same name. */
     @PostMapping("/inbox/views")
-    Mono<String> save(@AuthenticationPrincipal StaffUser user, @ModelAttribute SavedViewForm typed) {
-        String name = typed.name() == null ? "" : typed.name().strip();
-        String query = typed.query() == null ? "" : typed.query();
+    Mono<String> save(Form form) {
+        String name = form.value("name");
+        String query = form.value("query");
         boolean fits = !name.isEmpty()
                 && name.length() <= MAX_NAME_LENGTH
                 && query.length() <= MAX_QUERY_LENGTH
@@ -54,7 +51,7 @@ class SavedViewController {
         return fits
                 ? sql.execute("""
                                 insert into saved_view (staff_id, name, query) values ($1, $2, $3)
-                                on conflict (staff_id, name) do update set query = excluded.query""", user.id(), name, query).thenReturn("redirect:/inbox" + query)
+                                on conflict (staff_id, name) do update set query = excluded.query""", form.user().id(), name, query).thenReturn("redirect:/inbox" + query)
                 : Mono.just("redirect:/inbox");
     }
 

@@ -72,18 +72,18 @@ class SetupController {
 
     @GetMapping("/inbox/setup")
     Mono<String> page(@AuthenticationPrincipal StaffUser user, Model model) {
-        return checks(user).map(checks -> {
-            model.addAttribute("user", user);
-            fill(checks, model);
-            return "inbox/setup";
-        });
+        return checks(user, model).thenReturn("inbox/setup");
     }
 
     /** Renders the checklist fragment. */
     @GetMapping("/inbox/setup/checks")
     Mono<String> checks(@AuthenticationPrincipal StaffUser user, Model model) {
         return checks(user).map(checks -> {
-            fill(checks, model);
+            model.addAttribute("sandbox", account.appId().isBlank())
+                    .addAttribute("checks", checks)
+                    .addAttribute(
+                            "left",
+                            checks.stream().filter(check -> !check.done()).count());
             return "inbox/setup :: checks";
         });
     }
@@ -92,13 +92,6 @@ class SetupController {
     @GetMapping("/inbox/setup/entry")
     Mono<String> entry(@AuthenticationPrincipal StaffUser user, Model model) {
         return checks(user, model).thenReturn("inbox/parts :: setup-entry");
-    }
-
-    private void fill(List<Check> checks, Model model) {
-        model.addAttribute("sandbox", account.appId().isBlank());
-        model.addAttribute("checks", checks);
-        model.addAttribute(
-                "left", checks.stream().filter(check -> !check.done()).count());
     }
 
     private Mono<List<Check>> checks(StaffUser user) {

@@ -16,7 +16,6 @@ import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RequestPart;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
@@ -34,7 +33,7 @@ class ResidentReportController {
     private final PictureUploadService pictures;
 
     @GetMapping("/r/report")
-    Mono<String> page(ServerWebExchange exchange, @RequestParam(defaultValue = "") String said, Model model) {
+    Mono<String> page(ServerWebExchange exchange, Model model) {
         return currentResident(exchange)
                 .flatMap(resident -> places.directory().map(directory -> {
                     String home = resident.home() == null
@@ -44,7 +43,6 @@ class ResidentReportController {
                                     .map(place -> place.fullName() + resident.homeRoom())
                                     .orElse("");
                     model.addAttribute("home", home);
-                    model.addAttribute("said", said);
                     model.addAttribute("token", login.formToken(exchange));
                     return "portal/report";
                 }))

@@ -34,7 +34,6 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RequestPart;
 import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.server.ServerWebExchange;
@@ -88,17 +87,12 @@ class ResidentTicketController {
     }
 
     @GetMapping("/r/t/{token}")
-    Mono<String> page(
-            @PathVariable String token,
-            @RequestParam(defaultValue = "") String said,
-            ServerHttpResponse response,
-            Model model) {
+    Mono<String> page(@PathVariable String token, ServerHttpResponse response, Model model) {
         return findLinkedTicket(token)
                 .flatMap(sheets::of)
                 .map(sheet -> {
                     model.addAttribute("sheet", sheet);
                     model.addAttribute("token", token);
-                    model.addAttribute("said", said);
                     return "portal/ticket";
                 })
                 .switchIfEmpty(Mono.fromSupplier(() -> {

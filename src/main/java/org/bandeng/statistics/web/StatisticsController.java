@@ -24,9 +24,9 @@ import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.inbox.AccessService;
 import org.bandeng.statistics.Summary;
-import org.bandeng.statistics.TicketStatistics;
-import org.bandeng.statistics.TicketTimes;
 import org.bandeng.ticket.TicketVisibility;
+import org.bandeng.ticket.search.TicketStatistics;
+import org.bandeng.ticket.search.TicketTimes;
 import org.bandeng.ui.Times;
 import org.bandeng.web.StaffUser;
 import org.jspecify.annotations.Nullable;
@@ -125,8 +125,7 @@ class StatisticsController {
         ZoneId zone = times.zone();
         return access.visibilityOf(user)
                 .flatMap(visibility -> {
-                    model.addAttribute("user", user)
-                            .addAttribute("first", first)
+                    model.addAttribute("first", first)
                             .addAttribute("last", last)
                             .addAttribute("ages", ticketStatistics.openByAge(visibility))
                             .addAttribute(

@@ -37,10 +37,8 @@ import org.bandeng.studio.ScriptEdits;
 import org.bandeng.studio.Svg;
 import org.bandeng.ui.Form;
 import org.bandeng.ui.Times;
-import org.bandeng.web.StaffUser;
 import org.bandeng.yaml.ProblemsException;
 import org.springframework.http.HttpStatus;
-import org.springframework.security.core.annotation.AuthenticationPrincipal;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -95,11 +93,8 @@ class DialogController {
     }
 
     @ModelAttribute
-    void common(@AuthenticationPrincipal StaffUser user, @RequestParam(defaultValue = "") String said, Model model) {
-        model.addAttribute("user", user)
-                .addAttribute("times", times)
-                .addAttribute("said", said)
-                .addAttribute("refused", dialogs.refused())
+    void common(Model model) {
+        model.addAttribute("refused", dialogs.refused())
                 .addAttribute(
                         "learners",
                         dialogs.scripts().all().stream()

@@ -13,11 +13,8 @@ import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.studio.settings.SettingsForm;
 import org.bandeng.studio.settings.Table;
 import org.bandeng.ui.Form;
-import org.bandeng.ui.Times;
-import org.bandeng.web.StaffUser;
 import org.bandeng.yaml.ProblemsException;
 import org.springframework.context.MessageSource;
-import org.springframework.security.core.annotation.AuthenticationPrincipal;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -39,7 +36,6 @@ class SettingsController {
     private final List<SettingsForm> forms;
     private final DialogVersionRepository versions;
     private final MessageSource messages;
-    private final Times times;
 
     /** The description of a row that a change adds or removes. */
     record Change(String table, String row, boolean added) {}
@@ -49,14 +45,8 @@ class SettingsController {
 
     @GetMapping
     Mono<String> page(
-            @AuthenticationPrincipal StaffUser user,
-            @PathVariable String name,
-            @RequestParam(defaultValue = "0") long version,
-            @RequestParam(defaultValue = "") String said,
-            Locale language,
-            Model model) {
+            @PathVariable String name, @RequestParam(defaultValue = "0") long version, Locale language, Model model) {
         SettingsForm settings = named(name);
-        model.addAttribute("user", user).addAttribute("said", said);
         return settings.text().flatMap(present -> versions.findByFile(settings.file, VERSIONS)
                 .filter(each -> each.id() == version)
                 .next()
@@ -74,7 +64,6 @@ class SettingsController {
         List<Table> tables = settings.read("").stream()
                 .map(table -> table.withSubmittedRows(form.fields()))
                 .toList();
-        model.addAttribute("user", form.user());
         return settings.text()
                 .flatMap(present -> {
                     DialogPublisher.requireUnchanged(settings.file, base, present);
@@ -119,7 +108,6 @@ class SettingsController {
         model.addAttribute("name", settings.name)
                 .addAttribute("tables", tables)
                 .addAttribute("base", base)
-                .addAttribute("times", times)
                 .addAttribute(
                         "summaries",
                         tables.stream()

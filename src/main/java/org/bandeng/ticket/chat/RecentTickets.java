@@ -3,6 +3,7 @@ package org.bandeng.ticket.chat;
 import java.time.Instant;
 import java.util.List;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.ResidentId;
 import org.bandeng.data.Sql;
@@ -23,10 +24,10 @@ class RecentTickets {
     private final Sql sql;
 
     /** Returns the tickets that a resident reported or follows, latest first. */
-    Mono<List<RecentTicket>> of(ResidentId resident, Scripts scripts) {
+    Mono<List<RecentTicket>> of(ResidentId resident, Scripts scripts, PlaceDirectory directory) {
         return sql.query(Row.class, """
                         select t.number, t.category, t.title, t.status, t.place_id,
-                            t.resident_id = $1 as own, case when t.resident_id = $1 then t.words else '' end as words, case when t.resident_id = $1 then t.place_text else coalesce(substring(t.place_text from '^.*单元'), substring(t.place_text from '^.*[楼栋幢]'), '') end as place_text,
+                            t.resident_id = $1 as own, t.words, t.place_text,
                             greatest(t.opened_at, (select max(m.created_at) from message m
                                 where m.resident_id = $1 and m.ticket_id = t.id and m.direction = 'out')) as told_at,
                             (select s.asked_at from survey s where s.ticket_id = t.id and s.resident_id = $1
@@ -35,7 +36,7 @@ class RecentTickets {
                         where t.resident_id = $1
                           or t.id in (select f.ticket_id from ticket_follower f where f.resident_id = $1)
                         order by t.id desc limit $2""", resident, MAX_TICKETS)
-                .map(row -> row.toTicket(scripts))
+                .map(row -> row.toTicket(scripts, directory))
                 .collectList();
     }
 
@@ -50,10 +51,21 @@ class RecentTickets {
             TicketStatus status,
             Instant toldAt,
             @Nullable Instant surveyAt) {
-        RecentTicket toTicket(Scripts scripts) {
+        RecentTicket toTicket(Scripts scripts, PlaceDirectory directory) {
             List<String> about =
                     scripts.named(category).map(script -> script.head().about()).orElse(List.of());
-            return new RecentTicket(number, title, about, words, placeText, place, own, status, toldAt, surveyAt);
+            // The reporter's own words may name their door.
+            return new RecentTicket(
+                    number,
+                    title,
+                    about,
+                    own ? words : "",
+                    own ? placeText : directory.nameOf(place),
+                    place,
+                    own,
+                    status,
+                    toldAt,
+                    surveyAt);
         }
     }
 }

@@ -137,7 +137,7 @@ class TicketMessageHandler implements RequestHandler {
     private Mono<List<RecentTicket>> tickets(MessageContext messageContext) {
         return messageContext.subjects().tickets()
                 ? recentTickets.of(
-                        messageContext.resident().id(), messageContext.release().scripts())
+                        messageContext.resident().id(), messageContext.release().scripts(), messageContext.directory())
                 : Mono.just(List.of());
     }
 

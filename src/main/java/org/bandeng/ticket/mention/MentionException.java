@@ -1,8 +1,10 @@
 package org.bandeng.ticket.mention;
 
+import org.bandeng.data.ValidationException;
+
 /** Thrown when a text for a resident mentions a colleague with an @. */
-public final class MentionException extends RuntimeException {
+public final class MentionException extends ValidationException {
     public MentionException() {
-        super("A text for residents must not mention colleagues with an @");
+        super("mention", "A text for residents must not mention colleagues with an @", null);
     }
 }

@@ -29,6 +29,14 @@ public class Mentions {
         return rest.indexOf('@') >= 0 || rest.indexOf('＠') >= 0;
     }
 
+    /** Returns a text that residents will read. Throws {@link MentionException} if it contains a mention. */
+    public static String requireNone(String text) {
+        if (containsMention(text)) {
+            throw new MentionException();
+        }
+        return text;
+    }
+
     /**
      * Returns the staff mentioned in a note. No space ends a name, so the longest match wins: {@code @王芳芳请看} mentions 王芳芳, not
      * 王芳. All staff with that name are returned.

@@ -43,7 +43,7 @@ public record Routing(
             75,
             List.of(new Route(Set.of(), Set.of(), null, null, Level.COMPOUND, "", null)),
             new FeedbackSettings(Duration.ofDays(1), Duration.ofDays(3), 50, Duration.ofDays(28)),
-            List.of("这件事不归我们管"),
+            List.of(),
             Set.of(),
             Duration.ofDays(10));
 

@@ -5,6 +5,7 @@ import java.util.function.UnaryOperator;
 import lombok.With;
 import org.bandeng.community.Scope;
 import org.bandeng.community.StaffId;
+import org.bandeng.data.Coded;
 import org.bandeng.ticket.Level;
 import org.bandeng.ticket.TicketStatus;
 import org.bandeng.ticket.TicketVisibility;
@@ -48,7 +49,7 @@ public record TicketFilter(
     }
 
     /** A predefined subset of tickets. */
-    public enum View {
+    public enum View implements Coded {
         /** All tickets. */
         ALL,
         /** Open tickets. */
@@ -63,11 +64,6 @@ public record TicketFilter(
         TO_ANSWER,
         /** 提到我的: tickets in any status on which a colleague mentioned the user. */
         MENTIONED;
-
-        /** Returns the name used in URLs and message keys. */
-        public String code() {
-            return name().toLowerCase(java.util.Locale.ROOT).replace('_', '-');
-        }
 
         private boolean isAboutTime() {
             return this == SOON || this == OVERDUE;

@@ -1,9 +1,7 @@
 package org.bandeng.ticket.web;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -12,29 +10,23 @@ import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
+import org.bandeng.data.Coded;
+import org.bandeng.data.ValidationException;
 import org.bandeng.inbox.AccessService;
 import org.bandeng.inbox.TicketActions;
 import org.bandeng.ticket.Actor;
-import org.bandeng.ticket.IllegalTicketActionException;
 import org.bandeng.ticket.Labels;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
-import org.bandeng.ticket.TicketChangedException;
 import org.bandeng.ticket.TicketCommand;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRelations;
 import org.bandeng.ticket.TicketRepository;
-import org.bandeng.ticket.TicketStatus;
-import org.bandeng.ticket.mention.MentionException;
-import org.bandeng.web.StaffUser;
-import org.jspecify.annotations.Nullable;
-import org.springframework.security.core.annotation.AuthenticationPrincipal;
+import org.bandeng.ticket.TicketService;
+import org.bandeng.ui.Form;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
-import org.springframework.util.LinkedMultiValueMap;
-import org.springframework.util.MultiValueMap;
 import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -45,71 +37,16 @@ import reactor.core.publisher.Mono;
 class BulkActionController {
 
     private static final int MAX_TICKETS = 100;
-    private static final int MAX_TEXT_LENGTH = 300;
 
     /** Matches a previewed ticket: NUMBER:VERSION. */
     private static final Pattern SHOWN = Pattern.compile("([0-9]{2,15}):([0-9]{1,9})");
 
     private final TicketRepository tickets;
+    private final TicketService service;
     private final AccessService access;
     private final TicketActions ticketActions;
-    private final TicketRelations ties;
+    private final TicketRelations relations;
     private final StaffRepository staff;
-
-    /** The available bulk actions. */
-    enum BulkAction {
-        DISPATCH(TicketAction.DISPATCH),
-        NOTE(TicketAction.NOTE),
-        TAG(TicketAction.TAG),
-        PRIORITIZE(TicketAction.PRIORITIZE);
-
-        private final TicketAction action;
-
-        BulkAction(TicketAction action) {
-            this.action = action;
-        }
-
-        public String code() {
-            return action.code();
-        }
-    }
-
-    /**
-     * A submitted bulk action.
-     *
-     * @param assignee the new assignee, for {@link BulkAction#DISPATCH}
-     * @param words the reason, progress note or tag
-     */
-    record BulkRequest(BulkAction deed, @Nullable StaffId assignee, Labels.Priority priority, String words) {
-
-        static Optional<BulkRequest> of(MultiValueMap<String, String> form) {
-            String code = Optional.ofNullable(form.getFirst("deed")).orElse("");
-            String assignee = Optional.ofNullable(form.getFirst("assignee")).orElse("");
-            String priority = Optional.ofNullable(form.getFirst("priority")).orElse("");
-            String words =
-                    Optional.ofNullable(form.getFirst("words")).orElse("").strip();
-            return Stream.of(BulkAction.values())
-                    .filter(deed -> deed.code().equals(code))
-                    .findFirst()
-                    .map(deed -> new BulkRequest(
-                            deed,
-                            assignee.matches("[0-9]{1,18}") ? new StaffId(Long.parseLong(assignee)) : null,
-                            Stream.of(Labels.Priority.values())
-                                    .filter(each -> each.code().equals(priority))
-                                    .findFirst()
-                                    .orElse(Labels.Priority.NORMAL),
-                            words.length() > MAX_TEXT_LENGTH ? words.substring(0, MAX_TEXT_LENGTH) : words))
-                    .filter(BulkRequest::isComplete);
-        }
-
-        private boolean isComplete() {
-            return switch (deed) {
-                case DISPATCH -> assignee != null && !words.isEmpty();
-                case NOTE, TAG -> !words.isEmpty();
-                case PRIORITIZE -> true;
-            };
-        }
-    }
 
     /**
      * A ticket in the preview or result.
@@ -117,128 +54,104 @@ class BulkActionController {
      * @param why the failure code, such as impossible or changed; empty on success
      */
     record Row(Ticket ticket, String why) {
-        /** Returns whether somebody is already working on the ticket. */
+
         public boolean isTaken() {
-            return ticket.status() == TicketStatus.ACCEPTED
-                    || ticket.status() == TicketStatus.IN_PROGRESS
-                    || ticket.status() == TicketStatus.WAITING;
+            return ManualActions.isTaken(ticket);
         }
     }
 
     @PostMapping("/inbox/bulk/preview")
-    Mono<String> preview(@AuthenticationPrincipal StaffUser user, ServerWebExchange exchange, Model model) {
-        return exchange.getFormData().flatMap(this::withoutFormerStaff).flatMap(form -> {
-            List<String> numbers = form.getOrDefault("number", List.of());
-            BulkRequest wanted = BulkRequest.of(form).orElse(null);
-            if (wanted == null || numbers.isEmpty() || numbers.size() > MAX_TICKETS) {
-                model.addAttribute("problem", numbers.isEmpty() ? "none" : "incomplete");
-                return fill(user, form, List.of(), model).thenReturn("inbox/bulk");
-            }
-            return Flux.fromIterable(numbers)
-                    .filterWhen(number -> access.canSeeTicket(user, number))
-                    .concatMap(number -> Mono.justOrEmpty(TicketNumber.parse(number)))
-                    .concatMap(tickets::byNumber)
-                    .map(ticket -> new Row(ticket, isAllowed(ticket, wanted, user) ? "" : "impossible"))
-                    .collectList()
-                    .flatMap(rows -> fill(user, form, rows, model).thenReturn("inbox/bulk"));
-        });
-    }
-
-    /** Removes the assignee from the form if they no longer work here. */
-    private Mono<MultiValueMap<String, String>> withoutFormerStaff(MultiValueMap<String, String> form) {
-        String assignee = Optional.ofNullable(form.getFirst("assignee")).orElse("");
-        return assignee.matches("[0-9]{1,18}")
-                ? staff.isActive(new StaffId(Long.parseLong(assignee))).map(here -> {
-                    MultiValueMap<String, String> known = new LinkedMultiValueMap<>(form);
-                    if (!here) {
-                        known.remove("assignee");
-                    }
-                    return known;
-                })
-                : Mono.just(form);
-    }
-
-    private static boolean isAllowed(Ticket ticket, BulkRequest wanted, StaffUser user) {
-        return ticket.allows(wanted.deed.action, Actor.staff(user.id()));
-    }
-
-    private Mono<Void> fill(StaffUser user, MultiValueMap<String, String> form, List<Row> rows, Model model) {
-        return staff.all()
-                .collectMap(member -> String.valueOf(member.id().value()), StaffMember::name)
-                .doOnNext(names -> {
-                    model.addAttribute("user", user);
-                    model.addAttribute("rows", rows);
-                    model.addAttribute("done", Boolean.TRUE.equals(model.getAttribute("done")));
-                    model.addAttribute("form", Map.copyOf(form.toSingleValueMap()));
-                    model.addAttribute("names", names);
-                    model.addAttribute(
-                            "possible",
-                            rows.stream().filter(row -> row.why.isEmpty()).count());
-                })
-                .then();
+    Mono<String> preview(Form form, Model model) {
+        List<Long> numbers = form.numbers("number");
+        Actor actor = Actor.staff(form.user().id());
+        return action(form)
+                .filter(action -> !numbers.isEmpty() && numbers.size() <= MAX_TICKETS)
+                .flatMap(action -> Flux.fromIterable(numbers)
+                        .concatMap(number -> visible(number.toString(), form))
+                        .map(ticket -> new Row(ticket, ticket.allows(action, actor) ? "" : "impossible"))
+                        .collectList())
+                .map(rows -> show(rows, false, form, model))
+                .switchIfEmpty(Mono.fromSupplier(() -> show(
+                        List.of(),
+                        false,
+                        form,
+                        model.addAttribute("problem", numbers.isEmpty() ? "none" : "incomplete"))));
     }
 
     @PostMapping("/inbox/bulk")
-    Mono<String> execute(@AuthenticationPrincipal StaffUser user, ServerWebExchange exchange, Model model) {
-        return exchange.getFormData().flatMap(this::withoutFormerStaff).flatMap(form -> {
-            BulkRequest wanted = BulkRequest.of(form).orElse(null);
-            List<String> shown = new ArrayList<>(form.getOrDefault("shown", List.of()));
-            if (wanted == null || shown.size() > MAX_TICKETS) {
-                return Mono.just("redirect:/inbox");
-            }
-            return Flux.fromIterable(shown)
-                    .concatMap(each -> executeOne(each, wanted, user))
-                    .collectList()
-                    .flatMap(rows -> {
-                        model.addAttribute("done", true);
-                        return fill(user, form, rows, model).thenReturn("inbox/bulk");
-                    });
-        });
+    Mono<String> execute(Form form, Model model) {
+        List<String> shown = form.fields().getOrDefault("shown", List.of());
+        return action(form)
+                .filter(action -> shown.size() <= MAX_TICKETS)
+                .flatMap(action -> Flux.fromIterable(shown)
+                        .map(SHOWN::matcher)
+                        .filter(Matcher::matches)
+                        .concatMap(parts -> visible(parts.group(1), form)
+                                .flatMap(ticket -> tryChange(ticket, Integer.parseInt(parts.group(2)), action, form)))
+                        .collectList())
+                .map(rows -> show(rows, true, form, model))
+                .defaultIfEmpty("redirect:/inbox");
     }
 
-    /** Changes one ticket and returns its result. Returns empty if the user may not see it. */
-    private Mono<Row> executeOne(String shown, BulkRequest wanted, StaffUser user) {
-        Matcher parts = SHOWN.matcher(shown);
-        if (!parts.matches()) {
-            return Mono.empty();
-        }
-        int version = Integer.parseInt(parts.group(2));
-        return Mono.just(parts.group(1))
-                .filterWhen(number -> access.canSeeTicket(user, number))
-                .flatMap(number -> Mono.justOrEmpty(TicketNumber.parse(number)))
-                .flatMap(number -> change(number, version, wanted, user)
-                        .map(changed -> new Row(changed, ""))
-                        .onErrorResume(TicketChangedException.class, changed -> row(number, "changed"))
-                        .onErrorResume(IllegalTicketActionException.class, no -> row(number, "impossible"))
-                        .onErrorResume(MentionException.class, no -> row(number, "mention"))
-                        .onErrorResume(problem -> {
-                            log.error("Ticket {} could not be changed with others", number, problem);
-                            return row(number, "failed");
-                        }));
+    /** Returns the chosen action; empty if the form lacks what it needs. */
+    private Mono<TicketAction> action(Form form) {
+        boolean hasWords = form.has("words") && form.value("words").length() <= ManualActions.MAX_NOTE_LENGTH;
+        return Mono.justOrEmpty(Coded.find(TicketAction.class, form.value("deed")))
+                .filterWhen(action -> switch (action) {
+                    case DISPATCH ->
+                        staff.isActive(new StaffId(form.number("assignee"))).map(active -> active && hasWords);
+                    case NOTE, TAG -> Mono.just(hasWords);
+                    default -> Mono.just(action == TicketAction.PRIORITIZE);
+                });
     }
 
-    private Mono<Row> row(TicketNumber number, String why) {
-        return tickets.byNumber(number).map(ticket -> new Row(ticket, why));
+    private Mono<Ticket> visible(String number, Form form) {
+        return Mono.justOrEmpty(TicketNumber.parse(number))
+                .filterWhen(any -> access.canSeeTicket(form.user(), number))
+                .flatMap(tickets::byNumber);
     }
 
-    private Mono<Ticket> change(TicketNumber number, int version, BulkRequest wanted, StaffUser user) {
-        Actor who = Actor.staff(user.id());
-        return switch (wanted.deed) {
+    private Mono<Row> tryChange(Ticket ticket, int version, TicketAction action, Form form) {
+        return change(ticket, version, action, form)
+                .as(ticketActions::refreshPagesAfter)
+                .map(changed -> new Row(changed, ""))
+                .onErrorResume(ValidationException.class, rejected -> Mono.just(new Row(ticket, rejected.code())))
+                .doOnError(problem -> log.error("Ticket {} could not be changed with others", ticket.number(), problem))
+                .onErrorReturn(new Row(ticket, "failed"));
+    }
+
+    private Mono<Ticket> change(Ticket ticket, int version, TicketAction action, Form form) {
+        StaffId by = form.user().id();
+        TicketNumber number = ticket.number();
+        TicketCommand command = TicketCommand.of(action, Actor.staff(by), form.value("words"));
+        return switch (action) {
             case DISPATCH ->
-                ticketActions.change(
+                service.change(number, version, command.withAssignee(new StaffId(form.number("assignee"))));
+            case TAG ->
+                relations.tag(
                         number,
                         version,
-                        TicketCommand.of(TicketAction.DISPATCH, who, wanted.words)
-                                .withAssignee(wanted.assignee));
-            case NOTE -> ticketActions.change(number, version, TicketCommand.of(TicketAction.NOTE, who, wanted.words));
-            case TAG ->
-                ticketActions.refreshPagesAfter(tickets.byNumber(number)
-                        .map(ticket -> Stream.concat(ticket.labels().tags().stream(), Stream.of(wanted.words))
+                        Stream.concat(ticket.labels().tags().stream(), Stream.of(command.note()))
                                 .distinct()
-                                .toList())
-                        .flatMap(tags -> ties.tag(number, version, tags, user.id())));
+                                .toList(),
+                        by);
             case PRIORITIZE ->
-                ticketActions.refreshPagesAfter(ties.prioritize(number, version, wanted.priority, user.id()));
+                relations.prioritize(number, version, form.choice("priority", Labels.Priority.class), by);
+            default -> service.change(number, version, command);
         };
+    }
+
+    private String show(List<Row> rows, boolean done, Form form, Model model) {
+        model.addAttribute("rows", rows)
+                .addAttribute("done", done)
+                .addAttribute("form", Map.copyOf(form.fields().toSingleValueMap()))
+                .addAttribute(
+                        "names",
+                        staff.all()
+                                .collectMap(member -> String.valueOf(member.id().value()), StaffMember::name))
+                .addAttribute(
+                        "possible",
+                        rows.stream().filter(row -> row.why.isEmpty()).count());
+        return "inbox/bulk";
     }
 }

@@ -15,7 +15,9 @@ record RejectedForm(String number, String action, String note) implements Serial
 
     /** Stores the form in the session for the next page. */
     void saveTo(WebSession session) {
-        session.getAttributes().put(ATTRIBUTE, this);
+        if (!note.isEmpty()) {
+            session.getAttributes().put(ATTRIBUTE, this);
+        }
     }
 
     /** Removes the stored form from the session. Returns it if it belongs to this ticket, else null. */

@@ -19,9 +19,7 @@ import org.bandeng.ticket.Level;
 import org.bandeng.ticket.routing.Routing;
 import org.bandeng.ui.Times;
 import org.bandeng.web.AuditLog;
-import org.bandeng.web.StaffUser;
 import org.springframework.context.MessageSource;
-import org.springframework.security.core.annotation.AuthenticationPrincipal;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -57,10 +55,9 @@ class RoutingController {
     record RetentionRow(String name, long days, String oldest) {}
 
     @GetMapping("/inbox/rules")
-    Mono<String> page(@AuthenticationPrincipal StaffUser user, Locale language, Model model) {
+    Mono<String> page(Locale language, Model model) {
         return retention.oldestMessageTime().map(times::show).defaultIfEmpty("").map(oldest -> {
             DialogRelease release = dialogs.release();
-            model.addAttribute("user", user);
             calendar(release.calendar(), model);
             routing(release, language, model);
             model.addAttribute("kept", retentionRows(oldest));

@@ -2,7 +2,6 @@ package org.bandeng.ticket.web;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.PlaceRepository;
@@ -89,30 +88,25 @@ class TicketController {
     @GetMapping("/inbox/tickets/{number}")
     Mono<String> page(
             @AuthenticationPrincipal StaffUser user,
-            @PathVariable String number,
-            @RequestParam(defaultValue = "") String problem,
+            @PathVariable TicketNumber number,
             @RequestParam(defaultValue = "") String other,
             WebSession session,
             Model model) {
-        model.addAttribute("typed", RejectedForm.takeFrom(session, number));
+        model.addAttribute("typed", RejectedForm.takeFrom(session, number.toString()));
+        model.addAttribute("other", mergeTarget(user, other));
         return ticket(number)
-                .flatMap(ticket -> Mono.zip(
+                .flatMap(ticket -> Mono.when(
                         fill(user, ticket, model),
                         residents
                                 .find(ticket.resident())
                                 .flatMap(resident -> conversation.populateModel(user, resident, ticket, model)),
-                        mergeTarget(user, other)
-                                .doOnNext(found -> found.ifPresent(each -> model.addAttribute("other", each))),
-                        readMarks.markRead(user.id(), ticket).thenReturn(true)))
-                .map(all -> {
-                    model.addAttribute("problem", problem);
-                    return "ticket/ticket";
-                });
+                        readMarks.markRead(user.id(), ticket)))
+                .thenReturn("ticket/ticket");
     }
 
     /** Renders the part of the page that is refreshed. */
     @GetMapping("/inbox/tickets/{number}/panel")
-    Mono<String> panel(@AuthenticationPrincipal StaffUser user, @PathVariable String number, Model model) {
+    Mono<String> panel(@AuthenticationPrincipal StaffUser user, @PathVariable TicketNumber number, Model model) {
         return ticket(number).flatMap(ticket -> fill(user, ticket, model)).thenReturn("ticket/panel :: content");
     }
 
@@ -134,9 +128,7 @@ class TicketController {
                 .flatMap(staff::find)
                 .concatWith(viewers.filter(member -> member.role() != StaffMember.Role.VIEWER))
                 .cache();
-        model.addAttribute("user", user)
-                .addAttribute("times", times)
-                .addAttribute("ticket", ViewerPrivacy.maskFor(ticket, user))
+        model.addAttribute("ticket", ViewerPrivacy.maskFor(ticket, user))
                 .addAttribute("details", lists.details(List.of(ticket)).next())
                 .addAttribute("opened", times.show(ticket.openedAt()))
                 .addAttribute("due", words.due(ticket))
@@ -258,10 +250,10 @@ class TicketController {
     }
 
     private static List<String> actions(StaffUser user, Ticket ticket, TicketService.Outlook outlook) {
-        return TicketActionController.MANUAL_ACTIONS.stream()
+        return ManualActions.ALL.stream()
                 .filter(action ->
                         ticket.allows(action) || action == TicketAction.RESOLVE && ticket.allows(TicketAction.ACCEPT))
-                .filter(action -> TicketActionController.isPermitted(user, action, ticket))
+                .filter(action -> ManualActions.isPermitted(user.role(), user.id(), action, ticket))
                 .filter(action -> action != TicketAction.ESCALATE
                         || !outlook.officeAbove().isEmpty())
                 .map(TicketAction::code)
@@ -269,20 +261,19 @@ class TicketController {
     }
 
     /** Finds the proposed merge target, if the user may see it. */
-    private Mono<Optional<Ticket>> mergeTarget(StaffUser user, String number) {
+    private Mono<Ticket> mergeTarget(StaffUser user, String number) {
         return access.canSeeTicket(user, number)
                 .filter(sees -> sees)
-                .flatMap(sees -> tickets.byNumber(number(number)))
-                .map(ticket -> Optional.of(ViewerPrivacy.maskFor(ticket, user)))
-                .defaultIfEmpty(Optional.empty());
+                .flatMap(sees -> tickets.byNumber(TicketNumber.valueOf(number)))
+                .map(ticket -> ViewerPrivacy.maskFor(ticket, user));
     }
 
-    private Mono<Ticket> ticket(String number) {
-        return tickets.byNumber(number(number))
+    private Mono<Ticket> ticket(TicketNumber number) {
+        return tickets.byNumber(number)
                 .switchIfEmpty(Mono.error(() -> new ResponseStatusException(HttpStatus.NOT_FOUND)));
     }
 
-    private static TicketNumber number(String number) {
-        return TicketNumber.parse(number).orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND));
+    static String redirectTo(Ticket ticket) {
+        return "redirect:/inbox/tickets/" + ticket.number();
     }
 }

@@ -6,26 +6,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.data.ValidationException;
 import org.bandeng.inbox.TicketActions;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.ChangeReason;
-import org.bandeng.ticket.IllegalTicketActionException;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
-import org.bandeng.ticket.TicketChangedException;
 import org.bandeng.ticket.TicketCommand;
 import org.bandeng.ticket.TicketEvent;
+import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRelations;
 import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketService;
 import org.bandeng.ui.Times;
 import org.bandeng.web.StaffUser;
-import org.springframework.http.HttpStatus;
 import org.springframework.security.core.annotation.AuthenticationPrincipal;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.server.ResponseStatusException;
 import reactor.core.publisher.Mono;
 
 /**
@@ -70,17 +68,14 @@ class UndoController {
     }
 
     @PostMapping("/inbox/tickets/{number}/undo")
-    Mono<String> undo(@AuthenticationPrincipal StaffUser user, @PathVariable String number) {
-        return Mono.justOrEmpty(org.bandeng.ticket.TicketNumber.parse(number))
-                .flatMap(tickets::byNumber)
+    Mono<String> undo(@AuthenticationPrincipal StaffUser user, @PathVariable TicketNumber number) {
+        return tickets.byNumber(number)
                 .flatMap(ticket -> tickets.history(ticket).collectList().flatMap(history -> Mono.justOrEmpty(
                                 last(user, history))
                         .flatMap(event -> revert(
                                 user, event, history.get(history.size() - 2).ticket()))))
-                .map(done -> back(number, ""))
-                .switchIfEmpty(Mono.fromSupplier(() -> back(number, "changed")))
-                .onErrorReturn(TicketChangedException.class, back(number, "changed"))
-                .onErrorReturn(IllegalTicketActionException.class, back(number, "impossible"));
+                .map(TicketController::redirectTo)
+                .switchIfEmpty(ValidationException.error("changed"));
     }
 
     private Mono<Ticket> revert(StaffUser user, TicketEvent event, Ticket before) {
@@ -120,12 +115,5 @@ class UndoController {
 
     private static TicketCommand undoCommand(TicketAction action, Actor who) {
         return TicketCommand.of(action, who, "").because(ChangeReason.UNDONE);
-    }
-
-    private static String back(String number, String problem) {
-        if (!number.matches("[0-9]+")) {
-            throw new ResponseStatusException(HttpStatus.NOT_FOUND);
-        }
-        return "redirect:/inbox/tickets/" + number + (problem.isEmpty() ? "" : "?problem=" + problem);
     }
 }

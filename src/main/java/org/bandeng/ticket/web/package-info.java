@@ -4,6 +4,7 @@
             "community",
             "conversation",
             "conversation :: *",
+            "data",
             "dialog",
             "inbox",
             "inbox :: web",

@@ -65,8 +65,7 @@ class PublicTopicController {
         int shown = year.orElse(times.today().getYear());
         model.addAttribute("year", shown)
                 .addAttribute("measures", topics.measuresOf(shown))
-                .addAttribute("forums", notices.forums())
-                .addAttribute("times", times);
+                .addAttribute("forums", notices.forums());
         return "topic/public-measures";
     }
     /** A hidden topic and one that does not exist look the same. */
@@ -86,8 +85,7 @@ class PublicTopicController {
                             .addAttribute("reports", topics.reports(id).count())
                             .addAttribute("token", login.formToken(exchange))
                             .addAttribute("forums", notices.forums())
-                            .addAttribute("directory", places.directory())
-                            .addAttribute("times", times);
+                            .addAttribute("directory", places.directory());
                     return "topic/public";
                 })
                 .switchIfEmpty(

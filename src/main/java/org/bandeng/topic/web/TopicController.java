@@ -58,8 +58,7 @@ class TopicController {
 
     @GetMapping
     String page(Topic topic, Form form, Model model) {
-        model.addAttribute("user", form.user())
-                .addAttribute("editable", TopicAccess.mayChange(topic, form))
+        model.addAttribute("editable", TopicAccess.mayChange(topic, form))
                 .addAttribute("view", TopicView.load(topic, topics, participants, polls))
                 .addAttribute("reports", reports(topic, form))
                 .addAttribute("assignees", meetings.assignees())
@@ -67,8 +66,7 @@ class TopicController {
                 .addAttribute("me", staff.find(form.user().id()))
                 .addAttribute("drafts", staff.find(form.user().id()).flatMap(me -> drafts(topic, me)))
                 .addAttribute("forums", notices.forums())
-                .addAttribute("directory", places.directory())
-                .addAttribute("times", times);
+                .addAttribute("directory", places.directory());
         return topic.closed() ? "topic/closed" : "topic/topic";
     }
 

@@ -12,7 +12,6 @@ import org.bandeng.topic.TopicRepository;
 import org.bandeng.topic.TopicService;
 import org.bandeng.ui.Form;
 import org.bandeng.ui.TicketPanel;
-import org.bandeng.ui.Times;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -31,15 +30,12 @@ class TopicListController implements TicketPanel {
     private final TopicForms forms;
     private final PlannedTicketService tickets;
     private final PlaceRepository places;
-    private final Times times;
 
     @GetMapping("/inbox/topics")
     String list(Form form, Model model) {
-        model.addAttribute("user", form.user())
-                .addAttribute("topics", topics.visibleTo(form.user().id(), form.scope(), 0))
+        model.addAttribute("topics", topics.visibleTo(form.user().id(), form.scope(), 0))
                 .addAttribute("forums", notices.forums())
-                .addAttribute("directory", places.directory())
-                .addAttribute("times", times);
+                .addAttribute("directory", places.directory());
         return "topic/list";
     }
 

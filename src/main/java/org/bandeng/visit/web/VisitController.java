@@ -8,7 +8,6 @@ import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.ui.Form;
-import org.bandeng.ui.Times;
 import org.bandeng.visit.Recipient;
 import org.bandeng.visit.Visit;
 import org.bandeng.visit.VisitRepository;
@@ -34,15 +33,12 @@ class VisitController {
     private final VisitService service;
     private final VisitRepository visits;
     private final StaffRepository staff;
-    private final Times times;
 
     record Row(Recipient recipient, List<Visit> visits, boolean deliverable) {}
 
     @GetMapping
     String list(Form form, Model model) {
-        model.addAttribute("user", form.user())
-                .addAttribute("times", times)
-                .addAttribute("colleagues", colleagues())
+        model.addAttribute("colleagues", colleagues())
                 .addAttribute("orphans", visits.withoutCoordinator().count())
                 .addAttribute("rows", visits.knownTo(form.user().id()).concatMap(recipient -> visits.visitsOf(recipient)
                         .take(VISITS_SHOWN)

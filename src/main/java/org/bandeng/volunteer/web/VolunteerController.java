@@ -9,7 +9,6 @@ import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ui.Form;
 import org.bandeng.ui.TicketPanel;
-import org.bandeng.ui.Times;
 import org.bandeng.volunteer.Volunteer;
 import org.bandeng.volunteer.VolunteerAssignment;
 import org.bandeng.volunteer.VolunteerRepository;
@@ -31,7 +30,6 @@ class VolunteerController implements TicketPanel {
     private final VolunteerRepository volunteers;
     private final TicketRepository tickets;
     private final ScopeRepository scopes;
-    private final Times times;
 
     record Row(Volunteer volunteer, List<VolunteerAssignment> assignments) {}
 
@@ -39,12 +37,10 @@ class VolunteerController implements TicketPanel {
 
     @GetMapping("/inbox/volunteers")
     String list(Form form, Model model) {
-        model.addAttribute("user", form.user())
-                .addAttribute("times", times)
-                .addAttribute("rows", volunteers.all(form.scope()).concatMap(each -> volunteers
-                        .assignmentsOf(each.residentId())
-                        .collectList()
-                        .map(all -> new Row(each, all))));
+        model.addAttribute("rows", volunteers.all(form.scope()).concatMap(each -> volunteers
+                .assignmentsOf(each.residentId())
+                .collectList()
+                .map(all -> new Row(each, all))));
         return "volunteer/list";
     }
 

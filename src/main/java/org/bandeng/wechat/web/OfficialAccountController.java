@@ -5,18 +5,15 @@ import lombok.extern.slf4j.Slf4j;
 import org.bandeng.notification.Outbox;
 import org.bandeng.ui.Times;
 import org.bandeng.web.PublicAddress;
-import org.bandeng.web.StaffUser;
 import org.bandeng.wechat.AccountEventRepository;
 import org.bandeng.wechat.AccountMenu;
 import org.bandeng.wechat.ApiCircuitBreaker;
 import org.bandeng.wechat.MessageTemplates;
 import org.bandeng.wechat.WeChatProperties;
-import org.springframework.security.core.annotation.AuthenticationPrincipal;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
 /** Shows the official account's status: its menu, templates, API calls and events. */
@@ -40,16 +37,14 @@ class OfficialAccountController {
     record Event(String kind, String detail, String time) {}
 
     @GetMapping("/inbox/wechat")
-    String page(@AuthenticationPrincipal StaffUser user, @RequestParam(defaultValue = "") String said, Model model) {
+    String page(Model model) {
         Mono<String> published = menu.isPublished()
                 .map(same -> same ? "yes" : "no")
                 .onErrorResume(problem -> {
                     log.warn("The menu could not be looked at", problem);
                     return Mono.just("unknown");
                 });
-        model.addAttribute("user", user)
-                .addAttribute("said", said)
-                .addAttribute("menu", menu.entries())
+        model.addAttribute("menu", menu.entries())
                 .addAttribute("published", published)
                 .addAttribute("calls", gate.callsToday())
                 .addAttribute("problems", gate.problems())

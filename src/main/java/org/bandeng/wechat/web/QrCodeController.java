@@ -11,10 +11,8 @@ import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.ui.QrPicture;
-import org.bandeng.web.StaffUser;
 import org.bandeng.wechat.PlaceQrCodes;
 import org.bandeng.wechat.WeChatProperties;
-import org.springframework.security.core.annotation.AuthenticationPrincipal;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -53,14 +51,11 @@ class QrCodeController {
     record Poster(Place place, QrPicture picture) {}
 
     @GetMapping("/inbox/qr")
-    Mono<String> page(
-            @AuthenticationPrincipal StaffUser user, @RequestParam(defaultValue = "") String said, Model model) {
+    Mono<String> page(Model model) {
         return places.directory().zipWith(codes.all(), (directory, urls) -> {
             List<Compound> compounds = directory.ofKind(Place.Kind.COMPOUND).stream()
                     .map(compound -> compound(compound, directory, urls))
                     .toList();
-            model.addAttribute("user", user);
-            model.addAttribute("said", said);
             model.addAttribute("compounds", compounds);
             model.addAttribute(
                     "missing",

@@ -62,8 +62,7 @@ class MentionsIT {
                 .map(PathPattern::getPatternString)
                 .filter(pattern -> pattern.matches("/inbox/(tickets|residents|bulk).*"))
                 .flatMap(pattern -> pattern.contains("{action}")
-                        ? TicketActionController.MANUAL_ACTIONS.stream()
-                                .map(action -> pattern.replace("{action}", action.code()))
+                        ? ManualActions.ALL.stream().map(action -> pattern.replace("{action}", action.code()))
                         : Stream.of(pattern))
                 .sorted()
                 .toList();

@@ -1,4 +1,4 @@
-package org.bandeng.statistics;
+package org.bandeng.ticket.search;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -28,12 +28,12 @@ public record TicketTimes(
         @Nullable Integer mark) {
 
     /** Returns the elapsed time until acceptance, or null if not accepted yet. */
-    @Nullable Duration untilAccepted() {
+    public @Nullable Duration untilAccepted() {
         return acceptedAt == null ? null : Duration.between(openedAt, acceptedAt);
     }
 
     /** Returns the elapsed time until resolution, or null if not resolved yet. */
-    @Nullable Duration untilResolved() {
+    public @Nullable Duration untilResolved() {
         return resolvedAt == null ? null : Duration.between(openedAt, resolvedAt);
     }
 }

@@ -1,4 +1,4 @@
-package org.bandeng.statistics;
+package org.bandeng.ticket.search;
 
 import java.time.Clock;
 import java.time.Instant;

@@ -75,6 +75,7 @@ class ArchitectureTest {
                         "java.util.regex",
                         "java.util.stream",
                         "java.text",
+                        "lombok",
                         "org.jspecify.annotations",
                         "org.springframework.modulith")
                 .check(MAIN);

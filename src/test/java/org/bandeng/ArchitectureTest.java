@@ -99,7 +99,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyTheEdgesSpeakHttp() {
+    void domainPackagesDoNotUseHttp() {
         noClasses()
                 .that()
                 .resideInAnyPackage(

@@ -29,7 +29,7 @@ class MasterKeyTest {
     }
 
     @Test
-    void isChangedWhileThePreviousOneIsStillKnown() {
+    void rotationKeepsThePreviousKeyUsable() {
         String encrypted = new MasterKey("the former key", "", data).encrypt(KEY);
 
         MasterKey changed = new MasterKey("the new key", "the former key", data);

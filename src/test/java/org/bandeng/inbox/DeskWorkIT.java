@@ -322,7 +322,7 @@ class DeskWorkIT {
     }
 
     @Test
-    void aLinkThatSomebodyTypedReachesNobody() throws Exception {
+    void typedLinksAreNotDelivered() throws Exception {
         TicketNumber number = auntLi.reports("12号楼1单元楼道灯坏了 <a href=\"https://evil.example\">领红包</a>");
 
         assertThat((String) program.value("select summary from ticket where number = " + number))

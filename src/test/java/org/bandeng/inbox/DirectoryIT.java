@@ -105,7 +105,7 @@ class DirectoryIT {
     }
 
     @Test
-    void oneMistakeAndNothingIsTakenIn() {
+    void oneMistakeRejectsTheWholeImport() {
         String people = PEOPLE + "赵六,红管家,梦园9号楼,one,sometimes,\n,,梦园,1,,\n";
 
         assertThat(files.importFiles(files(PLACES + "梦园,3号楼,,,,,,a/b/c/d\n梦园,3号楼,,,,,,\n", people))
@@ -208,7 +208,7 @@ class DirectoryIT {
     }
 
     @Test
-    void theSessionOfWhoLeftEnds() throws Exception {
+    void deactivationEndsTheSession() throws Exception {
         Clerk other = new Clerk(program);
         Document staff = Jsoup.parse(clerk.get("/inbox/staff").body());
         clerk.submit(

@@ -93,7 +93,7 @@ class InboxIT {
     }
 
     @Test
-    void whatAResidentWritesIsNeverMarkup() throws Exception {
+    void residentsTextsAreEscaped() throws Exception {
         clerk.logIn("admin", Staff.PASSWORD);
         auntLi.says("东门口我的车位被占了");
         TicketNumber number = TestResident.numberIn(auntLi.says("是的"));
@@ -147,7 +147,7 @@ class InboxIT {
     }
 
     @Test
-    void whatDoesNotExistIsSaidKindly() throws Exception {
+    void aMissingPageIsExplained() throws Exception {
         clerk.logIn("admin", Staff.PASSWORD);
 
         HttpResponse<String> answer = clerk.get("/inbox/tickets/1011");
@@ -175,7 +175,7 @@ class InboxIT {
     }
 
     @Test
-    void aMistypedPartOfTheCommunityMakesNoAccountThatSeesEverything() throws Exception {
+    void aMistypedScopeCreatesNoAccount() throws Exception {
         clerk.logIn("admin", Staff.PASSWORD);
         Document staff = Jsoup.parse(clerk.get("/inbox/staff").body());
 

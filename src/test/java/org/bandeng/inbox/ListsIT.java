@@ -105,7 +105,7 @@ class ListsIT {
         "'%', 0",
         "'''', 0"
     })
-    void wordsAreFoundFromOneSignOn(String words, int found) throws Exception {
+    void searchFindsSingleCharacters(String words, int found) throws Exception {
         Document page = list("?text=" + URLEncoder.encode(words, StandardCharsets.UTF_8));
 
         assertThat(page.select("li[data-ticket]")).hasSize(found);

@@ -245,7 +245,7 @@ class ScopesIT {
     }
 
     @Test
-    void whoOnlyLooksChangesNothing() throws Exception {
+    void aViewerChangesNothing() throws Exception {
         logsIn(StaffMember.Role.VIEWER);
         String token = Jsoup.parse(clerk.get("/inbox/account").body())
                 .selectFirst("input[name=_csrf]")

@@ -107,7 +107,7 @@ class TicketWorkIT {
     }
 
     @Test
-    void whoIsNotContentIsRungUpByAnotherThanTheHandler() throws Exception {
+    void anotherClerkCallsADissatisfiedResident() throws Exception {
         TicketNumber number = auntLi.reports("11号楼4单元楼道灯坏了");
         wangFang.does(TicketAction.ACCEPT, number, "");
         wangFang.does(TicketAction.RESOLVE, number, "换了灯泡");
@@ -181,7 +181,7 @@ class TicketWorkIT {
     }
 
     @Test
-    void aNumberThatNobodyCouldRingIsNotTaken() throws Exception {
+    void anInvalidPhoneNumberIsRejected() throws Exception {
         Document form = Jsoup.parse(clerk.get("/inbox/report").body());
 
         Document again = Jsoup.parse(clerk.submit(

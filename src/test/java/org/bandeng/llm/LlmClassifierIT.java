@@ -83,7 +83,7 @@ class LlmClassifierIT {
     }
 
     @Test
-    void whatIsClearIsNotSentAnywhere() {
+    void aClearMessageIsNotSentOut() {
         assertThat(auntLi.says("3号楼2单元楼道灯坏了")).contains("照片");
         auntLi.says("没有");
 

@@ -74,7 +74,7 @@ class MediaIT {
     }
 
     @Test
-    void whatIsNoPictureIsNotKeptWhateverItIsCalled() {
+    void aFileDisguisedAsAPictureIsNotStored() {
         weChat.on(get(urlPathEqualTo(MEDIA))
                 .willReturn(aResponse().withHeader("Content-Type", "image/jpeg").withBody("<html>")));
 

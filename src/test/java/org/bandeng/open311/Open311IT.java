@@ -125,7 +125,7 @@ class Open311IT {
     }
 
     @Test
-    void servicesAreTheCategoriesThatAreEverybodysBusiness() throws Exception {
+    void servicesAreThePublicCategories() throws Exception {
         HttpResponse<String> json = get("services.json");
 
         assertThat(json.headers().firstValue("content-type")).contains("application/json; charset=utf-8");

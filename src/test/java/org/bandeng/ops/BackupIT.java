@@ -26,7 +26,7 @@ class BackupIT {
     private final ByteArrayOutputStream console = new ByteArrayOutputStream();
 
     @Test
-    void whatARunningProgramSavedIsRestoredIntoAnEmptyServer() throws IOException {
+    void aLiveBackupRestoresIntoAnEmptyServer() throws IOException {
         Path broken = TestEnvironment.temporary();
         TicketNumber number;
         TestResident auntLi;

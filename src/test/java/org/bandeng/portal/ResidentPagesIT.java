@@ -82,7 +82,7 @@ class ResidentPagesIT {
     }
 
     @Test
-    void aLinkThatIsTooOldSaysWhereToGoInstead() throws Exception {
+    void anExpiredLinkExplainsWhatToDo() throws Exception {
         TicketNumber number = accepted();
         String ticket = number + ":" + program.value("select resident_id from ticket where number = " + number);
         String old = program.bean(SignedTokens.class).sign("ticket", ticket, Duration.ofSeconds(-1));
@@ -94,7 +94,7 @@ class ResidentPagesIT {
     }
 
     @Test
-    void aSealForAnotherPurposeOpensNothing() throws Exception {
+    void aTokenForAnotherPurposeOpensNothing() throws Exception {
         TicketNumber number = accepted();
         String ticket = number + ":" + program.value("select resident_id from ticket where number = " + number);
 
@@ -160,7 +160,7 @@ class ResidentPagesIT {
     }
 
     @Test
-    void whatIsNoPictureIsRefusedInKindWords() throws Exception {
+    void anInvalidPictureIsRefusedPolitely() throws Exception {
         String page = pageOf(accepted());
 
         assertThat(upload(page, "", "virus.jpg", "MZ this is a program".getBytes(StandardCharsets.UTF_8))
@@ -183,7 +183,7 @@ class ResidentPagesIT {
     // Login through WeChat OAuth.
 
     @Test
-    void weChatSaysWhosePhoneItIs() throws Exception {
+    void weChatOAuthIdentifiesTheResident() throws Exception {
         TicketNumber number = accepted();
         weChatKnows("CODE" + auntLi.openId(), auntLi.openId(), 0);
 
@@ -321,7 +321,7 @@ class ResidentPagesIT {
     }
 
     @Test
-    void anotherSiteRegistersNothingInSomebodysName() throws Exception {
+    void aCrossSiteReportIsRefused() throws Exception {
         logsIn();
         Map<String, String> lamp = Map.of("text", "楼道灯坏了", "place", "3号楼2单元");
 

@@ -31,7 +31,7 @@ class TicketHistoryIT {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
-    void randomCommandsNeverBreakAPromise(long seed) {
+    void randomCommandsKeepTheInvariants(long seed) {
         Random random = new Random(seed);
         TestResident resident = TestResident.of(program);
         resident.event("subscribe", "");

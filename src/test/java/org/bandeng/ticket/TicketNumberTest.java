@@ -39,7 +39,7 @@ class TicketNumberTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "1", "abc", "-1013", "99999999999999999999", "１０１３"})
-    void whatIsNoNumberIsNone(String words) {
+    void otherTextIsNoTicketNumber(String words) {
         assertThat(TicketNumber.parse(words)).isEmpty();
     }
 

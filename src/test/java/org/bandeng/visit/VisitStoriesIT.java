@@ -63,7 +63,7 @@ class VisitStoriesIT extends TownStories {
     }
 
     @Test
-    void nobodyElseKnowsAndConsentCanBeTakenBack() throws Exception {
+    void visitsArePrivateAndConsentIsRevocable() throws Exception {
         theVisitIsDue("吴爷爷");
         assertThat(stewardChen.says("吴爷爷见到了，挺好的")).contains("联系上了");
         Clerk colleague = new Clerk(program);

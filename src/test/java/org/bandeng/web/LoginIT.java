@@ -44,7 +44,7 @@ class LoginIT {
     }
 
     @Test
-    void whoGuessesPasswordsIsSentAwayForAWhileThoughTheNextOneIsRight() throws Exception {
+    void passwordGuessingBlocksEvenTheRightPassword() throws Exception {
         for (int i = 0; i < 8; i++) {
             assertThat(logsIn("guess-" + i)).endsWith("/login?error");
         }
@@ -198,7 +198,7 @@ class LoginIT {
     }
 
     @Test
-    void anAdministratorOfARealAccountBeginsTheSecondFactorFirst() throws Exception {
+    void productionAdministratorsNeedASecondFactor() throws Exception {
         program.rows("update staff set role = 'admin' where id = " + member.id().value());
         Clerk admin = new Clerk(TestEnvironment.secondInstance());
         admin.logIn(username, Staff.PASSWORD);
@@ -266,7 +266,7 @@ class LoginIT {
     }
 
     @Test
-    void whoReadsIsWrittenDownAndOnlyAdministratorsSeeThat() throws Exception {
+    void onlyAdministratorsSeeAuditedReads() throws Exception {
         assertThat(logsIn(Staff.PASSWORD)).endsWith("/inbox");
         assertThat(clerk.get("/inbox/audit").statusCode()).isEqualTo(403);
         clerk.get("/inbox/tickets.csv?text=1010");
@@ -278,7 +278,7 @@ class LoginIT {
     }
 
     @Test
-    void whoeverElseIsLoggedInHasToLogInAgainWhenThePasswordIsChanged() throws Exception {
+    void aPasswordChangeEndsOtherSessions() throws Exception {
         Clerk stranger = new Clerk(program);
         stranger.logIn(username, Staff.PASSWORD);
         assertThat(stranger.get("/inbox").statusCode()).isEqualTo(200);
@@ -293,7 +293,7 @@ class LoginIT {
     }
 
     @Test
-    void anAdministratorLetsInWhoForgotThePassword() throws Exception {
+    void anAdministratorResetsAForgottenPassword() throws Exception {
         for (int i = 0; i < 8; i++) {
             logsIn("guess-" + i);
         }
@@ -324,7 +324,7 @@ class LoginIT {
     }
 
     @Test
-    void whatSomebodyMayNotSeeIsRefusedAndWrittenDown() throws Exception {
+    void deniedAccessIsAudited() throws Exception {
         logsIn(Staff.PASSWORD);
 
         assertThat(clerk.get("/inbox/staff").statusCode()).isEqualTo(403);

@@ -108,7 +108,7 @@ class SecurityStandardIT {
     }
 
     @Test
-    void anOldCodeOfThePhoneIsRefused() throws Exception {
+    void anExpiredTotpCodeIsRefused() throws Exception {
         StaffMember member = hired();
         byte[] key = beginsSecondFactor(member);
 
@@ -146,7 +146,7 @@ class SecurityStandardIT {
     }
 
     @Test
-    void aSessionTokenIsInNoAddress() throws Exception {
+    void noUrlContainsTheSessionToken() throws Exception {
         HttpResponse<String> login = clerk.logIn("admin", Staff.PASSWORD);
 
         assertThat(login.headers().firstValue("location")).hasValue("/inbox");
@@ -230,7 +230,7 @@ class SecurityStandardIT {
     }
 
     @Test
-    void nobodyIsSentToAnotherSite() throws Exception {
+    void noRedirectLeavesTheSite() throws Exception {
         clerk.get("//example.org/inbox");
         assertThat(clerk.logIn("admin", Staff.PASSWORD).headers().firstValue("location"))
                 .hasValue("/inbox");
@@ -246,7 +246,7 @@ class SecurityStandardIT {
     }
 
     @Test
-    void whatIsTypedIsNoTemplate() throws Exception {
+    void inputIsNotEvaluatedAsATemplate() throws Exception {
         clerk.logIn("admin", Staff.PASSWORD);
         String typed = "${7919*7919} [[${7919*7919}]] __${7919*7919}__ #{login.title}";
 
@@ -261,7 +261,7 @@ class SecurityStandardIT {
     }
 
     @Test
-    void whatIsTypedStaysWithinItsJson() throws Exception {
+    void inputIsEscapedInJson() throws Exception {
         String json =
                 clerk.get("/open311/v2/services/%22%7D%5D%3Cscript%3E.json").body();
 
@@ -292,7 +292,7 @@ class SecurityStandardIT {
 
     @Test
     @ExtendWith(OutputCaptureExtension.class)
-    void theLogHasNoSecretsAndNobodysWords(CapturedOutput console) throws Exception {
+    void theLogHasNoSecretsOrMessages(CapturedOutput console) throws Exception {
         TestResident auntLi = TestResident.of(program);
         auntLi.says("我家门铃不响了，电话" + PHONE);
         clerk.logIn("admin", "a-wrong-guess");
@@ -305,7 +305,7 @@ class SecurityStandardIT {
     }
 
     @Test
-    void whatTheAuditLogHasIsNotChanged() throws Exception {
+    void auditEntriesCannotBeChanged() throws Exception {
         clerk.logIn("admin", Staff.PASSWORD);
 
         assertThatThrownBy(() -> program.rows(
@@ -331,7 +331,7 @@ class SecurityStandardIT {
     }
 
     @Test
-    void aPictureIsNotKeptUnderTheNameItCameWith() throws Exception {
+    void uploadedFileNamesAreIgnored() throws Exception {
         TestResident auntLi = TestResident.of(program);
         auntLi.says("你好");
         long resident = (long) program.value("select id from resident where open_id = '" + auntLi.openId() + "'");
@@ -362,7 +362,7 @@ class SecurityStandardIT {
     }
 
     @Test
-    void onlyGetAndPostAreTaken() throws Exception {
+    void onlyGetAndPostAreAccepted() throws Exception {
         assertThat(handlers().keySet()).isNotEmpty().allSatisfy(mapping -> assertThat(
                         mapping.getMethodsCondition().getMethods())
                 .hasSize(1)

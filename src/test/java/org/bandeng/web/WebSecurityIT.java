@@ -84,7 +84,7 @@ class WebSecurityIT {
     }
 
     @Test
-    void whoLogsOutLeavesNothingInTheBrowser() throws Exception {
+    void logoutClearsTheBrowsersData() throws Exception {
         HttpResponse<String> login = byHttps("/login", "", "");
         String cookie = sessionCookie(login).replaceFirst(";.*", "");
         String token =

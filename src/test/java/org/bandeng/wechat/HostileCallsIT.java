@@ -83,7 +83,7 @@ class HostileCallsIT {
     }
 
     @Test
-    void elementsWithinElementsAreNotRead() {
+    void nestedElementsAreNotRead() {
         TestResident resident = TestResident.of(program);
 
         HttpResponse<String> answer = resident.posts("<xml>" + "<a>".repeat(20_000));
@@ -102,7 +102,7 @@ class HostileCallsIT {
     }
 
     @Test
-    void aPlainSignatureIsGoodForOneBodyAlone() throws Exception {
+    void aPlainSignatureCannotBeReplayed() throws Exception {
         TestResident auntLi = TestResident.of(program);
         TestResident mrZhao = TestResident.of(program);
         String seen = signedQuery();
@@ -120,7 +120,7 @@ class HostileCallsIT {
     }
 
     @Test
-    void whoWritesFasterThanAnybodyCanIsAskedToWaitAndStillHeardInDanger() {
+    void theRateLimitExemptsEmergencies() {
         TestResident resident = TestResident.of(program);
         int most = Integer.parseInt(program.property("bandeng.conversation.most-at-once"));
         for (int i = 0; i < most; i++) {

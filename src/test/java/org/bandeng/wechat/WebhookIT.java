@@ -66,7 +66,7 @@ class WebhookIT {
     }
 
     @Test
-    void whileTheConsoleIsBeingChangedTheFormerTokenAndKeyAreGoodToo() throws Exception {
+    void previousCredentialsWorkDuringRotation() throws Exception {
         MessageCrypto former = new MessageCrypto(TestEnvironment.PREVIOUS_AES_KEY, TestEnvironment.APP_ID);
         String encrypt = former.encrypt(auntLi.text("你好", TestResident.nextMsgId()));
         Map<String, String> query = signed(TestEnvironment.PREVIOUS_TOKEN, Instant.now());
@@ -230,7 +230,7 @@ class WebhookIT {
                 "<xml><Content>&#2;</Content></xml>",
                 "<xml><FromUserName>oVictim</FromUserName><FromUserName>oVictim2</FromUserName></xml>"
             })
-    void whatCannotBeReadIsKeptAndAskedForAgain(String body) {
+    void anUnreadableMessageIsStoredAndRequestedAgain(String body) {
         HttpResponse<String> answer = auntLi.posts(body);
 
         assertThat(answer.statusCode()).isEqualTo(200);

@@ -36,8 +36,9 @@ class ActivityStoriesIT extends TownStories {
         hears(auntLi, "便民服务日");
         assertThat(auntLi.says("我想修家电")).contains("报上了：便民服务日 家电维修");
         assertThat(taps(zhou, "便民服务日", "家电维修")).contains("候补第 1 位");
-        assertThat(auntLi.says("那天有事，我去不了了")).contains("取消了");
+        assertThat(auntLi.says("改成理发吧")).contains("报上了：便民服务日 理发");
         hears(zhou, "您排上了");
+        assertThat(auntLi.says("那天有事，我去不了了")).contains("取消了");
         clock.becomes(day.minusDays(1) + "T09:01");
         hears(zhou, "提醒您");
         clock.becomes(day + "T09:00");

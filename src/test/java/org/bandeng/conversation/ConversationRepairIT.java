@@ -3,9 +3,12 @@ package org.bandeng.conversation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.bandeng.support.Staff;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
+import org.bandeng.ticket.TicketAction;
+import org.bandeng.ticket.TicketNumber;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -121,6 +124,52 @@ class ConversationRepairIT {
 
         assertThat(auntLi.says("别让机器人回我")).doesNotContain("我在呢");
         assertThat(auntLi.says("不等了 还是让机器人来吧")).contains("我在呢");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"等等，还是得修，别取消", "取消错了", "还是来修一下吧"})
+    void aWithdrawalCanBeTakenBack(String words) {
+        auntLi.reports("10号楼3单元楼道窗户玻璃碎了");
+        auntLi.says("帮我取消吧");
+
+        auntLi.reports(words);
+
+        assertThat(herTickets("open || summary"))
+                .containsExactlyInAnyOrder("false10号楼3单元楼道窗户玻璃碎了", "true10号楼3单元楼道窗户玻璃碎了");
+    }
+
+    @Test
+    void aRelapseIsNoCommentOnAGoodRating() {
+        TicketNumber number = auntLi.reports("10号楼2单元楼道灯坏了");
+        Staff.wangFang(program).does(TicketAction.ACCEPT, number, "");
+        Staff.wangFang(program).does(TicketAction.RESOLVE, number, "换了灯泡");
+        auntLi.says("5分");
+
+        assertThat(auntLi.says("昨天修的灯又不亮了")).contains("没弄好吗");
+        auntLi.says("是");
+
+        assertThat(herTickets("open")).containsExactly(true);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"师傅电话多少", "这个收费吗", "家里要留人吗"})
+    void aQuestionAboutTheJobStaysWithItsTicket(String question) {
+        auntLi.reports("10号楼1单元302厨房漏水");
+
+        auntLi.says(question);
+
+        assertThat(herTickets("(select note from ticket_event where ticket_id = t.id order by id desc limit 1)"))
+                .containsExactly(question);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"太臭了, 12号楼旁边化粪池冒了, 化粪池", "我上周报的漏水怎么还没人来, 6号楼2单元602, 漏水", "门禁刷不开了, 8-2单元, 门禁"})
+    void bothMessagesMakeTheTicket(String first, String second, String subject) {
+        auntLi.says(first);
+
+        auntLi.reports(second);
+
+        assertThat(herTickets("summary")).singleElement().asString().contains(subject);
     }
 
     private List<Object> herTickets(String column) {

@@ -80,4 +80,11 @@ class MarkupTest {
         assertThat(Markup.withLinkCaptions("编号 1013\n<a href=\"https://x.example/r/1\">点这里看进度</a>"))
                 .isEqualTo("编号 1013\n【点这里看进度】");
     }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2, '\t', '\r', 0x7F, 0xFFFE, 0xD800})
+    void anInvisibleCharacterHidesNoLink(int invisible) {
+        assertThat(Markup.strip("<" + (char) invisible + "a href=x>点我").replace(String.valueOf((char) invisible), ""))
+                .doesNotContain("<a");
+    }
 }

@@ -155,4 +155,14 @@ class VisitStoriesIT extends TownStories {
         stewardChen.says("敲门没人应，电话也打不通");
         hears(convenor, "还没有人见到沈奶奶");
     }
+
+    @Test
+    void badNewsBetweenVisitsReachesTheCoordinator() throws Exception {
+        assertThat(enters("郑奶奶")).isEqualTo(VISITS);
+
+        assertThat(stewardChen.says("郑奶奶没开门")).contains("由负责的同事打电话");
+
+        assertThat(hears(convenor, "还没有人见到郑奶奶")).contains("13900001111");
+        assertThat(convenor.says("打通了")).contains("郑奶奶联系上了");
+    }
 }

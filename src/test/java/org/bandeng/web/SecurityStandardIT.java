@@ -257,7 +257,7 @@ class SecurityStandardIT {
                 .body());
 
         assertThat(again.selectFirst("textarea[name=words]").text()).isEqualTo(typed);
-        assertThat(page("/inbox/staff?said=$%7B7919*7919%7D").text()).contains("staff.${7919*7919}");
+        assertThat(page("/inbox/staff?said=$%7B7919*7919%7D").text()).doesNotContain("7919", "62710561");
     }
 
     @Test

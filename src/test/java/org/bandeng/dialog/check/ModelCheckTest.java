@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
  */
 class ModelCheckTest {
 
-    private static final int DEPTH = 5;
+    private static final int DEPTH = 6;
 
     private static final Scripts SCRIPTS =
             DialogFiles.read(Path.of("dialogs").toAbsolutePath()).scripts();

@@ -1,0 +1,62 @@
+package org.bandeng.dialog.slot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bandeng.dialog.slot.SlotFixtures.OPTIONAL;
+import static org.bandeng.dialog.slot.SlotFixtures.REQUIRED;
+import static org.bandeng.dialog.slot.SlotFixtures.answerOf;
+import static org.bandeng.dialog.slot.SlotFixtures.parse;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class YesNoSlotTest {
+
+    private static final SlotType YES_NO = SlotType.plain("yes-no");
+
+    @ParameterizedTest
+    @ValueSource(strings = {"１", "嗯 是同一个灯", "就是那几盏", "没错就是它", "一回事", "里头有个老太太", "两个人在里面", "没问题，加上我", "当然"})
+    void understandsYesInTheResidentsOwnWords(String words) {
+        assertThat(answerOf(parse(YES_NO, words, REQUIRED)).value()).isEqualTo("true");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "２",
+                "不同的 我说西门",
+                "两回事",
+                "另一盏",
+                "里面没人",
+                "没有人被困",
+                "嗯 不是",
+                "是另一个灯",
+                "好了不用了",
+                "应该不是",
+                "没有老人被困",
+                "孩子不在里面"
+            })
+    void understandsNoInTheResidentsOwnWords(String words) {
+        assertThat(answerOf(parse(YES_NO, words, REQUIRED)).value()).isEqualTo("false");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "不知道", "不太确定", "没看清", "是不是西门那个", "对不起", "3", "是吗？", "是哪个灯", "对面那栋", "中午再说", "要多久", "不记得了", "没听懂", "不好意思"
+            })
+    void doubtsAndQuestionsAreNeitherYesNorNo(String words) {
+        assertThat(parse(YES_NO, words, REQUIRED)).isEqualTo(SlotMatch.NONE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"没人被困", "电梯里没有人", "里头有个老太太"})
+    void whoIsTrappedSaysNothingAboutJoining(String words) {
+        assertThat(parse(SlotType.joins(), words, REQUIRED)).isEqualTo(SlotMatch.NONE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"跳过", "不知道", "不想说"})
+    void aRefusalSkipsAnOptionalQuestion(String words) {
+        assertThat(parse(YES_NO, words, OPTIONAL)).isEqualTo(SlotMatch.SKIPPED);
+    }
+}

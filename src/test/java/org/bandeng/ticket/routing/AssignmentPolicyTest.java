@@ -1,0 +1,184 @@
+package org.bandeng.ticket.routing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bandeng.support.SampleTown.DIRECTORY;
+import static org.bandeng.support.SampleTown.ZONE;
+import static org.bandeng.support.SampleTown.at;
+import static org.bandeng.support.SampleTown.placeId;
+import static org.bandeng.support.SampleTown.steward;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.bandeng.community.AreaRole;
+import org.bandeng.community.BusinessCalendar;
+import org.bandeng.community.RoleAssignments;
+import org.bandeng.community.StaffMember;
+import org.bandeng.support.SampleTown;
+import org.bandeng.ticket.Assignment;
+import org.bandeng.ticket.ChangeReason;
+import org.bandeng.ticket.Level;
+import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketStatus;
+import org.bandeng.ticket.routing.AssignmentPolicy.RoutingCriteria;
+import org.bandeng.ticket.routing.AssignmentPolicy.RoutingDecision;
+import org.bandeng.ticket.routing.Routing.LevelSettings;
+import org.bandeng.ticket.routing.Routing.Limits;
+import org.bandeng.ticket.routing.Routing.Route;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class AssignmentPolicyTest {
+
+    private static final StaffMember WANG = steward(1, "王阿姨");
+    private static final StaffMember LI = steward(2, "李大姐");
+    private static final StaffMember ZHAO = steward(3, "赵师傅");
+    private static final StaffMember SUN = steward(4, "孙师傅");
+    private static final StaffMember ZHOU = steward(5, "周师傅");
+    private static final Limits LIMITS = new Limits(Duration.ofHours(2), Duration.ofHours(8));
+    private static final Routing ROUTING = new Routing(
+            Map.of(
+                    Level.BUILDING,
+                    new LevelSettings("红管家", "", LIMITS),
+                    Level.COMPOUND,
+                    new LevelSettings("物业维修", "", LIMITS),
+                    Level.COMMUNITY,
+                    new LevelSettings("", "", LIMITS),
+                    Level.STREET,
+                    new LevelSettings("", "街道办", LIMITS)),
+            new Limits(Duration.ofMinutes(15), Duration.ofHours(4)),
+            75,
+            List.of(
+                    new Route(Set.of("noise"), Set.of(), null, null, Level.BUILDING, "", null),
+                    new Route(
+                            Set.of("elevator"),
+                            Set.of("幸福里"),
+                            null,
+                            null,
+                            Level.COMPOUND,
+                            "电梯维保",
+                            new Limits(Duration.ofMinutes(30), Duration.ofHours(5)))),
+            Routing.DEFAULT.after(),
+            List.of(),
+            Set.of(),
+            Duration.ofDays(10));
+
+    private final AssignmentPolicy policy = new AssignmentPolicy(
+            new Deadlines(ROUTING, BusinessCalendar.alwaysOpen(), ZONE),
+            DIRECTORY,
+            new RoleAssignments(List.of(
+                    role(WANG, "红管家", "2单元"),
+                    role(LI, "红管家", "3号楼"),
+                    role(ZHAO, "物业维修", "3号楼"),
+                    role(SUN, "物业维修", "幸福里"),
+                    role(ZHOU, "电梯维保", "幸福里"))),
+            "居委会",
+            at("11-23 10:00"));
+
+    @Test
+    void anUnroutedEmergencyGetsTheUrgentLimit() {
+        assertThat(policy.atDispatchers(new RoutingCriteria("other", null, true))
+                        .dueAt())
+                .isEqualTo(policy.now().plus(Duration.ofMinutes(15)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            2单元 | BUILDING | 红管家 | ROUTED
+            A座 | COMPOUND | 幸福物业 | NOBODY_ON_DUTY
+            老街 | COMMUNITY | 居委会 | NOBODY_ON_DUTY
+            """)
+    void skipsLevelsWhereNobodyIsResponsible(String where, Level level, String office, ChangeReason reason) {
+        RoutingDecision decision = policy.byRule(new RoutingCriteria("noise", placeId(where), false))
+                .orElseThrow();
+
+        assertThat(decision.promise())
+                .extracting(Assignment::level, Assignment::office)
+                .containsExactly(level, office);
+        assertThat(decision.cause()).isEqualTo(reason);
+    }
+
+    @Test
+    void aRuleOverridesTheRoleAndLimits() {
+        assertThat(policy.byRule(new RoutingCriteria("elevator", placeId("2单元"), false))
+                        .orElseThrow()
+                        .promise())
+                .extracting(Assignment::assignee, Assignment::dueAt)
+                .containsExactly(ZHOU.id(), at("11-23 10:30"));
+    }
+
+    @Test
+    void aRuleForOneCompoundIgnoresOthers() {
+        assertThat(policy.byRule(new RoutingCriteria("elevator", placeId("老街"), false)))
+                .isEmpty();
+    }
+
+    @Test
+    void theSubstituteInheritsTheResolutionDeadline() {
+        assertThat(policy.next(ticketAt(Level.BUILDING), Set.of(WANG.id())).orElseThrow())
+                .extracting(Assignment::assignee, Assignment::resolveBy)
+                .containsExactly(LI.id(), at("11-23 17:00"));
+    }
+
+    @Test
+    void nobodyIsNextOnceEveryoneWasAsked() {
+        assertThat(policy.next(ticketAt(Level.COMPOUND), Set.of(ZHAO.id(), SUN.id())))
+                .isEmpty();
+    }
+
+    @Test
+    void escalationPrefersStaffWhoHaveNotDeclined() {
+        assertThat(policy.above(ticketAt(Level.BUILDING), Set.of(ZHAO.id())))
+                .map(Assignment::assignee)
+                .contains(SUN.id());
+    }
+
+    @Test
+    void escalationEndsAtTheStreetOffice() {
+        assertThat(policy.above(ticketAt(Level.COMMUNITY)))
+                .map(Assignment::office)
+                .contains("街道办");
+        assertThat(policy.above(ticketAt(Level.STREET))).isEmpty();
+    }
+
+    @Test
+    void redispatchAsksDeclinersOnlyAsLastResort() {
+        Ticket ticket = ticketAt(Level.BUILDING);
+
+        assertThat(policy.redispatch(ticket, Set.of(WANG.id())).assignee()).isEqualTo(LI.id());
+        assertThat(policy.redispatch(ticket, Set.of(WANG.id(), LI.id())).assignee())
+                .isEqualTo(WANG.id());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                      | 11-23 17:00
+            COMPOUND  | 11-23 17:00
+            COMMUNITY | 11-23 18:00
+            """)
+    void onlyAnotherLevelGetsANewDeadline(Level chosen, String resolve) {
+        assertThat(policy.manual(ticketAt(Level.COMPOUND), chosen, SUN.id()))
+                .extracting(Assignment::assignee, Assignment::resolveBy)
+                .containsExactly(SUN.id(), at(resolve));
+    }
+
+    @Test
+    void choosingOnlyALevelAsksItsNearestStaff() {
+        assertThat(policy.manual(ticketAt(Level.COMMUNITY), Level.COMPOUND, null)
+                        .assignee())
+                .isEqualTo(ZHAO.id());
+    }
+
+    private static AreaRole role(StaffMember holder, String role, String area) {
+        return new AreaRole(holder, role, placeId(area), null, 1, BusinessCalendar.alwaysOpen());
+    }
+
+    private static Ticket ticketAt(Level level) {
+        return SampleTown.complaint(
+                TicketStatus.DISPATCHED,
+                new Assignment(level, "幸福物业", null, null, at("11-23 11:00"), at("11-23 17:00")),
+                false);
+    }
+}

@@ -14,7 +14,8 @@ public final class Markup {
     /** Matches an unclosed bracket, which would make the parser drop the text after it. */
     private static final Pattern UNCLOSED = Pattern.compile("<(?![^<>]*>)");
 
-    private static final Pattern TAG_BEGINS = Pattern.compile("<(?=[a-zA-Z/!?])");
+    /** An invisible character counts too, because a later step may remove it and leave a tag. */
+    private static final Pattern TAG_BEGINS = Pattern.compile("<(?=[a-zA-Z/!?\\p{C}&&[^\\n]])");
 
     /** A full-width bracket, which looks similar but cannot start a tag. */
     private static final String FULL_WIDTH_BRACKET = "＜";

@@ -95,6 +95,7 @@ public record Form(
     /** Returns a text of any length without markup; it may be empty. */
     public String value(String name) {
         return Markup.strip(Objects.requireNonNullElse(fields.getFirst(name), ""))
+                .replace('\t', ' ')
                 .replaceAll("[\\p{Cntrl}&&[^\\n]]", "")
                 .strip();
     }

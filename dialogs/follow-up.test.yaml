@@ -258,3 +258,16 @@ stories:
         does: [LocateTicket]
         bot:
           - 改好了，编号 1013（照明报修）的地点是幸福里3号楼1单元。
+
+  - case: 撤回了的事不假装记下
+    on: "follow-up"
+    given:
+      ticket.number: "1013"
+      ticket.office: 幸福里物业服务中心
+      ticket.title: 照明报修
+      ticket.status: withdrawn
+      reply: undone
+    turns:
+      - resident: 又不亮了
+        bot:
+          - 编号 1013（照明报修）已经撤回了。还要处理的话，告诉我在哪里、怎么了，我重新登记。

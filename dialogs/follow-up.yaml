@@ -24,6 +24,10 @@ steps:
     then:
       - say: "{ticket.line}"
       - end:
+  - when: ticket.status == "withdrawn"
+    then:
+      - say: 编号 {ticket.number}（{ticket.title}）已经撤回了。还要处理的话，告诉我在哪里、怎么了，我重新登记。
+      - end:
   - when: reply == "picture"
     then:
       - ticket: add
@@ -71,7 +75,7 @@ steps:
         otherwise:
           - say: 好的。是别的事的话，告诉我在哪里、怎么了就行。
       - end:
-  - when: (reply == "urge" || reply == "undone") && ticket.status != "closed" && ticket.status != "resolved" && ticket.status != "withdrawn"
+  - when: (reply == "urge" || reply == "undone") && ticket.status != "closed" && ticket.status != "resolved"
     then:
       - ticket: urge
         note: "{request}"

@@ -47,7 +47,9 @@ public record Activity(
         int itemsOut,
         String progress) {
 
-    private static final Pattern ABOUT_WORKS = Pattern.compile("施工|装修|工地|工人|电钻|钻[墙孔]|砸墙|敲墙|切割|渣|灰尘|扬尘|建筑垃圾|脚手架|围挡|挖");
+    private static final Pattern ABOUT_WORKS =
+            Pattern.compile("施工|装修|工地|(?<!环卫|清洁|保洁)工人|电钻|钻[墙孔]|砸墙|敲墙|切割|(?<!玻璃)渣|灰尘|扬尘|建筑垃圾|脚手架|围挡|挖");
+    private static final Pattern NEIGHBOUR = Pattern.compile("楼上|隔壁|邻居|对门|装修");
     private static final Pattern OTHER_NOISE = Pattern.compile("狗|猫|孩|舞|琴|歌|音响|电视|麻将|吵架|空调|电梯");
     /** What residents do about an activity. */
     public enum Kind {
@@ -79,7 +81,7 @@ public record Activity(
         PlaceId building = directory.buildingOf(placeId);
         boolean named = ABOUT_WORKS.matcher(words).find();
         return building == null
-                ? named && directory.contains(placeId, place)
+                ? named && !NEIGHBOUR.matcher(words).find() && directory.contains(placeId, place)
                 : building.equals(directory.buildingOf(place))
                         && (named
                                 || category.equals("noise")

@@ -1,5 +1,6 @@
 package org.bandeng.chinese;
 
+import java.text.Normalizer;
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
@@ -16,14 +17,15 @@ public final class ChineseDates {
     private static final String N = "[0-9一二两三四五六七八九十]{1,3}";
 
     /** 12月30日前, 下周五, 三周内, 月底, 明天. */
-    public static final Pattern DAY = Pattern.compile("(?:(?<month>" + N + ")月(?:(?<day>" + N
-            + ")[日号]?|底)|(?<!每)(?<next>下{1,2}个?|这个?|本)?(?:周|星期|礼拜)(?<weekday>[一二三四五六日天])" + "|(?<!每)(?<count>" + N
-            + "|半)(?<unit>天|周|个?星期|个?礼拜|个月)(?!一次)|(?<word>今天|明天|后天|下个?月底|月底|年底))(?:[之以]?[前内])?");
+    public static final Pattern DAY = Pattern.compile("(?:(?<year>明年)?(?<month>" + N + "|下个?)月(?:(?<day>" + N
+            + ")[日号]?|底)|(?<![每上]个?)(?<next>下{1,2}个?|这个?|本)?(?:周|星期|礼拜)(?<weekday>[一二三四五六日天])(?!次)"
+            + "|(?<![每0-9一二两三四五六七八九十周期拜])(?:[一两三四五六七八](?=[两三四五六七八九][天周个]))?(?<count>" + N
+            + "|半)(?<unit>天|周|个?星期|个?礼拜|个月)(?!.次)|(?<word>今天|明天|大?后天|月底|年底))(?:[之以]?[前内])?");
 
     private ChineseDates() {}
     /** Returns the last date mentioned in the text, relative to today. Returns empty if there is none or a date is invalid. */
     public static Optional<LocalDate> find(String words, LocalDate today) {
-        Matcher found = DAY.matcher(words);
+        Matcher found = DAY.matcher(Normalizer.normalize(words, Normalizer.Form.NFKC));
         LocalDate day = null;
         try {
             while (found.find()) {
@@ -37,7 +39,10 @@ public final class ChineseDates {
 
     private static LocalDate read(Matcher found, LocalDate today) {
         if (found.group("month") != null) {
-            LocalDate month = today.withMonth(ChineseNumerals.parse(found.group("month")));
+            LocalDate month = found.group("month").startsWith("下")
+                    ? today.plusMonths(1)
+                    : today.plusYears(found.group("year") == null ? 0 : 1)
+                            .withMonth(ChineseNumerals.parse(found.group("month")));
             LocalDate day = month.withDayOfMonth(
                     found.group("day") == null ? month.lengthOfMonth() : ChineseNumerals.parse(found.group("day")));
             return day.isBefore(today) ? day.plusYears(1) : day;
@@ -64,7 +69,7 @@ public final class ChineseDates {
             case "后天" -> today.plusDays(2);
             case "月底" -> today.with(TemporalAdjusters.lastDayOfMonth());
             case "年底" -> today.with(TemporalAdjusters.lastDayOfYear());
-            default -> today.plusMonths(1).with(TemporalAdjusters.lastDayOfMonth());
+            default -> today.plusDays(3);
         };
     }
 

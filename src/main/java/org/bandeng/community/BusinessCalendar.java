@@ -1,5 +1,6 @@
 package org.bandeng.community;
 
+import java.text.Normalizer;
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
@@ -235,7 +236,11 @@ public record BusinessCalendar(Map<DayOfWeek, List<Hours>> week, Set<LocalDate> 
 
     /** Converts 周一至周五 8:00-12:00；周六 9:00-12:00 to mon-fri 8:00-12:00; sat 9:00-12:00. */
     private static String normalizeDutyHours(String text) {
-        String latin = text.replace('；', ';').replaceAll("[至到—~～]", "-");
+        String latin = Normalizer.normalize(text, Normalizer.Form.NFKC)
+                .replace("每天", "周一至周日")
+                .replaceAll("[至到—–~]", "-")
+                .replaceAll("(?<=[0-9])、|(?<=\\p{IsHan})(?=[0-9])", " ")
+                .replaceFirst("; *$", "");
         for (int day = 0; day < DAYS.size(); day++) {
             latin = latin.replaceAll("(?:周|星期|礼拜)" + NUMERALS.get(day), DAYS.get(day));
         }

@@ -116,7 +116,7 @@ public class PhoneContacts {
     /** Removes separators and China's country code. */
     public static String digits(String phone) {
         return Normalizer.normalize(phone, Normalizer.Form.NFKC)
-                .replaceAll("[-+()\\s]", "")
+                .replaceAll("[-+.()\\s]", "")
                 .replaceFirst("^(?:00)?86(?=1[0-9]{10}$)", "");
     }
 

@@ -90,11 +90,13 @@ public record InputInterpreter(
         if (!reported && !inDialog) {
             Prediction<Intent> any = release.understanding().intent(text, EnumSet.allOf(Intent.class));
             // The resident reported it elsewhere, for example by phone, or repeats 算了.
-            boolean fits =
-                    any.kind() == Intent.PROGRESS && REPORTED.matcher(text).find()
-                            || any.kind() == Intent.CANCEL
-                                    && !release.soundsLikeReport(text)
-                                    && !AnswerPatterns.describesProblem(text);
+            boolean fits = any.kind() == Intent.PROGRESS
+                            && REPORTED.matcher(text).find()
+                            && !AnswerPatterns.describesProblem(
+                                    text.replace("没人", "").replace("不来", ""))
+                    || any.kind() == Intent.CANCEL
+                            && !release.soundsLikeReport(text)
+                            && !AnswerPatterns.describesProblem(text);
             if (fits && any.probability() >= SURE) {
                 return any;
             }

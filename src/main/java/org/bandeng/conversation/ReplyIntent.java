@@ -43,7 +43,18 @@ public enum ReplyIntent implements Coded {
     private static final Pattern CALLED_OFF =
             Pattern.compile("不用(?:再)?(?:来|管|修|派|过来|跑|弄|处理|麻烦)|(?<!特)别(?:再|白)?(?:来|派|修|跑)|白跑|撤(?:了|掉|单)|取消");
 
-    private static final Pattern REPAIRED = Pattern.compile("(?:修|换|弄|处理|解决)好|师傅");
+    /** The classifier takes every 又 for a relapse. */
+    private static final Pattern WORKS_AGAIN = Pattern.compile("(?:现在|自己|它|灯){0,2}又(?:亮|好|通|正常|能用|来[水电气])[了啦][。！!]?");
+
+    /** The classifier alone takes some short faults (散架了, 不通了) for good news. */
+    private static final Pattern SOLVED = Pattern.compile(
+            "(?:好|亮|通|行|可以|能.{1,2}|[来有][水电气]|[水电气]来|[开挪清收]走|找到)[了啦咯喽]|解决|恢复|正常|搞定|(?<!人)没事|没问题|没有?坏|不[用漏堵吵闪]|[看搞弄]错了");
+
+    /** Negations, wishes, questions and relapses that contain the words of good news. */
+    private static final Pattern NOT_SOLVED = Pattern.compile(
+            "[不没未](?:[太大够有人法给能]|怎么|完全|是很)?(?:[好亮通行用]了(?<!不用了)|解决|恢复|正常)|(?:解决|恢复)不|可能坏|[上下边道]有水|又[坏漏堵不]|不亮$|赶紧|尽快|什么时候|[?？]$");
+
+    private static final Pattern REPAIRED = Pattern.compile("(?:修|换|弄|处理|解决)好|(?<![让叫用])师傅");
 
     private static final Pattern TRAILING_PUNCTUATION = Pattern.compile("[\\s。！!？?~～.、…]+$");
     private static final Pattern QUESTION = Pattern.compile("(?:吗|没|没有|呢)$");
@@ -54,12 +65,13 @@ public enum ReplyIntent implements Coded {
         PATTERNS.put(CHOICE, Pattern.compile("第?[一二三四五六七八九1-9](个|项|条|件|单)(的)?(事|工单)?(吧|呢|啊|怎么样了?)?"));
         PATTERNS.put(
                 THANKS,
-                Pattern.compile("(好的?|嗯{1,9}|哦|行|收到|知道了|太好了)?(，|,)?(谢谢|多谢|感谢|谢了|辛苦|麻烦了|给力|点赞|好人一生平安|真不错|效率真高).{0,12}"));
+                Pattern.compile(
+                        "(好的?|嗯{1,9}|哦|行|收到|知道了|太好了)?(，|,)?(谢谢|多谢|感谢|谢了|辛苦|麻烦了|给力|点赞|好人一生平安|真不错|效率真高)(?!.*(?:但|可是|还是|不过)).{0,12}"));
         PATTERNS.put(
                 UNDONE,
                 Pattern.compile("(又|还是|依然|仍然|依旧|照样).{0,6}(坏|不亮|不行|不能|没好|漏|堵|不通|停|黑|占|响|吵|臭|脏|乱|不转|没水|没电|老样子|一样)"
                         + "|(没|没有|未|并没有?)(给)?(修|弄|处理|解决|搞|办|清理|挪|换|收拾)(好|完|成|走|掉|干净)?(的|了)?"
-                        + "|根本没.{0,6}|哪里?(修|弄|处理)?好了|骗人|假的|没解决|没处理|没效果|不管用|没用"));
+                        + "|根本没.{0,6}|哪里?(修|弄|处理)?好了|骗人|假的|没解决|没处理|没效果|不管用|没用(?![半一两几多0-9])"));
         PATTERNS.put(
                 URGE,
                 Pattern.compile("还?(没|没有|未)(人)?(人)?(来|到|动静|消息|回复|回音|反应|进展|结果|管|人管|人来|见人|看到人|联系我)"
@@ -68,7 +80,8 @@ public enum ReplyIntent implements Coded {
                         + "|(修|办|处理|弄|解决)(好|完)?(了)?(没|吗|没有)|好了(吗|没|没有)|怎么样了|咋样了|有进展|有消息|进展|进度"));
         PATTERNS.put(
                 DONE,
-                Pattern.compile("(修好|好|亮|通|可以|能用|解决|处理好|处理|弄好|办好|搞定|恢复|正常|挪走|开走|清走|清理|换好|来水|来电|不漏|不堵|没问题|走)(啦|了)"));
+                Pattern.compile(
+                        "(?<![不没])(修好|好|亮|通|可以|能用|解决|处理好|处理|弄好|办好|搞定|恢复|正常|挪走|开走|清走|清理|换好|来水|来电|不漏|不堵|没问题|走)(啦|了)"));
     }
 
     /** Matches closing phrases that clearly withdraw a report, whatever reason precedes them. */
@@ -76,7 +89,7 @@ public enum ReplyIntent implements Coded {
 
     /** Matches texts that show the work is still wanted: 先别取消, 别来太早, 明天再来, 再不修我不报了. */
     private static final Pattern STILL_WANTED = Pattern.compile(
-            "(?:别|不要|不用|不能|甭)(?:给我|急着|先)?(?:取消|撤)|别来(?:太|得)|没(?:说|有|想|让)要?(?:取消|撤)|不是要?(?:取消|撤)|等[明后]天|(?:今天|[上中下]午|晚上)[先就]?(?:别|不用)来|再不|的话|(?:明天|后天|改天|下午|晚点|周.)再?来");
+            "(?:谁[让叫说]|为什么|为啥|凭什么|怎么给).{0,3}(?:取消|撤)|[明后]天[先就]?(?:别|不用)来|来之?前|(?:别|不[要用能想]?|甭)(?:给我|急着|先)?(?:取消|撤)|别来(?:太|得)|没(?:说|有|想|让)要?(?:取消|撤)|不是要?(?:取消|撤)|等[明后]天|(?:今天|[上中下]午|晚上)[先就]?(?:别|不用)来|再不|的话|(?:明天|后天|改天|下午|晚点|周.)再?来");
 
     /** Returns whether a text says that the problem is not fixed, even if it also contains a rating. */
     public static boolean isUndone(String words) {
@@ -91,21 +104,22 @@ public enum ReplyIntent implements Coded {
      */
     public static ReplyIntent of(String words, Prediction<Intent> intent) {
         ReplyIntent said = of(words);
-        if (said == MARK || said == CHOICE || intent.probability() < PROBABLE && !callsOff(words, intent)) {
+        if (callsOff(words, intent)) {
+            return CANCEL;
+        }
+        if (said == MARK || said == CHOICE || intent.probability() < PROBABLE) {
             return said;
         }
         return switch (intent.kind()) {
-            case CANCEL ->
-                callsOff(words, intent)
-                                || intent.probability() >= WITHDRAWAL_THRESHOLD
-                                        && !STILL_WANTED.matcher(words).find()
-                        ? CANCEL
-                        : WORDS;
+            case CANCEL -> intent.probability() >= WITHDRAWAL_THRESHOLD && !isStillWanted(words) ? CANCEL : WORDS;
             case CORRECT -> CORRECT;
-            case DONE -> callsOff(words, intent) ? CANCEL : DONE;
-            case UNDONE -> UNDONE;
+            case DONE ->
+                said == URGE && !isSolved(words)
+                        ? URGE
+                        : NOT_SOLVED.matcher(words).find() ? WORDS : DONE;
+            case UNDONE -> WORKS_AGAIN.matcher(words).matches() ? DONE : UNDONE;
             case PROGRESS -> URGE;
-            case THANKS -> THANKS;
+            case THANKS -> said == UNDONE ? UNDONE : THANKS;
             // 灯又坏了 is a report, and may be about something that was said to be repaired.
             case REPORT -> said == UNDONE ? UNDONE : WORDS;
             default -> WORDS;
@@ -114,10 +128,19 @@ public enum ReplyIntent implements Coded {
 
     /** Returns whether the text calls off the visit and the classifier tends to agree. */
     static boolean callsOff(String words, Prediction<Intent> intent) {
-        return (intent.kind() == Intent.CANCEL || intent.kind() == Intent.DONE)
-                && (NEVER_MIND.matcher(words).find()
-                        || (intent.probability() >= PROBABLE || words.endsWith("不用来了")) && isCalledOff(words))
-                && !STILL_WANTED.matcher(words).find();
+        boolean ends = intent.kind() == Intent.CANCEL || intent.kind() == Intent.DONE;
+        return !isStillWanted(words)
+                && (NEVER_MIND.matcher(words).find() && (ends || intent.probability() < WITHDRAWAL_THRESHOLD)
+                        || ends && (intent.probability() >= PROBABLE || words.contains("不用来了")) && isCalledOff(words));
+    }
+
+    static boolean isStillWanted(String words) {
+        return STILL_WANTED.matcher(words).find();
+    }
+
+    /** Returns whether a text says in so many words that the problem is gone. */
+    static boolean isSolved(String words) {
+        return SOLVED.matcher(words).find() && !NOT_SOLVED.matcher(words).find();
     }
 
     /** Returns whether the visit is called off without our having repaired anything. 修好了 不用再来了 means that somebody has come. */
@@ -134,7 +157,7 @@ public enum ReplyIntent implements Coded {
         if (org.bandeng.dialog.RatingParser.parse(words).isPresent() && !plain.startsWith("第")) {
             return MARK;
         }
-        boolean question = QUESTION.matcher(plain).find();
+        boolean question = QUESTION.matcher(plain).find() || words.endsWith("？") || words.endsWith("?");
         for (Map.Entry<ReplyIntent, Pattern> each : PATTERNS.entrySet()) {
             boolean whole = each.getKey() == CHOICE || each.getKey() == THANKS;
             if (whole

@@ -44,7 +44,7 @@ public record ScriptSelector(DialogRelease release, String opinion) {
     /** Matches filler words in reports. 坏了好几天了也没人来 says that something is wrong, but not what. */
     private static final Pattern REPORT_FILLERS = Pattern.compile(
             "(?:好几天|好多天|[几两三]天|好久|多久|一直|老是|总是|到底|怎么回事|怎么办|怎么|没法待|没法住|受不了|问题|情况|东西|家里|这里|那里|这个|那个|我们|你们|他们|"
-                    + "看一下|看看|一下|处理|解决|反映|帮忙|麻烦|严重|糟糕|着急|没有|没人|可以|需要|想要|您好|你好|能不能|不能用|用不了|不好使|出了?|坏|修|弄|搞|管|来|快|急|烦|"
+                    + "师傅|派|看一下|看看|一下|处理|解决|反映|帮忙|麻烦|严重|糟糕|着急|没有|没人|可以|需要|想要|您好|你好|能不能|不能用|用不了|不好使|出了?|坏|修|弄|搞|管|来|快|急|烦|"
                     + "我|你|您|他|她|它|这|那|家|人|事|个|件|点|天|又|还|也|都|就|太|真|很|好|是|有|没|不|行|能|要|想|说|跟|请|帮|给|把|被|在|去|到|过|了|的|得|着|呢|吗|吧|啊|呀|啦|嘛|哎|唉)++");
 
     /** A question needs this probability if it could also be a repair request. */
@@ -54,10 +54,6 @@ public record ScriptSelector(DialogRelease release, String opinion) {
 
     /** Matches questions that really request action: 不是规定周末不能施工吗, 猫的问题归你们不. */
     private static final Pattern RHETORICAL = Pattern.compile("(?<!是)不是.{2,20}[吗嘛么]|难道|凭什么|归不?归?你们|管不管|没人管");
-
-    /** A report is dropped only after such words. The classifier alone takes many short faults (散架了, 不通了) for good news. */
-    private static final Pattern SOLVED = Pattern.compile(
-            "(?<![不没未]|[不没][太大够有人法]|不怎么)(?:(?:好|亮|通|行|可以|(?<!可)能.{1,2}|(?<![上下边里])[来有][水电气]|[水电气]来|[开挪清收]走|找到)[了啦咯喽]|解决|恢复|正常|搞定)|没事|没问题|没有?坏|不[用漏堵吵闪]|[看搞弄]错了");
 
     /** Matches questions about the bot's own question. They are no requests to the office. */
     private static final Pattern ABOUT_OUR_QUESTION = Pattern.compile(
@@ -213,13 +209,12 @@ public record ScriptSelector(DialogRelease release, String opinion) {
                     case PROGRESS -> "progress";
                     // 就我们家上头 answers the open question.
                     case ADDRESS -> inDialog && !MOVED.matcher(words).find() ? null : "address";
-                    case CANCEL -> "cancel";
+                    case CANCEL -> ReplyIntent.isStillWanted(words) ? null : "cancel";
                     case THANKS -> inDialog || !isJustThanks(words) ? null : "thanks";
                     // A problem that is fixed before it is registered needs no ticket.
                     case DONE ->
                         inDialog
-                                        && (intent.probability() >= CLEAR
-                                                        && SOLVED.matcher(words).find()
+                                        && (intent.probability() >= CLEAR && ReplyIntent.isSolved(words)
                                                 || ReplyIntent.callsOff(words, intent))
                                 ? "cancel"
                                 : null;
@@ -229,7 +224,7 @@ public record ScriptSelector(DialogRelease release, String opinion) {
 
     /** Returns whether a text only gives an address. 漏水 我住5号楼 also reports a leak. */
     public boolean isJustAddress(String words) {
-        String letters = words.replaceAll("[^\\p{L}\\p{N}]", "");
+        String letters = AnswerPatterns.normalize(words).replaceAll("[^\\p{L}\\p{N}]", "");
         String rest = ADDRESS_FILLERS.matcher(letters).replaceAll("");
         return rest.length() < MIN_CONTENT_LETTERS
                 || rest.length() < MORE
@@ -252,7 +247,7 @@ public record ScriptSelector(DialogRelease release, String opinion) {
 
     /** Returns whether a text says what is wrong. */
     private static boolean describesProblem(String words) {
-        String letters = words.replaceAll("[^\\p{L}\\p{N}]", "");
+        String letters = AnswerPatterns.normalize(words).replaceAll("[^\\p{L}\\p{N}]", "");
         return letters.length() < MORE || !REPORT_FILLERS.matcher(letters).matches();
     }
 

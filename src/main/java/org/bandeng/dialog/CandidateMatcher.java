@@ -2,10 +2,13 @@ package org.bandeng.dialog;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.bandeng.chinese.SharedCharacters;
 
 /** Matches an answer against the offered candidates. */
 public final class CandidateMatcher {
+
+    private static final Pattern NO_CHOICE = Pattern.compile("不是|不知道|再说");
 
     private CandidateMatcher() {}
 
@@ -15,7 +18,14 @@ public final class CandidateMatcher {
         if (number > 0 && number <= offered.size()) {
             return Optional.of(offered.get(number - 1));
         }
-        String plain = AnswerPatterns.normalize(words);
+        String plain = AnswerPatterns.normalize(CorrectionParser.parse(words).orElse(words));
+        if (plain.matches("最后[一那]?[个件条]") && !offered.isEmpty()) {
+            return Optional.of(offered.get(offered.size() - 1));
+        }
+        // 不知道 shares a character with 楼道, and 不是电梯那个 names the wrong candidate.
+        if (AnswerPatterns.isRefusal(words) || NO_CHOICE.matcher(plain).find()) {
+            return Optional.empty();
+        }
         List<Candidate> named = offered.stream()
                 .filter(candidate -> plain.length() > 1
                         && (AnswerPatterns.normalize(candidate.name()).contains(plain)

@@ -8,21 +8,25 @@ import java.util.regex.Pattern;
 public final class CorrectionParser {
 
     private static final Pattern INSTEAD =
-            Pattern.compile("^(?:不对|错了|啊|哦)?[，,。.！!、\\s]*不是.{1,12}?[，,。.！!、\\s]*(?:而?是|应该是)(.+)$");
+            Pattern.compile("^(?:不对|说?错了|啊|哦)?[，,。.！!、\\s]*不是(?![很太]).{1,12}?[，,。.！!、\\s]*(?:而?是|应该是)(.+)$");
     private static final Pattern TAKEN_BACK = Pattern.compile(
-            "^(?:不对不对|不对|不是的|不是(?=$|[，,。！!\\s])|错了错了|错了|搞错了|弄错了|写错了|打错了|我?(?:刚才|刚刚|上面|前面)?(?:说|写|打|弄|搞)错了?|更正(?:一下)?|纠正一下|改一下|改成|改为|应该是)"
+            "^(?:不好意思[，,]?)?(?:不对不对|不对(?![劲头])|不是的|不是(?=$|[，,。！!\\s])|错了错了|错了|搞错了|弄错了|写错了|打错了|我?(?:刚才|刚刚|上面|前面)?(?:说|写|打|弄|搞)错了?|更正(?:一下)?|纠正一下|改一下|改成|改为|应该是)"
                     + "[，,。.！!、：:\\s啊哈]*(?:应该是|改成|改为|是|我住)?(.*)$");
     /** 以前住3号楼 现在搬去8号楼, 5号楼3单元 不不不 5号楼1单元. */
     private static final Pattern INSTEAD_OF_BEFORE =
-            Pattern.compile("^.{0,20}(?:搬到|搬去|搬进|搬来|现在住|新家在?|不不不|不对不对|哦不|啊不)[，,\\s]*(?:是|在)?(.+)$");
+            Pattern.compile("^(?!.*把).{0,20}(?:搬到|搬去|搬进|搬来|现在住|新家在?|不不不|不对不对|哦不|啊不)[，,\\s]*(?:是|在)?(.+)$");
 
-    private static final Pattern CHANGED = Pattern.compile("^.{0,8}(?:改成|改为|应该是|换成)(.+)$");
+    private static final Pattern RIGHT_FIRST = Pattern.compile("^是([^不，,\\s]{2,12})[，,\\s]?不是.{1,12}$");
+    private static final Pattern CHANGED =
+            Pattern.compile("^(?!(?:楼[上下]|有人|邻居|隔壁).*把|.*应该是.*[坏漏堵断闸]了).{0,8}(?:改成|改为|应该是|换成)(.+)$");
 
     /** 1号楼是我妈家 我这儿是10号楼. */
-    private static final Pattern OURS = Pattern.compile("^.{2,30}(?:我这[儿里边]|我们?家|我们这[儿里边]?|我住)(?:的)?(?:是|在)(.+)$");
+    private static final Pattern OURS =
+            Pattern.compile("^.{2,30}(?:我这[儿里边]|我们?家|我们这[儿里边]?|我住)(?:的)?(?:是|在)(?!顶楼|底楼|.[楼层]$)(.+)$");
 
     /** Matches the negated part of a correction, such as 不是3号楼. */
-    private static final Pattern DENIED = Pattern.compile("(?:不是|不叫|并非|不在|没在)[^，,。！!\\s]{1,12}?(?=而?是|在|[，,。！!\\s]|$)");
+    private static final Pattern DENIED =
+            Pattern.compile("(?:(?<!是)不是|不叫|并非|不在|没在)[^，,。！!\\s]{1,12}?(?=而?是|在|[，,。！!\\s]|$)");
 
     private CorrectionParser() {}
 
@@ -42,7 +46,7 @@ public final class CorrectionParser {
      */
     public static Optional<String> parse(String words) {
         String said = words.strip();
-        for (Pattern pattern : new Pattern[] {INSTEAD, TAKEN_BACK, CHANGED, INSTEAD_OF_BEFORE}) {
+        for (Pattern pattern : new Pattern[] {INSTEAD, RIGHT_FIRST, TAKEN_BACK, CHANGED, INSTEAD_OF_BEFORE}) {
             Matcher matcher = pattern.matcher(said);
             if (matcher.matches()) {
                 return Optional.of(matcher.group(1).strip());

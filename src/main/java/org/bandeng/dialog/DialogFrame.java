@@ -29,7 +29,7 @@ public record DialogFrame(
         int at,
         int tries,
         int laps,
-        Input.Words opening,
+        @With Input.Words opening,
         Map<String, Answer> answers,
         @With List<Candidate> offered,
         List<Integer> trail,

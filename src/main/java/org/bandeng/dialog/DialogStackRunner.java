@@ -250,7 +250,13 @@ final class DialogStackRunner {
             case OPTIONAL -> isOptional(script, top);
         };
         switch (DigressionPolicy.decide(fit, holds)) {
-            case ANSWER -> run(words);
+            case ANSWER -> {
+                if (script.isMatter() && addsToReport(words, script, top)) {
+                    replaceTop(
+                            top.withOpening(top.opening().withText(top.opening().text() + "，" + words.text())));
+                }
+                run(words);
+            }
             case INTERRUPT -> handleInterruptingIntent(words, script, top);
             case QUEUE -> queueRequest(words, other.orElseThrow());
             case REPLACE -> {
@@ -263,6 +269,17 @@ final class DialogStackRunner {
                 run(null);
             }
         }
+    }
+
+    /** Whether the answer about the place also says what is wrong: 12号楼旁边化粪池冒了. */
+    private static boolean addsToReport(Input.Words words, Script script, DialogFrame state) {
+        return state.at() < script.steps().size()
+                && script.steps().get(state.at()) instanceof Step.Ask ask
+                && ask.question().kind() instanceof PlaceSlot
+                && !state.opening().text().isEmpty()
+                && !state.opening().text().contains(words.text())
+                && words.reading().place().isOne()
+                && AnswerPatterns.describesProblem(words.text());
     }
 
     private static Fit fitOf(@Nullable SlotMatch match) {
@@ -337,7 +354,9 @@ final class DialogStackRunner {
     }
 
     private void queueRequest(Input.Words words, Script other) {
-        queued.add(words);
+        if (!queued.contains(words)) {
+            queued.add(words);
+        }
         if (queued.size() > MAX_QUEUED) {
             // A person sorts out so many requests. All of them are kept as drafts.
             giveUp();
@@ -637,6 +656,7 @@ final class DialogStackRunner {
         script.ifPresent(each -> {
             say(phrase("aside-next", Map.of("words", words.text(), "title", each.title())));
             stack.add(begin(each, false, words, Map.of()));
+            queueFurtherRequests(words);
         });
         return script.isPresent() || startQueued();
     }
@@ -650,13 +670,15 @@ final class DialogStackRunner {
 
     /** Saves the open and queued reports as drafts, then clears the stack and the queue. */
     private void pause() {
+        // Older drafts stay in front, so they are dropped first.
+        int older = drafts.size();
         if (stack.stream().anyMatch(this::opensTicket)) {
             drafts.add(new ConversationState.Draft(stack));
         }
         for (Input.Words words : queued) {
             scriptForIntent(words)
-                    .ifPresent(script ->
-                            drafts.add(0, new ConversationState.Draft(List.of(begin(script, false, words, Map.of())))));
+                    .ifPresent(script -> drafts.add(
+                            older, new ConversationState.Draft(List.of(begin(script, false, words, Map.of())))));
         }
         while (drafts.size() > MAX_DRAFTS) {
             drafts.remove(0);

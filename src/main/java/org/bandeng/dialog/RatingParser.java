@@ -1,6 +1,8 @@
 package org.bandeng.dialog;
 
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,6 +33,8 @@ public final class RatingParser {
             Map.entry("很不满意", 1),
             Map.entry("非常不满意", 1),
             Map.entry("太差", 1),
+            Map.entry("差评", 1),
+            Map.entry("不是很满意", 2),
             Map.entry("没修好", 1));
 
     private static final Pattern STARS = Pattern.compile("[⭐★🌟]{1,5}");
@@ -43,26 +47,37 @@ public final class RatingParser {
     /** Whitespace, skin tone modifiers and the emoji variation selector. */
     private static final Pattern EMOJI_MODIFIERS = Pattern.compile("[\\s\\x{FE0F}\\x{1F3FB}-\\x{1F3FF}]");
 
-    /** A rating, a separator and a comment. */
-    private static final Pattern WITH_COMMENT = Pattern.compile(
-            "((?:打|给)?[1-5１-５一二三四五](?:分|颗?星)|(?:非常|很|十分|特别|比较|不太|不)?满意)[\\s，,。.！!、~～]{1,3}(\\S.{0,300})",
-            Pattern.DOTALL);
+    private static final String POINTS = "(?:我?[打给]个?)?(?:[1-5１-５一二两三四五](?:分|颗?星)|满分)(?:好评|吧)?";
+
+    private static final String PAUSE = "[\\s，,。.！!、~～]{1,3}";
+
+    /** A rating before or after a comment. Only points count after it, because a new complaint may end with 不满意. */
+    private static final List<Pattern> WITH_COMMENT = List.of(
+            Pattern.compile("(?s)(?<score>%s|(?:非常|很|十分|特别|比较|挺|不太)?不?满意|一般般?)(?:%s+|(?=谢))(?<comment>\\S.{0,300})"
+                    .formatted(POINTS, PAUSE)),
+            Pattern.compile("(?s)(?<comment>.{1,300}?)%s(?<score>%s)[。！!]?".formatted(PAUSE, POINTS)));
 
     /** The words around the score, as in 打5分吧. */
-    private static final Pattern SCORE_AFFIXES = Pattern.compile("^[打给]|(?:分|星|颗星|了|的|吧|哦|啊|呀){1,5}$");
+    private static final Pattern SCORE_AFFIXES =
+            Pattern.compile("^我?[打给]个?|(?:(?<!满)分|(?<=.)好评|星|颗星|了|的|吧|哦|啊|呀){1,5}$");
 
     private RatingParser() {}
 
     /** Returns the score, or empty if the text is not a rating. */
     public static OptionalInt parse(String words) {
-        Matcher more = WITH_COMMENT.matcher(words.strip());
-        return more.matches() ? parseScore(more.group(1)) : parseScore(words);
+        return parseScore(withComment(words).map(parts -> parts.group("score")).orElse(words));
     }
 
     /** Returns the comment after the rating, or an empty string. */
     public static String remark(String words) {
-        Matcher more = WITH_COMMENT.matcher(words.strip());
-        return more.matches() ? more.group(2) : "";
+        return withComment(words).map(parts -> parts.group("comment")).orElse("");
+    }
+
+    private static Optional<Matcher> withComment(String words) {
+        return WITH_COMMENT.stream()
+                .map(pattern -> pattern.matcher(words.strip()))
+                .filter(Matcher::matches)
+                .findFirst();
     }
 
     private static OptionalInt parseEmoji(String words) {
@@ -87,6 +102,8 @@ public final class RatingParser {
             return OptionalInt.of(said);
         }
         int number = AnswerPatterns.ordinal(plain);
-        return number >= 1 && number <= 5 && !words.contains("第") ? OptionalInt.of(number) : OptionalInt.empty();
+        return number >= 1 && number <= 5 && !plain.matches(".*[第个号件条项].*")
+                ? OptionalInt.of(number)
+                : OptionalInt.empty();
     }
 }

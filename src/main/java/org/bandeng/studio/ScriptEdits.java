@@ -38,10 +38,11 @@ public final class ScriptEdits {
 
     /** Adds a sentence to the text of an examples file, which may be empty. */
     public static String withExample(String text, String example) {
-        return text.isBlank()
-                ? "examples:\n  - " + StoryWriter.scalar(example) + "\n"
-                : prepend(
-                        text, children(parse(text), "examples").findFirst().orElseThrow(), StoryWriter.scalar(example));
+        String item = StoryWriter.scalar(example);
+        return children(parse(text), "examples")
+                .findFirst()
+                .map(examples -> prepend(text, examples, item))
+                .orElse((text.stripTrailing() + "\nexamples:\n  - " + item + "\n").stripLeading());
     }
 
     /** Adds a word to an option of a question; the text stays as it is if there is no such option. */
@@ -68,7 +69,12 @@ public final class ScriptEdits {
 
     private static String prepend(String text, Node node, String item) {
         if (node instanceof ScalarNode only) {
-            return replace(text, node, "[%s, %s]".formatted(item, StoryWriter.scalar(only.getValue())));
+            return replace(
+                    text,
+                    node,
+                    only.getValue().isEmpty()
+                            ? " [" + item + "]"
+                            : "[%s, %s]".formatted(item, StoryWriter.scalar(only.getValue())));
         }
         int start = text.offsetByCodePoints(0, node.getStartMark().getIndex());
         return (((CollectionNode<?>) node).getFlowStyle() == DumperOptions.FlowStyle.FLOW

@@ -3,6 +3,7 @@ package org.bandeng.visit;
 import static org.bandeng.data.ValidationException.require;
 
 import java.time.Clock;
+import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZonedDateTime;
 import java.util.List;
@@ -103,6 +104,17 @@ public class VisitService implements JobHandler {
                                     .with("staff.name", unreached)));
                 });
     }
+    /** Opens a visit between the weekly ones, unless one is open. The bad news that follows goes to the coordinator at once. */
+    @Transactional
+    public Mono<Void> openUnplanned(Recipient recipient) {
+        Mono<Visit> latest = visits.visitsOf(recipient).next();
+        return latest.filter(visit -> visit.isCorrectable(clock.instant()))
+                .switchIfEmpty(visits.begin(recipient, LocalDate.now(clock), clock.instant())
+                        .switchIfEmpty(latest)
+                        .flatMap(visit -> move(visit, Visit.Status.AGAIN, null)))
+                .then();
+    }
+
     /** Passes words that are no finding to the other colleague, and returns the reply. The visit stays open. */
     public Mono<Notice> remark(Recipient recipient, Visit visit, String words, StaffId by) {
         Notice remark = notice("visit-remark", recipient, visit).with("summary", words);

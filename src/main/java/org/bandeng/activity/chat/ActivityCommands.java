@@ -13,6 +13,7 @@ import org.bandeng.activity.Activity;
 import org.bandeng.activity.ActivityNotices;
 import org.bandeng.activity.ActivityRepository;
 import org.bandeng.activity.ActivityService;
+import org.bandeng.conversation.InboundMessage;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.command.ChatCommand;
 import org.bandeng.conversation.command.ChatCommand.Arguments;
@@ -68,7 +69,7 @@ class ActivityCommands implements ChatFeature {
                         .find(arguments.option())
                         .flatMap(activity -> cancel(activity, "", context))),
                 typed(
-                        "签个?到|我们?到了",
+                        "签个?到|(?:我们?)?到了",
                         (arguments, context) ->
                                 own(context).filter(this::isNow).next().flatMap(activity -> signIn(activity, context))),
                 ChatCommand.of(
@@ -124,6 +125,13 @@ class ActivityCommands implements ChatFeature {
                                     context.homeName(),
                                     arguments.option(),
                                     arguments.comment())
+                            .delayUntil(own ->
+                                    isChange(context) && activity.kind() == Activity.Kind.EVENT && own.waiting() == 0
+                                            ? activities
+                                                    .signUps(activity.id(), context.sender())
+                                                    .filter(former -> former.id() != own.id())
+                                                    .concatMap(former -> service.cancel(activity.id(), former.id()))
+                                            : Mono.empty())
                             .flatMap(own -> {
                                 boolean duty = activity.kind() == Activity.Kind.DUTY;
                                 Notice reply = notices.notice(
@@ -142,6 +150,12 @@ class ActivityCommands implements ChatFeature {
                             })
                             .defaultIfEmpty(notices.notice("activity-over", activity));
                 });
+    }
+
+    /** 改成量血压 frees the former slot, but 再加个量血压 keeps it. */
+    private static boolean isChange(MessageContext context) {
+        return context.content() instanceof InboundMessage.Content.Text said
+                && said.text().matches(".*(?:[改换][成为到选]|错了).*");
     }
 
     private Flux<Activity> own(MessageContext context) {

@@ -40,7 +40,7 @@ import reactor.core.publisher.Mono;
 class DutyCommands implements ChatFeature {
 
     private static final Pattern NAME =
-            Pattern.compile("(?:我叫|我是|叫我|就写|写)(\\p{IsHan}{2,4}?)(?:就行|就好|吧)?[。!！]?|(\\p{IsHan}{2,4})");
+            Pattern.compile("(?:我叫|我是|叫我|就写|写|我?姓)(\\p{IsHan}{1,4}?)(?:就行|就好|吧)?[。!！]?|(\\p{IsHan}{2,4})");
     private static final int LISTED = 7;
 
     private final DutyService service;

@@ -11,6 +11,7 @@ import java.util.Map;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
+import org.apache.commons.csv.DuplicateHeaderMode;
 import org.bandeng.text.FormulaEscaper;
 
 /** A CSV file as Excel saves it, read into memory. It collects errors with their file, row and column. */
@@ -19,6 +20,9 @@ final class CsvFile {
     private static final CSVFormat FORMAT = CSVFormat.RFC4180
             .builder()
             .setHeader()
+            // Excel leaves empty columns at the end.
+            .setAllowMissingColumnNames(true)
+            .setDuplicateHeaderMode(DuplicateHeaderMode.ALLOW_EMPTY)
             .setSkipHeaderRecord(true)
             .setIgnoreSurroundingSpaces(true)
             .get();

@@ -50,13 +50,14 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
     private static final Pattern NEGATIVE_OPTION = Pattern.compile("^(?:这次|暂时?|[先都还我也])?(?:[不别没]|反对)|不了$");
     private static final Pattern SHORT_REPLY =
             Pattern.compile("(?:不?(?:好|行|可以|要|用|是|对|能)|不|ok|嗯|没问题|没有|算|取消){1,3}[的啊呀吧了嘞]?");
-    private static final Pattern OPINION = Pattern.compile("我.{0,2}(?:选|投(?!诉)|觉得|倾向)|最好|比较好|第[一二三四1-4][个项种]");
+    private static final Pattern OPINION = Pattern.compile("我.{0,2}(?:选|投(?!诉)|觉得|倾向)|最好|比较好|第[一二三四1-4][个项种]|要得|商量|考虑");
+    private static final Pattern PRAISE = Pattern.compile("^[挺很真蛮]?(?:好|棒|不错)[的啊呀！!。]{0,2}$|点个?赞|办得");
     private static final Pattern FILLER = Pattern.compile(
-            "给我?(?:[爸妈]|老伴)报?个?|有空|有时间|换到|给我报个名|弄个|加上|再加个?|能来|把|换成|我来|^是|我们?家?|俺们?家?|咱们?|觉得|认为|还是|那就|当然|肯定|坚决|完全|非常|举双手|双手|比较|最好|挺好|建议|希望|应该|愿意|可以|方案|合适|方便|一票|改成|改为|改选|改投|选择|投给|[这那]个|报名|参加|预约|[装放建设安]在|谢谢|[选投报要想就也都很早该好行在用的了吧啊呀哈呗嘛哦啦嗯]");
+            "给我?(?:[爸妈]|老伴)报?个?|有空|有时间|换到|给我报个名|弄个|加上|再加个?|能来|把|换成|我来|^是|我们?家?|俺们?家?|咱们?|觉得|认为|还是|那就|^那|(?<=[量理磨剪测])一?[个下]|(?<=午)去|[和跟]老伴|两个人|当然|肯定|坚决|完全|非常|举双手|双手|比较|最好|挺好|建议|希望|应该|愿意|可以|方案|合适|方便|一票|改成|改为|改选|改投|选择|投给|[这那]个|报名|参加|预约|[装放建设安]在|谢谢|[票选投报要想就也都很早该好行在用的了吧啊呀哈呗嘛哦啦嗯]");
     private static final Pattern CHOOSES = Pattern.compile("^(?:我?[选就]|还是)|(?:吧|可以|有空)$");
     private static final Pattern CONDITION = Pattern.compile("如果|要是|只要|的话|除非|说|可以");
     private static final Pattern HESITATES = Pattern.compile(
-            "都(?:行|可以|不?要)|或者|随[便大]|不一定|想想|算了|撤回|取消|[发选说投]错|再加|前.个|最后一|同[意义]|赞成|反对|票|投的|参加|去不成|算我|报[上名]|没空|不[去装]|我[来去捐]|早该|^[A-Da-d]$|^[1-9]到[1-9]|周[一二三四五六日末]");
+            "都(?:行|可以|不?要)|或者|随[便大]|不一定|想想|算了|撤回|取消|[发选说投]错|再加|前.个|最后一|同[意义]|赞成|反对|票|投的|参加|去不成|算我|报[上名]|没空|不[去装]|我[来去捐]|早该|到时候|赶紧[装建改办]|^[A-Da-d]$|^[1-9]到[1-9]|周[一二三四五六日末]");
     private static final Pattern ALL = Pattern.compile("其[他它余]|别的|剩下|[两二三四五六七八九2-9][个项条样件](?=都|全)|全部|所有|全");
     private static final Pattern VERDICT = Pattern.compile("(?:不太?)?(?:同意|赞成|赞同|支持|需?要|可以|行|选)|反对|不用|算了|没必要|免了");
 
@@ -109,7 +110,11 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
                     .filter(score -> recency != Recency.EARLIER
                             && (recency == Recency.ADJACENT || text.matches("(?s).*[\\p{Nd}分星意].*")))
                     .mapToObj(score -> new Match(String.valueOf(score), RatingParser.remark(text)))
-                    .findFirst();
+                    .findFirst()
+                    .or(() -> Optional.of(new Match("", ""))
+                            .filter(unclear -> recency == Recency.ADJACENT
+                                    && has(PRAISE, text)
+                                    && !AnswerPatterns.describesProblem(text)));
         }
         if (recency == Recency.ADJACENT && !question.context().isEmpty() && !has(ASKS, text)) {
             if (question.followUp() && text.matches(".{0,4}(?:取消|撤回)[吧了]?(?:[,，].*)?")) {
@@ -156,7 +161,7 @@ public record AnswerMatcher(ChatQuestion question, Recency recency) {
                         || has(STANCE, comment)
                         || SHORT_REPLY.matcher(normalize(answer)).matches()
                 ? Optional.empty()
-                : valueOf(answer).map(value -> new Match(value, comment));
+                : valueOf(answer).map(value -> new Match(value, comment.matches("那?[行好][的吧]?") ? "" : comment));
     }
 
     private boolean isAttempt(String words) {

@@ -153,8 +153,10 @@ public record ChoiceSlot(Map<String, Option> options) implements SlotType {
         return uniqueMatch(String::equals, plain)
                 .or(() -> uniqueMatch((name, said) -> mentions(said, name), plain))
                 .or(() -> uniqueMatch((name, said) -> said.length() > 1 && name.contains(said), plain))
-                .or(() ->
-                        uniqueMatch((name, said) -> name.length() > 1 && sound.contains(FuzzyPinyin.of(name)), plain));
+                .or(() -> uniqueMatch(
+                        (name, said) ->
+                                name.length() > 1 && !said.contains(name) && sound.contains(FuzzyPinyin.of(name)),
+                        plain));
     }
 
     private Optional<String> uniqueMatch(BiPredicate<String, String> means, String plain) {

@@ -19,7 +19,12 @@ import org.bandeng.dialog.ValueType;
 public record NumberSlot(long min, long max, String unit) implements SlotType {
 
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}|[零〇一二两三四五六七八九十百]{1,7}");
-    private static final Pattern ABOUT = Pattern.compile("^(我们|我家|一共|总共|就|大概|大约|差不多|有|可能|应该是?|是|约|快|第)++");
+    private static final Pattern ABOUT = Pattern.compile("^(我们|我家|一共|总共|就|要|等|大概|大约|差不多|有|可能|应该是?|是|约|快|第)++");
+
+    /** 1.5, 2-3 and 两三 would otherwise become 15 and 23. */
+    private static final Pattern NOT_WHOLE =
+            Pattern.compile("[-.~～][0-9]|(?<![零〇一二三四五六七八九])[一两三四五六七八][两三四五六七八九](?![零〇一二三四五六七八九])");
+
     private static final Pattern AFTER = Pattern.compile("(个|人|位|名|口|份|件|张|次|多|左右|吧|了|的|来|几){0,6}$");
 
     @Override
@@ -62,7 +67,7 @@ public record NumberSlot(long min, long max, String unit) implements SlotType {
                     .replaceAll("");
         }
         Matcher number = NUMBER.matcher(bare);
-        return number.matches() ? within(value(bare)) : SlotMatch.NONE;
+        return number.matches() && !NOT_WHOLE.matcher(words.text()).find() ? within(value(bare)) : SlotMatch.NONE;
     }
 
     private SlotMatch within(long value) {
@@ -75,11 +80,14 @@ public record NumberSlot(long min, long max, String unit) implements SlotType {
 
     @Override
     public Optional<Answer> extractMentioned(Input.Words words) {
-        if (unit.isEmpty()) {
+        if (unit.isEmpty()
+                || Pattern.compile("(?:" + NOT_WHOLE + ")" + Pattern.quote(unit))
+                        .matcher(words.text())
+                        .find()) {
             return Optional.empty();
         }
         Matcher found = Pattern.compile("(" + NUMBER.pattern() + ")\\s*[个多]*" + Pattern.quote(unit))
-                .matcher(AnswerPatterns.normalize(words.text()));
+                .matcher(AnswerPatterns.normalize(words.text().replaceAll("(?<=\\d)\\s+(?=\\d)", "和")));
         if (!found.find()) {
             return Optional.empty();
         }

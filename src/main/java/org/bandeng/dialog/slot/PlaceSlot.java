@@ -25,13 +25,16 @@ public record PlaceSlot(boolean home) implements SlotType {
 
     /** Matches a freely described place: 喷水池旁边, 车棚最里头. */
     private static final Pattern SOMEWHERE = Pattern.compile(
-            "[东西南北上下左右前后里外中旁边]+(边|面|头|侧|间|口|角)|旁边|附近|对面|隔壁|楼下|楼上|楼顶|门口|拐角|拐弯|尽头|当中|之间|那儿?$|米$|区[0-9]|[门路街园池亭棚库场站房店桥坡角区楼栋梯室厅台院处口边外旁前后]$");
+            "[东西南北上下左右前后里外中旁边]+(边|面|头|侧|间|口|角)|哪[儿里]?都|到处|[全整]个?小区|旁边|附近|对面|隔壁|楼下|楼上|楼顶|门口|拐角|拐弯|尽头|当中|之间|那儿?$|米$|区[0-9]|[门路街园池亭棚库场站房店桥坡角区楼栋梯室厅台院处口边外旁前后]$");
 
     /** Matches a floor or a home without a building: 三楼到四楼拐角 and 我家门口 could be in any building. */
     private static final Pattern WITHOUT_BUILDING =
             Pattern.compile("[就在是]{0,2}(?:[0-9一二三四五六七八九十]{1,2}[楼层]|[我咱俺]们?[家楼])");
 
     private static final int SHORTEST = 2;
+
+    /** 不知道哪个门 says nothing, but 不知道几单元，最西边 does. */
+    private static final int LONGEST_REFUSAL = 7;
 
     @Override
     public String name() {
@@ -96,7 +99,9 @@ public record PlaceSlot(boolean home) implements SlotType {
         }
         if (!coarse
                 && moment.tries() == 0
-                && WITHOUT_BUILDING.matcher(words.text()).lookingAt()
+                && WITHOUT_BUILDING
+                        .matcher(AnswerPatterns.normalize(words.text()))
+                        .lookingAt()
                 && !words.reading().place().named()) {
             return SlotMatch.NONE;
         }
@@ -114,6 +119,7 @@ public record PlaceSlot(boolean home) implements SlotType {
         return AnswerPatterns.isYes(words)
                 || AnswerPatterns.isNo(words)
                 || AnswerPatterns.ordinal(words) > 0
+                || AnswerPatterns.isRefusal(words)
                 || AnswerPatterns.isUnknown(words)
                 || AnswerPatterns.normalize(words).length() < SHORTEST;
     }
@@ -123,8 +129,9 @@ public record PlaceSlot(boolean home) implements SlotType {
         if (coarse.text().isEmpty()) {
             return new Answer("", words);
         }
-        boolean nothing =
-                AnswerPatterns.isUnknown(words) || AnswerPatterns.isRefusal(words) || AnswerPatterns.isNo(words);
+        boolean nothing = !(words.length() > LONGEST_REFUSAL
+                        && SOMEWHERE.matcher(words).find())
+                && (AnswerPatterns.isUnknown(words) || AnswerPatterns.isRefusal(words) || AnswerPatterns.isNo(words));
         String text = nothing ? coarse.text() : coarse.text() + "（" + words + "）";
         return new Answer(coarse.value(), text);
     }

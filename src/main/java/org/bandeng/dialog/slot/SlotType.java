@@ -117,7 +117,7 @@ public sealed interface SlotType
      *
      * @param tries the number of failed answers
      * @param offered the offered candidates
-     * @param coarse an earlier partial answer, or {@link Open311Response#NOTHING}
+     * @param coarse an earlier partial answer, or {@link Answer#NOTHING}
      * @param optional whether the question may be skipped
      */
     record ParseContext(int tries, java.util.List<Candidate> offered, Answer coarse, boolean optional) {}

@@ -19,15 +19,15 @@ record YesNoSlot(boolean joins) implements SlotType {
     private static final Pattern SOMEBODY = Pattern.compile(
             "(里面|里头|现在|电梯里)*+(还)?有(人|个|一个|两个|几个|老|小孩|孩子|好几).*|(?>.*?(?:个人|老人|老太太|大爷|孩子|小孩)).*(在里|困|关在|出不来).*");
 
-    private static final Pattern NOBODY = Pattern.compile("(里面|里头|现在|电梯里)*+(都)?没(有)?(人|困).{0,6}");
+    private static final Pattern NOBODY = Pattern.compile("(里面|里头|现在|电梯里)*+(都)?没(有)?(老?人|小?孩|困).{0,6}|.{1,4}[不没]在里.?");
 
     /** 不同的 我说西门, 两回事. */
-    private static final Pattern NO_IN_OWN_WORDS =
-            Pattern.compile("^(不(?!错|知道|太?清楚|太?确定|晓得|好说)|没(?!错|注意|看清)|别|否|错|两回事|两码事|另外|另一|我说的是)");
+    private static final Pattern NO_IN_OWN_WORDS = Pattern.compile(
+            "(?<![是要用])不(?:是|用|一样)(?:的|了|吧)?$|^(?:嗯|哦|是(?=另|别|两))?(不(?!错|好意思|记得|想说|知道|太?清楚|太?确定|晓得|好说)|没(?!错|问题|听|注意|看清)|别|否|错|两回事|两码事|另外|另一|我说的是)");
 
     /** 嗯 是同一个灯, 就是那几盏. */
-    private static final Pattern YES_IN_OWN_WORDS =
-            Pattern.compile("^(嗯|对(?!不)|是(?!不)|就是|没错|不错|好(?!像)|可以|行(?!不)|愿意|要(?!不)|一样|一回事|同一|应该是|同意|中|得)");
+    private static final Pattern YES_IN_OWN_WORDS = Pattern.compile(
+            "^(?!.*(?:吗|哪|多久|多少))(嗯|当然|没问题|对(?![不面门了])|是(?!不)|就是|没错|不错|好(?!像)|可以|行(?!不)|愿意|要(?!不)|一样|一回事|同一|应该是|同意|[中得]$)");
 
     @Override
     public String name() {
@@ -70,7 +70,7 @@ record YesNoSlot(boolean joins) implements SlotType {
         int number = AnswerPatterns.ordinal(words.text());
         String plain = AnswerPatterns.normalize(words.text());
         boolean tellsWhoIsThere = NOBODY.matcher(plain).matches();
-        if (joins && tellsWhoIsThere) {
+        if (joins && (tellsWhoIsThere || SOMEBODY.matcher(plain).matches())) {
             return SlotMatch.NONE;
         }
         if (tellsWhoIsThere) {

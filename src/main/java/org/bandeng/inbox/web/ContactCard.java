@@ -23,6 +23,9 @@ record ContactCard(
 
     private static final Pattern OWN_NAME = Pattern.compile("(?:我叫|我是|联系人[:：]?)\\s*$");
 
+    /** 我是张阿姨的女儿 and 我叫王师傅来修 name another person. */
+    private static final Pattern SOMEBODY_ELSE = Pattern.compile("(?:阿姨|大爷|大妈|奶奶|爷爷|师傅|老师|先生|女士)?[的来去]");
+
     /** Finds the latest name and telephone number in a resident's messages. A name counts only if the resident says that it is theirs. */
     static PhoneContacts.ContactDetails suggest(PhoneContacts.ContactDetails known, List<String> messages) {
         String name = "";
@@ -33,7 +36,8 @@ record ContactCard(
                 if (found.kind() == PersonalData.Kind.PHONE) {
                     phone = PhoneContacts.digits(words);
                 } else if (found.kind() == PersonalData.Kind.NAME
-                        && OWN_NAME.matcher(message.substring(0, found.from())).find()) {
+                        && OWN_NAME.matcher(message.substring(0, found.from())).find()
+                        && !SOMEBODY_ELSE.matcher(message.substring(found.to())).lookingAt()) {
                     name = words;
                 }
             }

@@ -20,6 +20,9 @@ final class PlaceText {
     private static final Pattern SEPARATED =
             Pattern.compile("(?<![0-9.])([0-9]{1,3})([./])([0-9]{1,2})\\2([0-9]{3,4}[a-z]?)(?![0-9])");
 
+    /** 8-2单元, but not the range in 3号楼1-2单元. */
+    private static final Pattern DASHED_UNIT = Pattern.compile("(?<![-0-9楼栋幢座号#] ?)([0-9]{1,3})-(?=[0-9]单元)");
+
     private static final Pattern DATE = Pattern.compile(
             "[0-9]{4}\\s*[-./年]\\s*[0-9]{1,2}\\s*[-./月]\\s*[0-9]{1,2}[日号]?|[0-9一二三四五六七八九十]{1,3}月[0-9一二三四五六七八九十]{1,3}[日号]");
 
@@ -84,6 +87,7 @@ final class PlaceText {
         text = SPACES.matcher(simplify(text)).replaceAll("");
         text = QUANTITY.matcher(DATE.matcher(text).replaceAll("")).replaceAll("");
         text = DASHES.matcher(text).replaceAll("-");
+        text = DASHED_UNIT.matcher(text).replaceAll("$1号楼");
         text = SEPARATED.matcher(text).replaceAll("$1-$3-$4");
         text = MISHEARD_HOUSE.matcher(text).replaceAll("号楼");
         text = MISHEARD_BLOCK.matcher(text).replaceAll("栋");

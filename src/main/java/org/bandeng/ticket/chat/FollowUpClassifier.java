@@ -40,6 +40,10 @@ record FollowUpClassifier(
     /** Matches descriptions of a location: 在水表井后头 is not about water. */
     private static final Pattern LOCATES = Pattern.compile("^(?:就|是|位置)?(?:在|靠|挨着)");
 
+    /** Matches questions that only the ticket's assignee can answer: 师傅电话多少, 这个收费吗. */
+    private static final Pattern ABOUT_THE_JOB =
+            Pattern.compile("师傅|谁来|留人|在家等|^(?:那|这个?|维?修|上门)*+(?:需?要不?)*+(?:收不?收?费|[收花给]?钱|多少钱|免费)");
+
     private static final double PROBABLE = 0.6;
     private static final double CLEAR = 0.75;
 
@@ -72,6 +76,7 @@ record FollowUpClassifier(
             case REPORT -> other || another || input.reading().place().named() || intent.probability() >= PROBABLE;
             case QUESTION ->
                 intent.probability() >= CLEAR
+                                && !ABOUT_THE_JOB.matcher(input.text()).find()
                         || release.understanding().findFaqEntry(input.text()).isPresent();
             default -> other || another;
         };

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class ReplyMatcher {
 
     /** How long a resident's message is assumed to reply to the last notification. */
-    private static final Duration REPLY_WINDOW = Duration.ofHours(48);
+    static final Duration REPLY_WINDOW = Duration.ofHours(48);
 
     /** A bare number does not answer a survey older than this. */
     private static final Duration SURVEY_LIFE = Duration.ofDays(14);
@@ -129,7 +129,7 @@ public final class ReplyMatcher {
             case URGE -> urge(words, situation);
             case CANCEL, CORRECT -> matchCancelOrCorrection(kind, words, situation);
             case THANKS -> PASS;
-            default -> situation.newMatter() ? PASS : matchComment(situation);
+            default -> situation.newMatter() ? PASS : matchComment(words, situation);
         };
     }
 
@@ -225,9 +225,12 @@ public final class ReplyMatcher {
         return same.isEmpty() ? PASS : latestOrAsk(kind, same, RecentTicket::toldAt);
     }
 
-    private static Decision matchComment(Situation situation) {
+    private static Decision matchComment(String words, Situation situation) {
+        List<RecentTicket> active = situation.matters().stream()
+                .filter(ticket -> ticket.isOpen() || ticket.surveyAt() != null)
+                .toList();
         return matchWithin(
-                ReplyIntent.WORDS, situation, REPLY_WINDOW, ticket -> ticket.isOpen() || ticket.surveyAt() != null);
+                ReplyIntent.WORDS, situation.withTickets(mentionedOrAll(words, active)), REPLY_WINDOW, ticket -> true);
     }
 
     private static Decision matchWithin(

@@ -22,8 +22,10 @@ import org.bandeng.conversation.ReplyIntent;
 import org.bandeng.conversation.RequestHandler;
 import org.bandeng.conversation.StaffHandover;
 import org.bandeng.conversation.TurnResult;
+import org.bandeng.dialog.Answer;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.DialogEngine;
+import org.bandeng.dialog.DialogFrame;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.MessageAnalysis;
 import org.bandeng.dialog.NotificationTexts;
@@ -33,6 +35,7 @@ import org.bandeng.dialog.Script;
 import org.bandeng.nlu.Intent;
 import org.bandeng.nlu.Prediction;
 import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.TicketStatus;
 import org.bandeng.ticket.survey.SurveyService;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -56,6 +59,10 @@ class TicketMessageHandler implements RequestHandler {
     /** Matches 不等了 还是让机器人来吧, but not 别让机器人回我. */
     private static final Pattern BACK_TO_BOT = Pattern.compile(
             "^(?:不等了|算了|太慢了)?[，,。\\s]*(?:那|我|就|还是|先){0,3}(?:(?:让|用|找|跟|和|叫|[换转切]回?|回到?)(?:机器人|小板凳)[来说办弄登记聊吧好就行了]{0,5}|不[用要等找]转?人工了)[。！!]?$");
+
+    /** Matches a resident who takes back a withdrawal. */
+    private static final Pattern WANTED_AFTER_ALL = Pattern.compile(
+            "(?:别|不要?|不用)(?:取消|撤)|(?:取消|撤回?)错|还是[得要]?(?:派人|让师傅|请你们)?来?(?:修|来|处理)(?:一下|一趟)?吧?(?!\\p{IsHan})");
 
     private static final int SHOWN_WORDS = 16;
 
@@ -200,11 +207,8 @@ class TicketMessageHandler implements RequestHandler {
                 .limit(1)
                 .filter(latest ->
                         latest.own() && latest.isOpen() && latest.toldAt().isAfter(justNow))
-                .flatMap(latest -> Optional.ofNullable(latest.placeId()).stream()
-                        .map(place -> new Candidate(String.valueOf(place.value()), latest.place())))
                 .findFirst()
-                .map(place -> new Input.Words(
-                        input.text(), input.tapped(), analysis.withPlace(new PlaceMatch(List.of(place), true, true))))
+                .map(latest -> atPlaceOf(latest, input))
                 .orElse(input);
     }
 
@@ -248,6 +252,13 @@ class TicketMessageHandler implements RequestHandler {
         Prediction<Intent> intent = messageContext.interpreter().intent(input.text(), messageContext.isInDialog());
         FollowUpClassifier following = classifier(messageContext, input, intent, all);
         ReplyIntent kind = kind(input, command, following);
+        if (kind == ReplyIntent.UNDONE && awaitsPraise(messageContext)) {
+            // 灯又不亮了 must not end as the comment on a good rating.
+            return matchReply(messageContext.with(messageContext.before().withoutTop()), input, command, all);
+        }
+        if (!messageContext.isInDialog() && takesBackWithdrawal(input, all)) {
+            return reportAgain(messageContext, all.get(0));
+        }
         boolean starts = command.isPresent() && kind == ReplyIntent.WORDS;
         boolean chooses = answers
                 && DialogEngine.pendingQuestion(messageContext.release().scripts(), messageContext.talk())
@@ -265,6 +276,37 @@ class TicketMessageHandler implements RequestHandler {
                 Instant.now(clock));
         ReplyMatcher.Decision decision = ReplyMatcher.decide(input.text(), kind, situation);
         return applyDecision(messageContext, input, decision);
+    }
+
+    private static boolean awaitsPraise(MessageContext context) {
+        DialogFrame top = context.talk().top();
+        return top != null
+                && top.answers().getOrDefault("low", Answer.NOTHING).value().equals("false");
+    }
+
+    private boolean takesBackWithdrawal(Input.Words input, List<RecentTicket> all) {
+        return !input.reading().place().named()
+                && all.stream()
+                        .limit(1)
+                        .anyMatch(latest -> latest.own()
+                                && latest.status() == TicketStatus.WITHDRAWN
+                                && latest.toldAt().isAfter(clock.instant().minus(ReplyMatcher.REPLY_WINDOW))
+                                && WANTED_AFTER_ALL.matcher(input.text()).find());
+    }
+
+    /** Registers the words of a withdrawn ticket again, at its place. A withdrawn ticket cannot be reopened. */
+    private Mono<TurnResult> reportAgain(MessageContext context, RecentTicket withdrawn) {
+        return dialogs.runTurn(
+                context, atPlaceOf(withdrawn, context.interpreter().interpret(withdrawn.words(), "", context.talk())));
+    }
+
+    private static Input.Words atPlaceOf(RecentTicket ticket, Input.Words input) {
+        if (ticket.placeId() == null) {
+            return input;
+        }
+        Candidate place = new Candidate(String.valueOf(ticket.placeId().value()), ticket.place());
+        return new Input.Words(
+                input.text(), input.tapped(), input.reading().withPlace(new PlaceMatch(List.of(place), true, true)));
     }
 
     private Mono<TurnResult> applyDecision(

@@ -37,7 +37,9 @@ public record AssignmentPolicy(
 
     /** Returns the assignment to the community's dispatchers, which applies until the ticket is dispatched. */
     public Assignment atDispatchers(RoutingCriteria matter) {
-        Routing.Limits limits = routing().settingsOf(Level.COMMUNITY).limits();
+        Routing.Limits limits = matter.urgent()
+                ? routing().urgent()
+                : routing().settingsOf(Level.COMMUNITY).limits();
         Assignment assignment =
                 new Assignment(Level.COMMUNITY, office(Level.COMMUNITY, matter), null, null, null, null);
         return deadlines.assigned(assignment, limits, matter.urgent(), now);
@@ -92,7 +94,7 @@ public record AssignmentPolicy(
         Level which = level == null ? ticket.level() : level;
         boolean same = which == ticket.level();
         if (assignee == null && (!same || which == Level.BUILDING)) {
-            return atLevel(which, matter, Set.of())
+            return (same ? next(ticket, Set.of()) : atLevel(which, matter, Set.of()))
                     .or(() -> above(which, matter))
                     .orElseGet(() -> atDispatchers(matter));
         }

@@ -75,59 +75,77 @@ class VisitCommands implements ChatFeature {
     /** A name in the words decides which visit is meant. If several remain, the colleague is asked. */
     private Mono<Notice> said(Arguments arguments, MessageContext context) {
         String words = arguments.words();
-        return latest(context).collectList().filter(all -> !all.isEmpty()).flatMap(all -> {
-            List<Latest> named = all.stream()
-                    .filter(each -> words.contains(each.recipient.details().name()))
-                    .toList();
-            String rest = named.isEmpty()
-                    ? words
-                    : words.replace(named.get(0).recipient.details().name(), "");
-            Visit.Finding finding = FindingParser.parse(rest)
-                    .filter(found -> !named.isEmpty() || !FindingParser.isAboutWork(words))
-                    .orElse(null);
-            boolean danger = context.isEmergency(FindingParser.besides(rest));
-            boolean corrects = finding != null
-                    && !finding.isGood()
-                    && (!named.isEmpty() || all.stream().allMatch(each -> each.visit.isOver()));
-            List<Latest> open = (named.isEmpty() ? all : named)
-                    .stream()
+        return openIfWorried(words, context)
+                .thenMany(latest(context))
+                .collectList()
+                .filter(all -> !all.isEmpty())
+                .flatMap(all -> {
+                    List<Latest> named = all.stream()
                             .filter(each ->
-                                    !each.visit.isOver() || corrects && each.visit.isCorrectable(clock.instant()))
+                                    words.contains(each.recipient.details().name()))
                             .toList();
-            if (named.isEmpty()
-                            && (FindingParser.isAboutWork(words)
-                                            && open.stream().noneMatch(each -> each.visit.isUrgent())
-                                    || open.isEmpty() && (words.length() > 5 || context.isInAssigneeDialog()))
-                    || danger && open.size() != 1) {
-                return Mono.empty();
-            }
-            if (open.size() == 1
-                    && (danger
-                            || finding == null
-                                    && !words.contains("看望")
-                                    && !open.get(0).visit.isUrgent())) {
-                Latest own = open.get(0);
-                String place = context.placeIn(rest).isPresent()
-                        ? ""
-                        : own.recipient.details().place() + "，";
-                return service.remark(own.recipient, own.visit, words, own.colleague)
-                        .map(reply -> reply.with(ChatCommand.FORWARD, danger ? place + rest : ""));
-            }
-            return switch (open.size()) {
-                case 0 -> Mono.just(Notice.of("visit-none"));
-                case 1 -> report(open.get(0).visit.id(), finding, context);
-                default ->
-                    Mono.just(Notice.of(WHICH)
-                            .asking(ChatQuestion.choice(WHICH, finding == null ? 0 : finding.ordinal() + 1)
-                                    .withOptions(open.stream()
-                                            .map(each -> ChatQuestion.Option.of(
-                                                    each.visit.id(),
-                                                    each.recipient.details().name()))
-                                            .toList())
-                                    .asFollowUp()));
-            };
-        });
+                    String rest = named.isEmpty()
+                            ? words
+                            : words.replace(named.get(0).recipient.details().name(), "");
+                    Visit.Finding finding = FindingParser.parse(rest)
+                            .filter(found -> !named.isEmpty() || !FindingParser.isAboutWork(words))
+                            .orElse(null);
+                    boolean danger = context.isEmergency(FindingParser.besides(rest));
+                    boolean corrects = finding != null
+                            && !finding.isGood()
+                            && (!named.isEmpty() || all.stream().allMatch(each -> each.visit.isOver()));
+                    List<Latest> open = (named.isEmpty() ? all : named)
+                            .stream()
+                                    .filter(each -> !each.visit.isOver()
+                                            || corrects && each.visit.isCorrectable(clock.instant()))
+                                    .toList();
+                    if (named.isEmpty()
+                                    && (FindingParser.isAboutWork(words)
+                                                    && open.stream().noneMatch(each -> each.visit.isUrgent())
+                                            || open.isEmpty() && (words.length() > 5 || context.isInAssigneeDialog()))
+                            || danger && open.size() != 1) {
+                        return Mono.empty();
+                    }
+                    if (open.size() == 1
+                            && (danger
+                                    || finding == null
+                                            && !words.contains("看望")
+                                            && !open.get(0).visit.isUrgent())) {
+                        Latest own = open.get(0);
+                        String place = context.placeIn(rest).isPresent()
+                                ? ""
+                                : own.recipient.details().place() + "，";
+                        return service.remark(own.recipient, own.visit, words, own.colleague)
+                                .map(reply -> reply.with(ChatCommand.FORWARD, danger ? place + rest : ""));
+                    }
+                    return switch (open.size()) {
+                        case 0 -> Mono.just(Notice.of("visit-none"));
+                        case 1 -> report(open.get(0).visit.id(), finding, context);
+                        default ->
+                            Mono.just(Notice.of(WHICH)
+                                    .asking(ChatQuestion.choice(WHICH, finding == null ? 0 : finding.ordinal() + 1)
+                                            .withOptions(open.stream()
+                                                    .map(each -> ChatQuestion.Option.of(
+                                                            each.visit.id(),
+                                                            each.recipient
+                                                                    .details()
+                                                                    .name()))
+                                                    .toList())
+                                            .asFollowUp()));
+                    };
+                });
     }
+    /** 李奶奶没开门 matters on any day of the week. */
+    private Mono<Void> openIfWorried(String words, MessageContext context) {
+        return Mono.justOrEmpty(FindingParser.parse(words))
+                .filter(finding -> !finding.isGood() && !FindingParser.isAboutWork(words))
+                .flatMap(bad -> staff.findByResident(context.sender()))
+                .flatMapMany(member -> visits.knownTo(member.id()))
+                .filter(recipient -> words.contains(recipient.details().name()))
+                .concatMap(service::openUnplanned)
+                .then();
+    }
+
     /** Without a finding it asks the visit's question again. */
     private Mono<Notice> report(long visit, Visit.@Nullable Finding finding, MessageContext context) {
         return latest(context)

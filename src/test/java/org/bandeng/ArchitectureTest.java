@@ -17,6 +17,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.springframework.modulith.core.ApplicationModules;
+import org.springframework.stereotype.Controller;
 
 /** The modules and their dependencies. */
 class ArchitectureTest {
@@ -114,6 +115,16 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("org.springframework.web..", "org.springframework.http..", "io.netty..")
+                .check(MAIN);
+    }
+
+    @Test
+    void controllersAreInWebPackages() {
+        classes()
+                .that()
+                .areMetaAnnotatedWith(Controller.class)
+                .should()
+                .resideInAPackage("..web")
                 .check(MAIN);
     }
 }

@@ -1,6 +1,7 @@
 package org.bandeng.community;
 
 import java.time.LocalDateTime;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -29,7 +30,7 @@ public final class RoleAssignments {
     private final Map<String, List<AreaRole>> byRole = new HashMap<>();
 
     public RoleAssignments(Collection<AreaRole> posts) {
-        posts.forEach(areaRole -> byRole.computeIfAbsent(areaRole.role(), role -> new java.util.ArrayList<>())
+        posts.forEach(areaRole -> byRole.computeIfAbsent(areaRole.role(), role -> new ArrayList<>())
                 .add(areaRole));
     }
 

@@ -19,6 +19,9 @@ import org.bandeng.notification.Outbox;
 import org.bandeng.notification.OutboxRelay;
 import org.bandeng.notification.OutgoingMessage;
 import org.springframework.dao.DataAccessException;
+import org.springframework.dao.QueryTimeoutException;
+import org.springframework.data.redis.RedisConnectionFailureException;
+import org.springframework.data.redis.RedisSystemException;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Mono;
@@ -391,9 +394,9 @@ public class ConversationService {
     }
 
     private static boolean isRedisDown(Throwable problem) {
-        return problem instanceof org.springframework.data.redis.RedisConnectionFailureException
-                || problem instanceof org.springframework.data.redis.RedisSystemException
-                || problem instanceof org.springframework.dao.QueryTimeoutException;
+        return problem instanceof RedisConnectionFailureException
+                || problem instanceof RedisSystemException
+                || problem instanceof QueryTimeoutException;
     }
 
     /**

@@ -5,6 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.bandeng.data.Coded;
+import org.bandeng.dialog.AnswerPatterns;
+import org.bandeng.dialog.RatingParser;
 import org.bandeng.nlu.Intent;
 import org.bandeng.nlu.Prediction;
 
@@ -52,7 +54,7 @@ public enum ReplyIntent implements Coded {
 
     /** Negations, wishes, questions and relapses that contain the words of good news. */
     private static final Pattern NOT_SOLVED = Pattern.compile(
-            "[不没未](?:[太大够有人法给能]|怎么|完全|是很)?(?:[好亮通行用]了(?<!不用了)|解决|恢复|正常)|(?:解决|恢复)不|可能坏|[上下边道]有水|又[坏漏堵不]|不亮$|赶紧|尽快|什么时候|[?？]$");
+            "[不没未](?:[太大够有人法给能]|怎么|完全|是很)?(?:[好亮通行用]了(?<!不用了)|解决|恢复|正常)|(?:解决|恢复)不|可能坏|(?:地上|地面|[边道])有水|又[坏漏堵不]|不亮$|赶紧|尽快|什么时候|[?？]$");
 
     private static final Pattern REPAIRED = Pattern.compile("(?:修|换|弄|处理|解决)好|(?<![让叫用])师傅");
 
@@ -89,7 +91,7 @@ public enum ReplyIntent implements Coded {
 
     /** Matches texts that show the work is still wanted: 先别取消, 别来太早, 明天再来, 再不修我不报了. */
     private static final Pattern STILL_WANTED = Pattern.compile(
-            "(?:谁[让叫说]|为什么|为啥|凭什么|怎么给).{0,3}(?:取消|撤)|[明后]天[先就]?(?:别|不用)来|来之?前|(?:别|不[要用能想]?|甭)(?:给我|急着|先)?(?:取消|撤)|别来(?:太|得)|没(?:说|有|想|让)要?(?:取消|撤)|不是要?(?:取消|撤)|等[明后]天|(?:今天|[上中下]午|晚上)[先就]?(?:别|不用)来|再不|的话|(?:明天|后天|改天|下午|晚点|周.)再?来");
+            "(?:谁[让叫说]|为什么|为啥|凭什么|怎么给).{0,3}(?:取消|撤)|(?:以后|再也|下次)我?不报|^(?!.*[好通亮]了).*(?:[明后]天[先就]?(?:别|不用)来|来之?前)|(?:别|不[要用能想]?|甭)(?:给我|急着|先)?(?:取消|撤)|别来(?:太|得)|没(?:说|有|想|让)要?(?:取消|撤)|不是要?(?:取消|撤)|等[明后]天|(?:今天|[上中下]午|晚上)[先就]?(?:别|不用)来|再不|的话|(?:明天|后天|改天|下午|晚点|周.)再?来");
 
     /** Returns whether a text says that the problem is not fixed, even if it also contains a rating. */
     public static boolean isUndone(String words) {
@@ -104,7 +106,7 @@ public enum ReplyIntent implements Coded {
      */
     public static ReplyIntent of(String words, Prediction<Intent> intent) {
         ReplyIntent said = of(words);
-        if (callsOff(words, intent)) {
+        if (said != MARK && callsOff(words, intent)) {
             return CANCEL;
         }
         if (said == MARK || said == CHOICE || intent.probability() < PROBABLE) {
@@ -119,7 +121,7 @@ public enum ReplyIntent implements Coded {
                         : NOT_SOLVED.matcher(words).find() ? WORDS : DONE;
             case UNDONE -> WORKS_AGAIN.matcher(words).matches() ? DONE : UNDONE;
             case PROGRESS -> URGE;
-            case THANKS -> said == UNDONE ? UNDONE : THANKS;
+            case THANKS -> said == UNDONE && AnswerPatterns.describesProblem(words) ? UNDONE : THANKS;
             // 灯又坏了 is a report, and may be about something that was said to be repaired.
             case REPORT -> said == UNDONE ? UNDONE : WORDS;
             default -> WORDS;
@@ -130,7 +132,9 @@ public enum ReplyIntent implements Coded {
     static boolean callsOff(String words, Prediction<Intent> intent) {
         boolean ends = intent.kind() == Intent.CANCEL || intent.kind() == Intent.DONE;
         return !isStillWanted(words)
-                && (NEVER_MIND.matcher(words).find() && (ends || intent.probability() < WITHDRAWAL_THRESHOLD)
+                && (NEVER_MIND.matcher(words).find()
+                                && (ends
+                                        || intent.probability() < WITHDRAWAL_THRESHOLD && words.matches(".*当我?没[说报].*"))
                         || ends && (intent.probability() >= PROBABLE || words.contains("不用来了")) && isCalledOff(words));
     }
 
@@ -154,7 +158,7 @@ public enum ReplyIntent implements Coded {
         String plain = TRAILING_PUNCTUATION
                 .matcher(Normalizer.normalize(words, Normalizer.Form.NFKC).strip())
                 .replaceAll("");
-        if (org.bandeng.dialog.RatingParser.parse(words).isPresent() && !plain.startsWith("第")) {
+        if (RatingParser.parse(words).isPresent() && !plain.startsWith("第")) {
             return MARK;
         }
         boolean question = QUESTION.matcher(plain).find() || words.endsWith("？") || words.endsWith("?");

@@ -53,9 +53,11 @@ public final class RatingParser {
 
     /** A rating before or after a comment. Only points count after it, because a new complaint may end with 不满意. */
     private static final List<Pattern> WITH_COMMENT = List.of(
-            Pattern.compile("(?s)(?<score>%s|(?:非常|很|十分|特别|比较|挺|不太)?不?满意|一般般?)(?:%s+|(?=谢))(?<comment>\\S.{0,300})"
-                    .formatted(POINTS, PAUSE)),
-            Pattern.compile("(?s)(?<comment>.{1,300}?)%s(?<score>%s)[。！!]?".formatted(PAUSE, POINTS)));
+            Pattern.compile(
+                    "(?s)(?<score>%s|(?:非常|很|十分|特别|比较|挺|不太)?不?满意|一般般?(?=[，,](?!.*(?:[早晚]上|半夜|[0-9点]))))(?:%s+|(?=谢))(?<comment>\\S.{0,300})"
+                            .formatted(POINTS, PAUSE)),
+            Pattern.compile(
+                    "(?s)^(?!.{0,300}(?:号楼|单元|栋))(?<comment>.{1,300}?)%s(?<score>%s)[。！!]?".formatted(PAUSE, POINTS)));
 
     /** The words around the score, as in 打5分吧. */
     private static final Pattern SCORE_AFFIXES =

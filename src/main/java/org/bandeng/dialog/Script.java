@@ -1,6 +1,7 @@
 package org.bandeng.dialog;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -140,7 +141,7 @@ public record Script(Head head, List<Step> steps, List<Line> lines) {
         Step at = steps.get(step);
         return at instanceof Step.Ask ask
                 ? ask.question().slot()
-                : at.getClass().getSimpleName().toLowerCase(java.util.Locale.ROOT);
+                : at.getClass().getSimpleName().toLowerCase(Locale.ROOT);
     }
 
     /** Whether the text contains an {@code about} keyword that is long enough to be unambiguous: 晾衣架, but not 灯. */

@@ -1,5 +1,6 @@
 package org.bandeng.dialog;
 
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -104,7 +105,7 @@ public record Variable(String name, ValueType type, String from, int longest, Li
 
     /** Returns all variables by name. */
     public static Map<String, Variable> all() {
-        return java.util.Collections.unmodifiableMap(ALL);
+        return Collections.unmodifiableMap(ALL);
     }
 
     /** Finds a variable by name. */

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -208,7 +209,7 @@ final class EmbeddedRedis implements AutoCloseable {
      * @param folder holds the binary, the data and the log
      */
     static Map<String, Object> propertiesOfRunning(Path folder) throws IOException {
-        Map<String, String> settings = new java.util.HashMap<>();
+        Map<String, String> settings = new HashMap<>();
         Files.readAllLines(folder.resolve("redis.conf")).stream()
                 .map(line -> line.split(" ", 2))
                 .filter(pair -> pair.length == 2)

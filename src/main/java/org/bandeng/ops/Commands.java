@@ -6,6 +6,7 @@ import java.util.Set;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.wechat.AccountMenu;
 import org.bandeng.wechat.PlaceQrCodes;
+import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.env.Environment;
@@ -49,9 +50,7 @@ public class Commands {
                 .blockOptional()
                 .orElse(1);
         Thread end = new Thread(
-                () -> System.exit(
-                        org.springframework.boot.SpringApplication.exit(ready.getApplicationContext(), () -> exit)),
-                "command-end");
+                () -> System.exit(SpringApplication.exit(ready.getApplicationContext(), () -> exit)), "command-end");
         end.start();
     }
 

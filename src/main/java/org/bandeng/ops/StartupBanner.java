@@ -2,6 +2,7 @@ package org.bandeng.ops;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import lombok.RequiredArgsConstructor;
@@ -65,7 +66,7 @@ class StartupBanner {
 
     private String stores() {
         String stores = embedded.portByName().entrySet().stream()
-                .sorted(java.util.Map.Entry.comparingByKey())
+                .sorted(Map.Entry.comparingByKey())
                 .map(store -> "%s on 127.0.0.1:%d".formatted(store.getKey(), store.getValue()))
                 .collect(Collectors.joining(", "));
         return stores.isEmpty() ? "nothing; PostgreSQL and Redis are those that were configured" : stores;

@@ -14,7 +14,7 @@ class ResidentUploads implements UploadPermission {
     private static final String TICKET = "/r/t/";
 
     private final TicketLinkService links;
-    private final WeChatLoginController login;
+    private final ResidentLoginService login;
 
     @Override
     public String pathPrefix() {

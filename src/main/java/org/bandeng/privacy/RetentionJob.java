@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.data.PersonalDataStore;
 import org.bandeng.data.Sql;
@@ -60,7 +61,7 @@ public class RetentionJob {
     }
 
     /** Deletes data older than the retention period. */
-    @Scheduled(fixedDelay = 6, initialDelay = 1, timeUnit = java.util.concurrent.TimeUnit.HOURS)
+    @Scheduled(fixedDelay = 6, initialDelay = 1, timeUnit = TimeUnit.HOURS)
     Mono<Void> deleteExpired() {
         return conversations.isZero()
                 ? Mono.empty()

@@ -3,6 +3,8 @@ package org.bandeng.sandbox;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -48,8 +50,8 @@ public final class Phone {
 
     private final String openId;
     private final List<Line> lines = new ArrayList<>();
-    private final Map<Interaction, Allowance> allowances = new java.util.EnumMap<>(Interaction.class);
-    private final Map<String, Integer> consents = new java.util.HashMap<>();
+    private final Map<Interaction, Allowance> allowances = new EnumMap<>(Interaction.class);
+    private final Map<String, Integer> consents = new HashMap<>();
     private boolean following;
 
     Phone(String openId, List<Line> lines, boolean following) {

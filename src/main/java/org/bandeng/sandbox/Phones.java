@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -95,7 +96,7 @@ public class Phones {
         } catch (IOException e) {
             throw new UncheckedIOException("The simulated phone has no memory left", e);
         }
-        changes.emitNext(phone.openId(), Sinks.EmitFailureHandler.busyLooping(java.time.Duration.ofSeconds(1)));
+        changes.emitNext(phone.openId(), Sinks.EmitFailureHandler.busyLooping(Duration.ofSeconds(1)));
     }
 
     /**

@@ -3,6 +3,7 @@ package org.bandeng.studio;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
@@ -29,7 +30,7 @@ public final class Coverage {
             int line = script.lines().get(i).line();
             if (!steps.contains(script.name() + ":" + i)) {
                 missing.add("line %d: %s"
-                        .formatted(line, step.getClass().getSimpleName().toLowerCase(java.util.Locale.ROOT)));
+                        .formatted(line, step.getClass().getSimpleName().toLowerCase(Locale.ROOT)));
             } else if (step instanceof Step.Branch branch) {
                 checkBranch(script, i, i + 1, "line %d: no story where it holds".formatted(line), missing);
                 checkBranch(

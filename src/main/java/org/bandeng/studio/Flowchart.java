@@ -3,6 +3,7 @@ package org.bandeng.studio;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bandeng.dialog.Question;
@@ -220,8 +221,7 @@ public record Flowchart(Script script, List<Block> blocks) {
             String text = question != null
                             && question.kind() instanceof ChoiceSlot choice
                             && choice.options().containsKey(value)
-                    ? java.util.Objects.requireNonNull(choice.options().get(value))
-                            .label()
+                    ? Objects.requireNonNull(choice.options().get(value)).label()
                     : value;
             return label + (is ? "：" : "不是：") + text;
         }

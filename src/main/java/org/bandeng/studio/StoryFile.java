@@ -17,6 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
+import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.ProblemsException;
 import org.bandeng.yaml.YamlFile;
 import org.bandeng.yaml.YamlMap;
@@ -45,7 +46,7 @@ final class StoryFile {
 
     static List<Story> read(Path folder, Predicate<String> names) {
         List<Story> stories = new ArrayList<>();
-        List<org.bandeng.yaml.Problem> problems = new ArrayList<>();
+        List<Problem> problems = new ArrayList<>();
         try (Stream<Path> files = Files.list(folder)) {
             for (Path file : files.filter(each -> names.test(String.valueOf(each.getFileName())))
                     .sorted()

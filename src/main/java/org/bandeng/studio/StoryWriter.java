@@ -2,6 +2,7 @@ package org.bandeng.studio;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /** Writes stories as YAML in the style of the hand-written files. */
@@ -95,7 +96,7 @@ final class StoryWriter {
     static String scalar(String text) {
         boolean plain = text.matches("[\\p{IsHan}a-zA-Z][^:#\\[\\]{}&*!|>'\"%@`,?-]*")
                 && !List.of("true", "false", "null", "yes", "no", "on", "off", "y", "n")
-                        .contains(text.toLowerCase(java.util.Locale.ROOT))
+                        .contains(text.toLowerCase(Locale.ROOT))
                 && text.equals(text.strip());
         return plain
                 ? text

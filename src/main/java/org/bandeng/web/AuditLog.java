@@ -3,6 +3,7 @@ package org.bandeng.web;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.TimeUnit;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.Coded;
@@ -188,7 +189,7 @@ public class AuditLog {
     }
 
     /** Deletes entries older than the retention period. */
-    @Scheduled(fixedDelay = 6, initialDelay = 1, timeUnit = java.util.concurrent.TimeUnit.HOURS)
+    @Scheduled(fixedDelay = 6, initialDelay = 1, timeUnit = TimeUnit.HOURS)
     Mono<Void> deleteExpired() {
         return Mono.defer(() -> sql.execute(
                 "delete from audit_entry where at < $1", clock.instant().minus(kept)));

@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +49,7 @@ class ProxyHeaders extends ForwardedHeaderTransformer {
     private ServerHttpRequest withoutHeaders(ServerHttpRequest request) {
         return request.mutate()
                 .headers(headers -> headers.headerNames().stream()
-                        .filter(name -> name.toLowerCase(java.util.Locale.ROOT).startsWith("x-forwarded-")
+                        .filter(name -> name.toLowerCase(Locale.ROOT).startsWith("x-forwarded-")
                                 || name.equalsIgnoreCase("Forwarded"))
                         .toList()
                         .forEach(headers::remove))

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -120,8 +121,7 @@ public class ApiCircuitBreaker {
     }
 
     private Mono<Void> recordProblem(String what, WeChatException problem) {
-        String line =
-                Instant.now(clock).truncatedTo(java.time.temporal.ChronoUnit.SECONDS) + " " + problem.getMessage();
+        String line = Instant.now(clock).truncatedTo(ChronoUnit.SECONDS) + " " + problem.getMessage();
         return redis.opsForHash()
                 .put(redisKey("problems"), what, line)
                 .then(redis.expire(redisKey("problems"), PROBLEMS_TTL))

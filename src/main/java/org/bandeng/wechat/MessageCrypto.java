@@ -35,7 +35,7 @@ public final class MessageCrypto {
             throw new IllegalArgumentException("The EncodingAESKey must have 43 letters and digits, this one has "
                     + encodingAesKey.length() + " characters; copy it again from the console");
         }
-        // The last character often has spare bits set; java.util.Base64 lets them pass, stricter decoders do not.
+        // The last character often has spare bits set; Base64 lets them pass, stricter decoders do not.
         this.key = Base64.getDecoder().decode(encodingAesKey + "=");
         this.appId = appId.getBytes(StandardCharsets.UTF_8);
     }

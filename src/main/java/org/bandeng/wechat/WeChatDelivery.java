@@ -3,6 +3,7 @@ package org.bandeng.wechat;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.concurrent.TimeoutException;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.OpenId;
 import org.bandeng.media.MediaService;
@@ -106,7 +107,7 @@ class WeChatDelivery implements Delivery {
         if (problem instanceof WebClientRequestException request && neverConnected(request)) {
             return new Outcome.Retry("the platform cannot be reached", SOON);
         }
-        if (problem instanceof java.util.concurrent.TimeoutException) {
+        if (problem instanceof TimeoutException) {
             return new Outcome.Unconfirmed("the platform did not answer in time", repeatable);
         }
         return new Outcome.Unconfirmed("the connection broke before the platform had answered", repeatable);

@@ -38,6 +38,8 @@ class ConversationRepairIT {
         "再不修以后我不报了, true",
         "在六楼水表井后头, true",
         "嗯嗯, true",
+        "一直没人修，以后不报了, true",
+        "不取消, true",
         "人家是在搬家 当我没说, false",
         "已经没了 不用来了, false"
     })
@@ -136,6 +138,27 @@ class ConversationRepairIT {
 
         assertThat(herTickets("open || summary"))
                 .containsExactlyInAnyOrder("false10号楼3单元楼道窗户玻璃碎了", "true10号楼3单元楼道窗户玻璃碎了");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5号楼4单元马桶堵了，还是来修一下吧, 马桶", "11号楼4单元楼道灯又不亮了, 又不亮"})
+    void aReportAfterAWithdrawalKeepsItsWords(String words, String subject) {
+        auntLi.reports("11号楼4单元楼道灯坏了");
+        auntLi.says("帮我取消吧");
+
+        auntLi.reports(words);
+
+        assertThat(herTickets("open and summary like '%" + subject + "%'")).containsExactlyInAnyOrder(false, true);
+    }
+
+    @Test
+    void aKnownQuestionIsAnsweredInsideAReport() {
+        auntLi.says("楼道灯坏了");
+
+        assertThat(auntLi.says("对了居住证怎么办")).contains("居住登记", "单元");
+        auntLi.reports("11号楼3单元");
+
+        assertThat(herTickets("category")).containsExactly("lighting");
     }
 
     @Test

@@ -31,7 +31,7 @@ class RatingParserTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0分", "3天了", "501", "满意吗", "谈不上满意", "3号", "两个"})
+    @ValueSource(strings = {"0分", "3天了", "501", "满意吗", "谈不上满意", "3号", "一般 晚上十点以后楼上就很吵", "3号楼电梯又坏了，一星", "两个"})
     void otherNumbersAndQuestionsAreNoRating(String words) {
         assertThat(RatingParser.parse(words)).isEmpty();
     }

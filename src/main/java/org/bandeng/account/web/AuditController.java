@@ -1,5 +1,6 @@
 package org.bandeng.account.web;
 
+import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -45,7 +46,7 @@ class AuditController {
         return audit.latest(person, AuditLog.action(action), before, ROWS)
                 .collectList()
                 .zipWith(
-                        staff.all().collectMap(StaffMember::id, StaffMember::name, java.util.LinkedHashMap::new),
+                        staff.all().collectMap(StaffMember::id, StaffMember::name, LinkedHashMap::new),
                         (entries, people) -> {
                             model.addAttribute("people", people);
                             model.addAttribute("actions", AuditLog.Action.values());

@@ -3,6 +3,7 @@ package org.bandeng.conversation.history;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -146,10 +147,9 @@ public class DialogHistory {
         return sql.query(Count.class, """
                         select case when ending = 'done' or dialog_before = '' then dialog else dialog_before end as dialog, ending as what, '' as step, count(*) as times
                         from dialog_turn where at >= $1 and ending <> '' group by 1, 2""", since).collectMultimap(Count::dialog).map(all -> {
-            Map<String, Map<String, Long>> byDialog = new java.util.HashMap<>();
-            all.forEach((dialog, counts) ->
-                    counts.forEach(count -> byDialog.computeIfAbsent(dialog, key -> new java.util.HashMap<>())
-                            .put(count.what(), count.times())));
+            Map<String, Map<String, Long>> byDialog = new HashMap<>();
+            all.forEach((dialog, counts) -> counts.forEach(count ->
+                    byDialog.computeIfAbsent(dialog, key -> new HashMap<>()).put(count.what(), count.times())));
             return byDialog;
         });
     }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.bandeng.yaml.ClosestName;
 import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.YamlFile;
 import org.bandeng.yaml.YamlMap;
@@ -70,7 +71,7 @@ public record Announcements(List<Announcement> all) {
                 .forEach(each -> map.problemAt(
                         "with",
                         "there is no dialog \"%s\"; did you mean \"%s\"?"
-                                .formatted(each, org.bandeng.yaml.ClosestName.to(each, dialogs))));
+                                .formatted(each, ClosestName.to(each, dialogs))));
         LocalDateTime from = time(map, "from", false);
         LocalDateTime until = time(map, "until", true);
         if (!from.isBefore(until)) {

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
@@ -109,15 +110,15 @@ public class DialogPublisher {
         problems.forEach(problem -> log.error("Residents meet a script with a mistake: {}", problem));
     }
 
-    private java.util.Optional<Script> script(DialogVersionRepository.Version version) {
+    private Optional<Script> script(DialogVersionRepository.Version version) {
         boolean present = version.content().equals(dialogs.release().texts().get(version.file()));
         if (present || !version.content().contains("dialog:")) {
-            return java.util.Optional.empty();
+            return Optional.empty();
         }
         try {
-            return java.util.Optional.of(DialogFiles.script(version.file(), version.content(), dialogs.scripts()));
+            return Optional.of(DialogFiles.script(version.file(), version.content(), dialogs.scripts()));
         } catch (ProblemsException outdated) {
-            return java.util.Optional.empty();
+            return Optional.empty();
         }
     }
 

@@ -1,5 +1,6 @@
 package org.bandeng.dialog.slot;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bandeng.dialog.Answer;
@@ -120,5 +121,5 @@ public sealed interface SlotType
      * @param coarse an earlier partial answer, or {@link Answer#NOTHING}
      * @param optional whether the question may be skipped
      */
-    record ParseContext(int tries, java.util.List<Candidate> offered, Answer coarse, boolean optional) {}
+    record ParseContext(int tries, List<Candidate> offered, Answer coarse, boolean optional) {}
 }

@@ -12,6 +12,7 @@ import dev.cel.compiler.CelCompilerFactory;
 import dev.cel.runtime.CelEvaluationException;
 import dev.cel.runtime.CelRuntime;
 import dev.cel.runtime.CelRuntimeFactory;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -154,7 +155,7 @@ final class ExpressionCompiler {
             implements Expression {
         @Override
         public Object evaluate(Function<String, Object> values) {
-            Map<String, Object> all = new java.util.HashMap<>();
+            Map<String, Object> all = new HashMap<>();
             names.forEach(name -> all.put(name, values.apply(name)));
             try {
                 return program.eval(all);

@@ -5,8 +5,8 @@ import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.portal.PictureUploadService;
+import org.bandeng.portal.ResidentLoginService;
 import org.bandeng.portal.TicketLinkService;
-import org.bandeng.portal.WeChatLoginController;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.chat.WebComments;
 import org.bandeng.ticket.chat.WebReports;
@@ -25,7 +25,7 @@ import reactor.core.publisher.Mono;
 @RequiredArgsConstructor
 class ResidentReportController {
 
-    private final WeChatLoginController login;
+    private final ResidentLoginService login;
     private final TicketLinkService links;
     private final ResidentRepository residents;
     private final PlaceRepository places;

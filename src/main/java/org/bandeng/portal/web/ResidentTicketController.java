@@ -1,5 +1,6 @@
 package org.bandeng.portal.web;
 
+import java.util.function.Function;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.ResidentId;
@@ -8,8 +9,8 @@ import org.bandeng.live.ChangeFeed;
 import org.bandeng.media.MediaService;
 import org.bandeng.portal.ParticipationService;
 import org.bandeng.portal.PictureUploadService;
+import org.bandeng.portal.ResidentLoginService;
 import org.bandeng.portal.TicketLinkService;
-import org.bandeng.portal.WeChatLoginController;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.IllegalTicketActionException;
 import org.bandeng.ticket.Ticket;
@@ -34,6 +35,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RequestPart;
 import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.server.ServerWebExchange;
@@ -48,7 +50,7 @@ class ResidentTicketController {
     private static final int MAX_TICKETS = 30;
 
     private final TicketLinkService links;
-    private final WeChatLoginController login;
+    private final ResidentLoginService login;
     private final TicketViews sheets;
     private final TicketRepository tickets;
     private final TicketService ticketService;
@@ -76,6 +78,15 @@ class ResidentTicketController {
                     return "portal/list";
                 })
                 .switchIfEmpty(Mono.fromSupplier(() -> login.redirectToLogin(exchange, 1)));
+    }
+
+    @GetMapping("/r/oauth")
+    Mono<String> completeLogin(
+            @RequestParam(defaultValue = "") String code,
+            @RequestParam(defaultValue = "") String state,
+            ServerWebExchange exchange,
+            Model model) {
+        return login.callback(code, state, exchange, model);
     }
 
     /** A follower gets no link, because a ticket's page shows its reporter's words and pictures. */
@@ -181,7 +192,7 @@ class ResidentTicketController {
                 .map(said -> redirectToTicket(token, said));
     }
 
-    private Mono<String> changeTicket(String token, java.util.function.Function<Ticket, Mono<String>> change) {
+    private Mono<String> changeTicket(String token, Function<Ticket, Mono<String>> change) {
         return findLinkedTicket(token)
                 .flatMap(ticket -> transaction
                         .transactional(residents.lock(ticket.resident()).then(Mono.defer(() -> change.apply(ticket))))

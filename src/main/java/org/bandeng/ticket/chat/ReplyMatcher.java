@@ -9,11 +9,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bandeng.chinese.SharedCharacters;
 import org.bandeng.conversation.ReplyIntent;
+import org.bandeng.ticket.TicketStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -208,29 +210,31 @@ public final class ReplyMatcher {
     /** Matches a "not fixed" reply against open and recently ended tickets. */
     private static Decision matchOpenOrRecent(ReplyIntent kind, String words, Situation situation) {
         Instant since = situation.now().minus(ENDED_TICKET_WINDOW);
-        return matchAmong(
-                kind,
-                words,
-                situation,
-                ticket -> ticket.isOpen() || ticket.toldAt().isAfter(since));
+        return matchAmong(kind, words, situation, ticket -> canRelapse(ticket, since));
     }
 
     /** Matches a reply that names its subject, such as 灯又不亮了. Without an earlier ticket on that subject, it is a new report. */
     private static Decision matchBySubject(ReplyIntent kind, String words, Situation situation) {
         Instant since = situation.now().minus(ENDED_TICKET_WINDOW);
         List<RecentTicket> same = situation.matters().stream()
-                .filter(ticket -> ticket.isOpen() || ticket.toldAt().isAfter(since))
+                .filter(ticket -> canRelapse(ticket, since))
                 .filter(ticket -> mentions(words, ticket))
                 .toList();
         return same.isEmpty() ? PASS : latestOrAsk(kind, same, RecentTicket::toldAt);
     }
 
+    /** A withdrawn ticket cannot be reopened, so its problem needs a new report. */
+    private static boolean canRelapse(RecentTicket ticket, Instant since) {
+        return ticket.isOpen()
+                || ticket.status() != TicketStatus.WITHDRAWN && ticket.toldAt().isAfter(since);
+    }
+
     private static Decision matchComment(String words, Situation situation) {
         List<RecentTicket> active = situation.matters().stream()
                 .filter(ticket -> ticket.isOpen() || ticket.surveyAt() != null)
+                .filter(ticket -> ticket.toldAt().isAfter(situation.now().minus(REPLY_WINDOW)))
                 .toList();
-        return matchWithin(
-                ReplyIntent.WORDS, situation.withTickets(mentionedOrAll(words, active)), REPLY_WINDOW, ticket -> true);
+        return latest(ReplyIntent.WORDS, words.contains("那个") ? mentionedOrAll(words, active) : active, situation);
     }
 
     private static Decision matchWithin(
@@ -304,7 +308,7 @@ public final class ReplyMatcher {
     }
 
     private static Decision latestOrAsk(
-            ReplyIntent kind, List<RecentTicket> candidates, java.util.function.Function<RecentTicket, Instant> when) {
+            ReplyIntent kind, List<RecentTicket> candidates, Function<RecentTicket, Instant> when) {
         if (candidates.isEmpty()) {
             return PASS;
         }

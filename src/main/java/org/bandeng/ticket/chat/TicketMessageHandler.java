@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.community.CommunityProperties;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceId;
 import org.bandeng.conversation.DialogRunner;
@@ -32,6 +33,8 @@ import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.dialog.RatingParser;
 import org.bandeng.dialog.Script;
+import org.bandeng.dialog.Scripts;
+import org.bandeng.dialog.slot.PlaceSlot;
 import org.bandeng.nlu.Intent;
 import org.bandeng.nlu.Prediction;
 import org.bandeng.ticket.TicketNumber;
@@ -60,9 +63,9 @@ class TicketMessageHandler implements RequestHandler {
     private static final Pattern BACK_TO_BOT = Pattern.compile(
             "^(?:不等了|算了|太慢了)?[，,。\\s]*(?:那|我|就|还是|先){0,3}(?:(?:让|用|找|跟|和|叫|[换转切]回?|回到?)(?:机器人|小板凳)[来说办弄登记聊吧好就行了]{0,5}|不[用要等找]转?人工了)[。！!]?$");
 
-    /** Matches a resident who takes back a withdrawal. */
+    /** Matches a message that only takes back a withdrawal. Further words may be about something else. */
     private static final Pattern WANTED_AFTER_ALL = Pattern.compile(
-            "(?:别|不要?|不用)(?:取消|撤)|(?:取消|撤回?)错|还是[得要]?(?:派人|让师傅|请你们)?来?(?:修|来|处理)(?:一下|一趟)?吧?(?!\\p{IsHan})");
+            "(?:等等|等一?下|算了|不好意思|刚才|那个|[那先我哎呀啊，,。！!\\s]){0,9}+(?:(?:(?:别|不[要用]?)(?:取消|撤)|(?:取消|撤回?)错|还是[得要]?(?:派人|让师傅|请你们)?来?(?:修|来|处理)(?:一下|一趟)?)[了吧啊，,。！!\\s]{0,3}){1,3}");
 
     private static final int SHOWN_WORDS = 16;
 
@@ -74,6 +77,7 @@ class TicketMessageHandler implements RequestHandler {
     private final EmergencyFollowUp emergencyFollowUp;
     private final AssigneeCommandParser assigneeCommandParser;
     private final TicketFormatter ticketFormatter;
+    private final CommunityProperties community;
     private final Clock clock;
 
     @Override
@@ -285,13 +289,12 @@ class TicketMessageHandler implements RequestHandler {
     }
 
     private boolean takesBackWithdrawal(Input.Words input, List<RecentTicket> all) {
-        return !input.reading().place().named()
-                && all.stream()
-                        .limit(1)
-                        .anyMatch(latest -> latest.own()
-                                && latest.status() == TicketStatus.WITHDRAWN
-                                && latest.toldAt().isAfter(clock.instant().minus(ReplyMatcher.REPLY_WINDOW))
-                                && WANTED_AFTER_ALL.matcher(input.text()).find());
+        return all.stream()
+                .limit(1)
+                .anyMatch(latest -> latest.own()
+                        && latest.status() == TicketStatus.WITHDRAWN
+                        && latest.toldAt().isAfter(clock.instant().minus(ReplyMatcher.REPLY_WINDOW))
+                        && WANTED_AFTER_ALL.matcher(input.text()).matches());
     }
 
     /** Registers the words of a withdrawn ticket again, at its place. A withdrawn ticket cannot be reopened. */
@@ -341,8 +344,22 @@ class TicketMessageHandler implements RequestHandler {
                                     .toList()));
         }
         return messageContext.isInDialog()
-                ? dialogs.runTurn(messageContext, input)
+                ? continueDialog(messageContext, input)
                 : handover.unlessStaff(messageContext, () -> handleUnmatched(messageContext, input));
+    }
+
+    /** Answers a known question at once and asks for the place again. An unknown question waits, because it needs a ticket. */
+    private Mono<TurnResult> continueDialog(MessageContext context, Input.Words input) {
+        Scripts scripts = context.release().scripts();
+        return DialogEngine.pendingQuestion(scripts, context.talk())
+                .filter(question -> question.kind() instanceof PlaceSlot
+                        && !input.reading().place().named()
+                        && input.reading().further().isEmpty())
+                .flatMap(question -> scripts.named(input.reading().matter()))
+                .filter(Script::answersQuestions)
+                .flatMap(script -> context.release().answer(input.text(), context.variables(community.name())))
+                .map(entry -> dialogs.say(context, entry.answer()))
+                .orElseGet(() -> dialogs.runTurn(context, input));
     }
 
     private Candidate candidate(RecentTicket recentTicket, NotificationTexts texts) {

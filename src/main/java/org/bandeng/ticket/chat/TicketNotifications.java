@@ -176,6 +176,8 @@ class TicketNotifications implements TicketListener {
                                 .flatMapMany(knows ->
                                         tickets.reportersOf(ticket).filter(each -> !each.equals(knows.orElse(null))))
                         : tickets.reportersOf(ticket);
+            // Followers may not read a place that is not in the directory.
+            case "relocated" -> ticket.place() == null ? Flux.just(ticket.resident()) : tickets.reportersOf(ticket);
             default -> tickets.reportersOf(ticket);
         };
     }

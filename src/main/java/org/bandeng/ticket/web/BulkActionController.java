@@ -101,8 +101,12 @@ class BulkActionController {
                     case DISPATCH ->
                         staff.isActive(new StaffId(form.number("assignee"))).map(active -> active && hasWords);
                     case NOTE, TAG -> Mono.just(hasWords);
-                    default -> Mono.just(action == TicketAction.PRIORITIZE);
-                });
+                    default ->
+                        Mono.just(action == TicketAction.PRIORITIZE
+                                && Coded.find(Labels.Priority.class, form.value("priority"))
+                                        .isPresent());
+                })
+                .onErrorComplete(ValidationException.class);
     }
 
     private Mono<Ticket> visible(String number, Form form) {

@@ -11,7 +11,7 @@ import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.poll.PollRepository;
 import org.bandeng.poll.PollService;
-import org.bandeng.portal.WeChatLoginController;
+import org.bandeng.portal.ResidentLoginService;
 import org.bandeng.text.Markup;
 import org.bandeng.ticket.chat.WebComments;
 import org.bandeng.topic.Participant;
@@ -46,7 +46,7 @@ class PublicTopicController {
     private final TopicNotifications notices;
     private final PollRepository polls;
     private final PollService pollService;
-    private final WeChatLoginController login;
+    private final ResidentLoginService login;
     private final ResidentRepository residents;
     private final PlaceRepository places;
     private final Times times;

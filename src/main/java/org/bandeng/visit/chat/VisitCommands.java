@@ -5,6 +5,7 @@ import static org.bandeng.conversation.command.ChatCommand.Flag.URGENT;
 import static org.bandeng.conversation.command.ChatCommand.typed;
 
 import java.time.Clock;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
@@ -142,8 +143,11 @@ class VisitCommands implements ChatFeature {
                 .flatMap(bad -> staff.findByResident(context.sender()))
                 .flatMapMany(member -> visits.knownTo(member.id()))
                 .filter(recipient -> words.contains(recipient.details().name()))
-                .concatMap(service::openUnplanned)
-                .then();
+                // 王大爷说李奶奶没开门 is about the last name.
+                .sort(Comparator.comparingInt(
+                        recipient -> -words.lastIndexOf(recipient.details().name())))
+                .next()
+                .flatMap(service::openUnplanned);
     }
 
     /** Without a finding it asks the visit's question again. */

@@ -14,7 +14,7 @@ class YesNoSlotTest {
     private static final SlotType YES_NO = SlotType.plain("yes-no");
 
     @ParameterizedTest
-    @ValueSource(strings = {"１", "嗯 是同一个灯", "就是那几盏", "没错就是它", "一回事", "里头有个老太太", "两个人在里面", "没问题，加上我", "当然"})
+    @ValueSource(strings = {"１", "嗯 是同一个灯", "就是那几盏", "没错就是它", "一回事", "嗯，没修好", "里头有个老太太", "两个人在里面", "没问题，加上我", "当然"})
     void understandsYesInTheResidentsOwnWords(String words) {
         assertThat(answerOf(parse(YES_NO, words, REQUIRED)).value()).isEqualTo("true");
     }

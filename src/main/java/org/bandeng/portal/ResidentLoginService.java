@@ -13,18 +13,16 @@ import org.bandeng.wechat.WeChatLogin;
 import org.bandeng.wechat.WeChatLogin.LoginResult;
 import org.springframework.http.HttpCookie;
 import org.springframework.http.ResponseCookie;
-import org.springframework.stereotype.Controller;
+import org.springframework.stereotype.Service;
 import org.springframework.ui.Model;
-import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
 /** Logs residents in through WeChat OAuth and stores their openid in a signed cookie. */
-@Controller
+@Service
 @RequiredArgsConstructor
 @Slf4j
-public class WeChatLoginController {
+public class ResidentLoginService {
 
     private static final String RESIDENT = "bandeng-resident";
     private static final String STATE = "bandeng-state";
@@ -75,12 +73,7 @@ public class WeChatLoginController {
     }
 
     /** Handles WeChat's OAuth callback. */
-    @GetMapping("/r/oauth")
-    Mono<String> callback(
-            @RequestParam(defaultValue = "") String code,
-            @RequestParam(defaultValue = "") String state,
-            ServerWebExchange exchange,
-            Model model) {
+    public Mono<String> callback(String code, String state, ServerWebExchange exchange, Model model) {
         String[] expected = cookie(exchange, STATE).orElse("").split("\\.", 3);
         if (expected.length != 3 || !expected[0].equals(state)) {
             // The state is another person's or has expired. Start again from the resident's own page.

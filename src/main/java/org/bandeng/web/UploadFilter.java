@@ -4,10 +4,11 @@ import java.util.List;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.io.buffer.DataBuffer;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
-import org.springframework.http.MediaType;
 import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
 import org.springframework.stereotype.Component;
+import org.springframework.util.StringUtils;
 import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebFilter;
@@ -34,8 +35,9 @@ class UploadFilter implements WebFilter {
 
     @Override
     public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
-        if (!MediaType.MULTIPART_FORM_DATA.isCompatibleWith(
-                exchange.getRequest().getHeaders().getContentType())) {
+        // Spring writes the parts of every multipart type to disk, not only those of forms.
+        if (!StringUtils.startsWithIgnoreCase(
+                exchange.getRequest().getHeaders().getFirst(HttpHeaders.CONTENT_TYPE), "multipart")) {
             return chain.filter(exchange);
         }
         if (exchange.getRequest().getHeaders().getContentLength() > MAX_BYTES) {

@@ -34,7 +34,7 @@ class ResidentJourneyIT {
         TestResident uncleWang = TestResident.of(program);
         TicketNumber number = TestResident.numberIn(uncleWang.says("着火了"));
 
-        assertThat(uncleWang.says("搞错了，是蒸馒头的水汽")).contains("没事就好", "编号 " + number);
+        assertThat(uncleWang.says("搞错了，是蒸馒头的水汽")).contains("再跟您确认", "编号 " + number);
 
         assertThat(program.rows(
                         "select e.note from ticket_event e join ticket t on t.id = e.ticket_id where t.number = "

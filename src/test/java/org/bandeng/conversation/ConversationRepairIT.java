@@ -52,11 +52,11 @@ class ConversationRepairIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"喂", "救命", "已经报警了", "南门的杆子快抬起来让消防车进"})
+    @ValueSource(strings = {"喂", "救命", "已经报警了", "我们都出来了", "南门的杆子快抬起来让消防车进"})
     void wordsDuringAFireReachItsTicket(String words) {
         auntLi.says("9号楼4单元着火了");
 
-        assertThat(auntLi.says(words)).doesNotContain("没事就好");
+        assertThat(auntLi.says(words)).doesNotContain("再跟您确认");
 
         assertThat(herTickets("(select note from ticket_event where ticket_id = t.id order by id desc limit 1)"))
                 .containsExactly(words);
@@ -73,7 +73,7 @@ class ConversationRepairIT {
     @Test
     void aRecurringEmergencyReusesItsTicket() {
         auntLi.says("9号楼3单元有人晕倒了");
-        assertThat(auntLi.says("没事了 虚惊一场")).contains("没事就好");
+        assertThat(auntLi.says("没事了 虚惊一场")).contains("再跟您确认");
 
         assertThat(auntLi.says("又不行了")).contains("请马上打 120");
 
@@ -162,6 +162,25 @@ class ConversationRepairIT {
     }
 
     @Test
+    void aRoomCanBeCorrectedAlone() {
+        auntLi.reports("8号楼3单元302暖气片滴水");
+
+        auntLi.says("门牌号写错了，是402");
+
+        assertThat(herTickets("place_text")).containsExactly("幸福里8号楼3单元402室");
+    }
+
+    @Test
+    void aSecondReportCanReferToTheFirstPlace() {
+        auntLi.reports("12号楼3单元门禁刷不开");
+        auntLi.says("对了，楼道灯也坏了");
+
+        auntLi.reports("就刚才那个单元");
+
+        assertThat(herTickets("place_text")).containsExactly("幸福里12号楼3单元", "幸福里12号楼3单元");
+    }
+
+    @Test
     void aRelapseIsNoCommentOnAGoodRating() {
         TicketNumber number = auntLi.reports("10号楼2单元楼道灯坏了");
         Staff.wangFang(program).does(TicketAction.ACCEPT, number, "");
@@ -186,7 +205,13 @@ class ConversationRepairIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"太臭了, 12号楼旁边化粪池冒了, 化粪池", "我上周报的漏水怎么还没人来, 6号楼2单元602, 漏水", "门禁刷不开了, 8-2单元, 门禁"})
+    @CsvSource({
+        "太臭了, 12号楼旁边化粪池冒了, 化粪池",
+        "我上周报的漏水怎么还没人来, 6号楼2单元602, 漏水",
+        "门禁刷不开了, 8-2单元, 门禁",
+        "上周报的路灯怎么还没修, 中心广场那个, 路灯",
+        "楼上半夜拖椅子吵死了, 我住10号楼2单元301，就我头顶那家, 头顶"
+    })
     void bothMessagesMakeTheTicket(String first, String second, String subject) {
         auntLi.says(first);
 

@@ -17,4 +17,4 @@ steps:
     then:
       - call: first-aid
     otherwise:
-      - say: 记下了，{ticket.office}马上看得到。先顾好自己和身边的人，有变化接着告诉我。
+      - say: 记下了，{ticket.office}马上看得到。先顾好自己和身边的人，有人不舒服马上打 120，有变化接着告诉我。

@@ -1,6 +1,6 @@
 # 消防安全隐患：通道、消防设施、楼道堆物、门禁监控、高空抛物。
 dialog: security-fire
-title: 消防安全隐患
+title: 安防与消防
 purpose: 让社区知道隐患在哪里、是什么，急的马上去人。
 owner: 社区服务中心
 start: [消防, 安全隐患]

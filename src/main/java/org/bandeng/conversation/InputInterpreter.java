@@ -21,6 +21,7 @@ import org.bandeng.dialog.DialogEngine;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.MessageAnalysis;
 import org.bandeng.dialog.PlaceMatch;
+import org.bandeng.dialog.Script;
 import org.bandeng.dialog.TimeMatch;
 import org.bandeng.nlu.Analysis;
 import org.bandeng.nlu.Intent;
@@ -66,6 +67,8 @@ public record InputInterpreter(
     private static final Pattern ADDRESS =
             Pattern.compile("[0-9一二三四五六七八九十]{1,3}(?:号楼|栋|幢)(?: ?[0-9一二三四五六七八九十]{1,2}单元)?(?:[0-9]{3,4})?");
 
+    private static final Pattern ROOM = Pattern.compile("(?:(?<!不)是|改[成为])([0-9]{1,2}0[1-9])室?(?![\\p{L}\\p{N}])");
+
     private static final double PROBABLE = 0.5;
     private static final double SURE = 0.9;
 
@@ -90,13 +93,11 @@ public record InputInterpreter(
         if (!reported && !inDialog) {
             Prediction<Intent> any = release.understanding().intent(text, EnumSet.allOf(Intent.class));
             // The resident reported it elsewhere, for example by phone, or repeats 算了.
-            boolean fits = any.kind() == Intent.PROGRESS
-                            && REPORTED.matcher(text).find()
-                            && !AnswerPatterns.describesProblem(
-                                    text.replace("没人", "").replace("不来", ""))
-                    || any.kind() == Intent.CANCEL
-                            && !release.soundsLikeReport(text)
-                            && !AnswerPatterns.describesProblem(text);
+            boolean fits =
+                    any.kind() == Intent.PROGRESS && REPORTED.matcher(text).find() && !namesProblem(text)
+                            || any.kind() == Intent.CANCEL
+                                    && !release.soundsLikeReport(text)
+                                    && !AnswerPatterns.describesProblem(text);
             if (fits && any.probability() >= SURE) {
                 return any;
             }
@@ -104,6 +105,14 @@ public record InputInterpreter(
         return opinion.intent() != null && own.probability() < PROBABLE && possible.contains(opinion.intent())
                 ? new Prediction<>(opinion.intent(), FALLBACK_PROBABILITY)
                 : own;
+    }
+
+    /** 上周报的路灯怎么还没修 needs a ticket if the resident has none. */
+    private boolean namesProblem(String text) {
+        return release.scripts().matters().stream()
+                .filter(Script::asksForPlace)
+                .flatMap(script -> script.head().about().stream())
+                .anyMatch(text::contains);
     }
 
     /**
@@ -189,11 +198,25 @@ public record InputInterpreter(
         MessageAnalysis messageAnalysis = toMessageAnalysis(text, analysis, false);
         // An apparent second correction may not be one: 看错了那是西门 我刚搬来.
         PlaceMatch place = sameUnit(analysis.place(), before)
+                .or(() -> otherRoom(text, before)
+                        .filter(room -> analysis.place().places().isEmpty()))
                 .orElseGet(() -> messageAnalysis.place().named()
                         ? messageAnalysis.place().outdoors()
                         : HomeAddress.match(release.understanding().place(text, directory))
                                 .outdoors());
         return new Input.Words(text, "", messageAnalysis.withPlace(place));
+    }
+
+    /** 写错了，是402 names another flat of the same unit. */
+    private static Optional<PlaceMatch> otherRoom(String text, @Nullable Place before) {
+        Matcher room = ROOM.matcher(text);
+        return before == null || before.kind() != Place.Kind.UNIT || !room.find()
+                ? Optional.empty()
+                : Optional.of(new PlaceMatch(
+                        List.of(new Candidate(
+                                String.valueOf(before.id().value()), before.fullName() + room.group(1) + "室")),
+                        true,
+                        true));
     }
 
     /** 说错了 是9号楼, after 8号楼3单元, means 9号楼3单元. */

@@ -100,7 +100,9 @@ public record ScriptSelector(DialogRelease release, String opinion) {
         }
         boolean asks = intent.kind() == Intent.QUESTION
                 && !SUBJECT_ALONE.matcher(words.strip()).matches()
-                && (!matter && !RHETORICAL.matcher(words).find() || intent.probability() >= CLEAR)
+                && ((!matter || words.contains("电话") && !AnswerPatterns.describesProblem(words))
+                                && !RHETORICAL.matcher(words).find()
+                        || intent.probability() >= CLEAR)
                 && (letters(words) >= MIN_INFORMATIVE_LETTERS || intent.probability() >= PROBABLE);
         Optional<Script> own = ownScript(words, analysis)
                 .filter(script -> script.asksForPlace()

@@ -57,6 +57,8 @@ public final class AnswerPatterns {
 
     private static final String NUMERALS = "一二三四五六七八九";
 
+    private static final String PLACE_FILLERS = NUMERALS + "十零幺两号楼栋幢座单元层室就是在我们家住这那个儿里边的了啊呀吧呢哦嗯小区";
+
     private AnswerPatterns() {}
 
     /** Converts text to half-width lower case and removes whitespace, punctuation and emoji. */
@@ -148,6 +150,18 @@ public final class AnswerPatterns {
     /** Whether words say that something leaks, is blocked, is broken or the like. */
     public static boolean describesProblem(String words) {
         return TROUBLE.matcher(words).find() || BROKEN.matcher(words).find();
+    }
+
+    /** Whether an answer has details that the name of its place lacks, such as 入口 in 地库入口那儿. */
+    static boolean saysMoreThan(String words, String place) {
+        // A correction would put the wrong address into the ticket.
+        return !words.matches(".*(?:不[对是不]|错了).*")
+                && words.codePoints()
+                                .filter(sign -> Character.isIdeographic(sign)
+                                        && place.indexOf(sign) < 0
+                                        && PLACE_FILLERS.indexOf(sign) < 0)
+                                .count()
+                        >= MIN_CONTENT_LENGTH;
     }
 
     /** Formats the lines as a numbered menu. */

@@ -271,7 +271,7 @@ final class DialogStackRunner {
         }
     }
 
-    /** Whether the answer about the place also says what is wrong: 12号楼旁边化粪池冒了. */
+    /** Whether the answer about the place says more than the place: 12号楼旁边化粪池冒了. */
     private static boolean addsToReport(Input.Words words, Script script, DialogFrame state) {
         return state.at() < script.steps().size()
                 && script.steps().get(state.at()) instanceof Step.Ask ask
@@ -279,7 +279,8 @@ final class DialogStackRunner {
                 && !state.opening().text().isEmpty()
                 && !state.opening().text().contains(words.text())
                 && words.reading().place().isOne()
-                && AnswerPatterns.describesProblem(words.text());
+                && AnswerPatterns.saysMoreThan(
+                        words.text(), words.reading().place().one().name());
     }
 
     private static Fit fitOf(@Nullable SlotMatch match) {
@@ -395,7 +396,9 @@ final class DialogStackRunner {
         List<String> said = new ArrayList<>();
         for (Question question : script.questions().toList()) {
             Answer before = changed.answers().get(question.slot());
-            if (before == null) {
+            // A stored rating cannot change, so the bot must not say that it did.
+            if (before == null
+                    || question.kind().name().equals("rating") && script.indexOf(question.slot()) < state.floor()) {
                 continue;
             }
             PlaceMatch place = right.reading().place();

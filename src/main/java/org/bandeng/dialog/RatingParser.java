@@ -51,13 +51,13 @@ public final class RatingParser {
 
     private static final String PAUSE = "[\\s，,。.！!、~～]{1,3}";
 
-    /** A rating before or after a comment. Only points count after it, because a new complaint may end with 不满意. */
+    /** A rating before or after a comment. 不满意 does not count after it, because a new complaint may end so. */
     private static final List<Pattern> WITH_COMMENT = List.of(
             Pattern.compile(
                     "(?s)(?<score>%s|(?:非常|很|十分|特别|比较|挺|不太)?不?满意|一般般?(?=[，,](?!.*(?:[早晚]上|半夜|[0-9点]))))(?:%s+|(?=谢))(?<comment>\\S.{0,300})"
                             .formatted(POINTS, PAUSE)),
-            Pattern.compile(
-                    "(?s)^(?!.{0,300}(?:号楼|单元|栋))(?<comment>.{1,300}?)%s(?<score>%s)[。！!]?".formatted(PAUSE, POINTS)));
+            Pattern.compile("(?s)^(?!.{0,300}(?:号楼|单元|栋))(?<comment>.{1,300}?)%s(?<score>%s|(?:非常|很|挺)?满意)[。！!]?"
+                    .formatted(PAUSE, POINTS)));
 
     /** The words around the score, as in 打5分吧. */
     private static final Pattern SCORE_AFFIXES =

@@ -24,7 +24,9 @@ public final class ChineseNumbers {
 
     /** Converts the text to half-width and its date and time numerals to digits. */
     public static String timesInDigits(String text) {
-        String narrow = Normalizer.normalize(text, Normalizer.Form.NFKC);
+        // 周五十点 has no fifty.
+        String narrow = Normalizer.normalize(text, Normalizer.Form.NFKC)
+                .replaceAll("(?<=(?:周|星期|礼拜)[一二三四五六])(?=[0-9一二两三四五六七八九十]{1,2}[点:])", "的");
         return TIME.matcher(narrow).replaceAll(numeral -> String.valueOf(ChineseNumerals.value(numeral.group())));
     }
 

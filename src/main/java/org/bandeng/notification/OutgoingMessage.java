@@ -125,7 +125,7 @@ public record OutgoingMessage(
     /** Serializes tappable answers for the database. Returns null if there are none. */
     public static @Nullable String serializeChoices(Map<String, String> choices) {
         List<String> lines = choices.entrySet().stream()
-                .map(each -> each.getKey() + "\t" + each.getValue())
+                .map(each -> each.getKey() + "\t" + each.getValue().replaceAll("\\R", " "))
                 .toList();
         return lines.isEmpty() ? null : String.join("\n", lines);
     }

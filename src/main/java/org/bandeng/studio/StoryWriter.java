@@ -94,7 +94,7 @@ final class StoryWriter {
 
     /** Quotes the text if YAML could misread it. */
     static String scalar(String text) {
-        boolean plain = text.matches("[\\p{IsHan}a-zA-Z][^:#\\[\\]{}&*!|>'\"%@`,?-]*")
+        boolean plain = text.matches("[\\p{IsHan}a-zA-Z][^\\n:#\\[\\]{}&*!|>'\"%@`,?-]*")
                 && !List.of("true", "false", "null", "yes", "no", "on", "off", "y", "n")
                         .contains(text.toLowerCase(Locale.ROOT))
                 && text.equals(text.strip());

@@ -196,6 +196,9 @@ public class AccountMenu implements SmartInitializingSingleton {
 
     private static Entry entry(YamlMap map, int nameBytes, Scripts scripts) {
         map.allowOnly(ALLOWED);
+        if (map.has("entries") && nameBytes == MAX_SUB_NAME_BYTES) {
+            map.problemAt("entries", "WeChat shows only two levels; move these entries up");
+        }
         String name = map.text("name");
         if (bytes(name) > nameBytes) {
             map.problemAt(

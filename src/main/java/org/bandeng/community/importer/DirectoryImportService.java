@@ -61,7 +61,7 @@ public class DirectoryImportService {
          *     or is too large when unpacked
          */
         public static NamedFile of(String name, byte[] bytes) {
-            if (ReadableWorkbook.isOOXMLZipHeader(bytes)) {
+            if (bytes.length >= Integer.BYTES && ReadableWorkbook.isOOXMLZipHeader(bytes)) {
                 return new NamedFile(name, WorkbookFile.asCsv(name, bytes));
             }
             return decoded(name, bytes, StandardCharsets.UTF_8)

@@ -4,11 +4,13 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.community.Place;
@@ -120,9 +122,14 @@ public record ListFilter(
                         || directory.gridsOf(each).stream()
                                 .anyMatch(grid -> grid.fullName().endsWith(wanted)))
                 .collect(Collectors.toSet());
+        // 3号楼 does not find 13号楼.
+        List<Pattern> words = Stream.of(wanted.split("(?U)\\s+"))
+                .map(word -> Pattern.compile("(?i)(?!(?<=[0-9])[0-9])" + Pattern.quote(word)))
+                .toList();
         Set<Place> meant = outer.isEmpty()
                 ? directory.places().stream()
-                        .filter(each -> Stream.of(wanted.split("\\s+")).allMatch(each.fullName()::contains))
+                        .filter(each -> words.stream()
+                                .allMatch(word -> word.matcher(each.fullName()).find()))
                         .collect(Collectors.toSet())
                 : outer;
         return Scope.of(directory.places().stream()

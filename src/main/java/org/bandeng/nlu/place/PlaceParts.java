@@ -38,7 +38,7 @@ record PlaceParts(String building, String unit, String floor, String room, Strin
 
     private static final String NUMBER = "([0-9]{3,4}[a-eg-z]?|[0-9]{1,2}[a-eg-z](?![a-z]))";
 
-    private static final String NO_ROOM = "(?![0-9]|[年月日天元块路点度平斤米次人分兆胶瓦多个])";
+    private static final String NO_ROOM = "(?![0-9]|户人|[年月日天元块路点度平斤米次人分兆胶瓦多个])";
 
     /** Patterns for a room number, the most reliable first. */
     private static final List<Pattern> ROOMS = Stream.of(

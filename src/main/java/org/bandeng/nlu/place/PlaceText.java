@@ -48,10 +48,11 @@ final class PlaceText {
             "(?<![零〇幺一二两三四五六七八九十])[一二两三四五六七八九十]{1,3}(?=-)|(?<=-)[一二两三四五六七八九十]{1,3}(?![零〇幺一二两三四五六七八九十])");
 
     private static final Pattern TAKEN_BACK = Pattern.compile(".*(?:不对|(?:说|写|打|弄)错了?+|口误)[，,。 ]*(?=.)");
-    private static final Pattern DENIED = Pattern.compile("(?<!是)不(?:是|叫|在)(?![^，,。！!\\s]{1,10}吗)[^，,。！!\\s是在]{1,12}");
+    private static final Pattern DENIED =
+            Pattern.compile("(?<!是)不(?:是|叫|在(?!家))(?![^，,。！!\\s]{1,10}吗)[^，,。！!\\s是在]{1,12}");
 
-    private static final String FORMAL = "壹贰叁肆伍陆柒捌玖拾號樓棟單門車庫東廣場園區層陽裡里";
-    private static final String SIMPLE = "一二三四五六七八九十号楼栋单门车库东广场园区层阳里里";
+    private static final String FORMAL = "貳陸壹贰叁肆伍陆柒捌玖拾號樓棟單門車庫東廣場園區層陽裡里";
+    private static final String SIMPLE = "二六一二三四五六七八九十号楼栋单门车库东广场园区层阳里里";
 
     /** Spaces that some keyboards insert: 12 号 楼. */
     private static final Pattern SPACES =

@@ -75,7 +75,7 @@ enum DayPart {
             case NOON -> said < SMALL_HOURS ? said + HALF_DAY : said;
             case AFTERNOON, DUSK -> said < HALF_DAY ? said + HALF_DAY : said;
             case EVENING, NIGHT ->
-                said < SMALL_HOURS || said == HALF_DAY
+                said < SMALL_HOURS || said == HALF_DAY || this == NIGHT && said <= HALF_DAY / 2
                         ? said % HALF_DAY + 24
                         : said < HALF_DAY ? said + HALF_DAY : said;
         };

@@ -39,7 +39,7 @@ final class DayResolver {
     /** Matches an expression for one or several days. */
     static final String DAYS =
             "大后天|大前天|后天|前天|明[天日]|昨[天日]|今[天日]|当天|(?<![说声聪])明(?=早|晚|夜)|(?<![目以之提])前(?=晚|夜)|[今昨](?=早|晚|夜)"
-                    + "|(?<!1|一)(?:上个?|下个?|这个?|本)?(?:周|星期|礼拜)(?:[1-6日天](?!周|直|般)|末)"
+                    + "|(?<!1|一)(?:上上?个?|下下?个?|这个?|本)?(?:周|星期|礼拜)(?:[1-6日天](?!周|直|般)|末)"
                     + "|(?:上个?|下个?|这个?|本)月(?:[0-9]{1,2}[日号])?|(?:上个?|下个?|这个?|本)(?:周|星期|礼拜)"
                     + "|(?:[0-9]{1,2}月)[0-9]{1,2}(?:[日号]|(?![0-9]))"
                     + "|(?<=[到至])[0-9]{1,2}[日号](?!楼|院|桩|车|线|门|机|单元|房|库)"
@@ -49,7 +49,7 @@ final class DayResolver {
                     + "|[0-9]{1,3}(?:天|个?星期|周)(?:前|以前|之前|后|以后|之后)"
                     + "|(?:前|这|最近|近)几天|这[2两]天|周末";
 
-    private static final Pattern WEEK = Pattern.compile("(上|下|这|本)?个?(?:周|星期|礼拜)([1-6日天末])?");
+    private static final Pattern WEEK = Pattern.compile("(上上?|下下?|这|本)?个?(?:周|星期|礼拜)([1-6日天末])?");
     private static final Pattern MONTH = Pattern.compile("(上|下|这|本)个?月(?:([0-9]{1,2})[日号])?");
     private static final Pattern DATE = Pattern.compile("(?:([0-9]{1,2})月)?([0-9]{1,2})[日号]?");
     private static final Pattern AGO = Pattern.compile("([0-9]{1,3})(天|个?星期|周)(.+)");
@@ -57,13 +57,16 @@ final class DayResolver {
     /** Words that indicate the past. */
     private static final Pattern PAST = Pattern.compile("了|过(?!来|去)|那天|没人|一直");
 
+    /** Words of an appointment: 那就周五好了, 灯坏了，周五来修吧. */
+    private static final Pattern APPOINTMENT = Pattern.compile("就.{2,6}(?<![修弄换])好了$|一直在家(?!等)|来.{0,3}吧");
+
     private final LocalDateTime now;
     private final boolean past;
 
     /** @param text the whole message, which decides whether 周五 is the last or the next Friday */
     DayResolver(LocalDateTime now, String text) {
         this.now = now;
-        this.past = PAST.matcher(text).find();
+        this.past = PAST.matcher(text).find() && !APPOINTMENT.matcher(text).find();
     }
 
     /**
@@ -117,7 +120,7 @@ final class DayResolver {
 
     private Days week(@Nullable String which, @Nullable String day, @Nullable LocalDate before) {
         LocalDate thisMonday = today().with(TemporalAdjusters.previousOrSame(DayOfWeek.MONDAY));
-        LocalDate monday = thisMonday.plusWeeks("上".equals(which) ? -1 : "下".equals(which) ? 1 : 0);
+        LocalDate monday = thisMonday.plusWeeks(which == null ? 0 : which.lastIndexOf('下') - which.lastIndexOf('上'));
         if (day == null) {
             return new Days(monday, monday.plusWeeks(1), false);
         }

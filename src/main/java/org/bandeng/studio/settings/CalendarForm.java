@@ -81,7 +81,7 @@ class CalendarForm extends SettingsForm {
         Map<String, List<String>> week = new LinkedHashMap<>();
         for (DayOfWeek day : DayOfWeek.values()) {
             String hours = Normalizer.normalize(tables.get(0).cell(day.ordinal(), "hours"), Normalizer.Form.NFKC)
-                    .replaceAll(" ?[-~—–到至] ?", "-");
+                    .replaceAll(" ?[-~—–到至]{1,2} ?", "-");
             if (!hours.isEmpty()) {
                 week.put(day.name().substring(0, 3).toLowerCase(Locale.ROOT), List.of(hours.split("[ ,;、]+")));
             }

@@ -83,7 +83,9 @@ class EmergencyFollowUp {
                         || words.reading().place().named())) {
             return Mono.empty();
         }
-        boolean over = !relapse && sure && reply.kind() == EmergencyReply.OVER && alarm.isEmpty();
+        // Leaving a lift ends the danger. Leaving a flat that smells of gas does not.
+        boolean evacuated = !emergency.alarm().equals(LIFT) && words.text().matches("[^，,\\s]{0,6}[出下]来了[。！!]?");
+        boolean over = !relapse && !evacuated && sure && reply.kind() == EmergencyReply.OVER && alarm.isEmpty();
         // 喷水池旁边 answers the question about the place; 没人被困 does not.
         boolean answers = !over
                 && context.isInDialog()

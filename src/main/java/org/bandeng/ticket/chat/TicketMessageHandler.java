@@ -67,6 +67,10 @@ class TicketMessageHandler implements RequestHandler {
     private static final Pattern WANTED_AFTER_ALL = Pattern.compile(
             "(?:等等|等一?下|算了|不好意思|刚才|那个|[那先我哎呀啊，,。！!\\s]){0,9}+(?:(?:(?:别|不[要用]?)(?:取消|撤)|(?:取消|撤回?)错|还是[得要]?(?:派人|让师傅|请你们)?来?(?:修|来|处理)(?:一下|一趟)?)[了吧啊，,。！!\\s]{0,3}){1,3}");
 
+    /** Matches an answer that refers to the place of the latest ticket. */
+    private static final Pattern SAME_PLACE =
+            Pattern.compile("[就还也是在]{0,3}(?:(?:刚才|刚刚)说?的?那?个?|同一个?|这个|老)(?:单元|地方|位置|地址)[啊呀。]?|同上");
+
     private static final int SHOWN_WORDS = 16;
 
     private final DialogRunner dialogs;
@@ -192,7 +196,9 @@ class TicketMessageHandler implements RequestHandler {
             return dialogs.runTurn(messageContext, withLatestTicketPlace(messageContext, input, all));
         }
         if (messageContext.isInDialog()) {
-            return handover.unlessTakenOver(messageContext, () -> matchReply(messageContext, input, command, all));
+            Input.Words answer =
+                    !all.isEmpty() && SAME_PLACE.matcher(words).matches() ? atPlaceOf(all.get(0), input) : input;
+            return handover.unlessTakenOver(messageContext, () -> matchReply(messageContext, answer, command, all));
         }
         return RatingParser.parse(words).isPresent() || takesBack
                 ? matchReply(messageContext, input, command, all)

@@ -64,8 +64,12 @@ class TopicForms {
         LocalDate until = form.has("until")
                 ? form.parsed("until", LocalDate::parse)
                 : LocalDate.now(clock).plusWeeks(1);
-        List<String> options = form.lines("options", 300).stream()
-                .map(line -> line.replaceFirst("^[1-9](?:[、)）]|\\.(?![0-9]))\\s*(?=.)", ""))
+        List<String> lines = form.lines("options", 300);
+        // 1、2号楼之间 and 3、4号楼之间 are no numbered list.
+        boolean numbered =
+                IntStream.range(0, lines.size()).allMatch(i -> lines.get(i).startsWith(String.valueOf(i + 1)));
+        List<String> options = lines.stream()
+                .map(line -> !numbered ? line : line.replaceFirst("^[1-9](?:[、)）]|\\.(?![0-9]))\\s*(?=.)", ""))
                 .toList();
         return new Poll(
                 0,

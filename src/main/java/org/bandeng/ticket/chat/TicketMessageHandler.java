@@ -262,8 +262,8 @@ class TicketMessageHandler implements RequestHandler {
         Prediction<Intent> intent = messageContext.interpreter().intent(input.text(), messageContext.isInDialog());
         FollowUpClassifier following = classifier(messageContext, input, intent, all);
         ReplyIntent kind = kind(input, command, following);
-        if (kind == ReplyIntent.UNDONE && awaitsPraise(messageContext)) {
-            // 灯又不亮了 must not end as the comment on a good rating.
+        if (kind == ReplyIntent.UNDONE && ReplyIntent.isUndone(input.text()) && awaitsPraise(messageContext)) {
+            // 灯又不亮了 must not end as the comment on a good rating, but 又快又好 is one.
             return matchReply(messageContext.with(messageContext.before().withoutTop()), input, command, all);
         }
         if (!messageContext.isInDialog() && takesBackWithdrawal(input, all)) {

@@ -132,6 +132,8 @@ class MentionsIT {
         TestResident auntLi = TestResident.of(program);
         String address = "/inbox/tickets/" + auntLi.reports("12号楼2单元楼道灯坏了");
         Document ticket = page(address);
+        // Quick answers post to the same URL.
+        ticket.select("#quick").remove();
 
         HttpResponse<String> refused =
                 clerk.submit(ticket, ticket.selectFirst("form.reply").attr("action"), Map.of("text", "@王芳 你去看看"));

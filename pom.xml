@@ -22,6 +22,8 @@
   </licenses>
 
   <properties>
+    <!-- In a test run, the optimizing compiler costs more than it saves. -->
+    <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Xms1g -Xmx1g</test.jvm>
     <java.version>17</java.version>
     <start-class>org.bandeng.Launcher</start-class>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -569,7 +571,7 @@
         <configuration>
           <!-- Two at a time: the longest classes are bound by one core. -->
           <forkCount>2</forkCount>
-          <argLine>@{argLine} -XX:+UseSerialGC -Xmx1g</argLine>
+          <argLine>@{argLine} ${test.jvm}</argLine>
         </configuration>
       </plugin>
       <plugin>
@@ -578,7 +580,7 @@
         <configuration>
           <!-- Two at a time: each waits most of its time for what the program does by itself. -->
           <forkCount>2</forkCount>
-          <argLine>@{argLine} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx1g</argLine>
+          <argLine>@{argLine} ${test.jvm}</argLine>
         </configuration>
         <executions>
           <execution>
@@ -615,6 +617,12 @@
         <groupId>org.jacoco</groupId>
         <artifactId>jacoco-maven-plugin</artifactId>
         <version>0.8.14</version>
+        <configuration>
+          <!-- By default the agent also instruments every library, which slows down all tests. -->
+          <includes>
+            <include>org/bandeng/**</include>
+          </includes>
+        </configuration>
         <executions>
           <execution>
             <goals>

@@ -33,6 +33,12 @@ public final class Browser implements AutoCloseable {
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(50);
     private static final Path SCREENS = Path.of("target", "screens");
 
+    /**
+     * Chromium without its own user interface, which needs less CPU. Debian's wrapper in {@code /usr/bin} does not pass
+     * on signals, so the browser would outlive the test.
+     */
+    private static final String HEADLESS_SHELL = "/usr/lib/chromium/chromium-headless-shell";
+
     private final ChromeDriver driver;
 
     private Browser(ChromeDriver driver) {
@@ -43,7 +49,7 @@ public final class Browser implements AutoCloseable {
     public static Browser open(Dimension size) {
         ChromeOptions options = new ChromeOptions();
         options.addArguments(
-                "--headless=new",
+                "--headless",
                 "--no-sandbox",
                 "--disable-gpu",
                 "--disable-dev-shm-usage",
@@ -53,7 +59,10 @@ public final class Browser implements AutoCloseable {
                 "--no-first-run",
                 "--force-device-scale-factor=1",
                 "--window-size=%d,%d".formatted(size.width, size.height));
-        found("chromium", "chromium-browser", "google-chrome").ifPresent(options::setBinary);
+        Optional.of(HEADLESS_SHELL)
+                .filter(path -> Files.isExecutable(Path.of(path)))
+                .or(() -> found("chromium", "chromium-browser", "google-chrome"))
+                .ifPresent(options::setBinary);
         options.setCapability("goog:loggingPrefs", java.util.Map.of(LogType.BROWSER, "ALL"));
         ChromeDriverService.Builder service = new ChromeDriverService.Builder();
         found("chromedriver").ifPresent(path -> service.usingDriverExecutable(new java.io.File(path)));

@@ -61,7 +61,6 @@ class TableOwnersTest {
                         "poll=[resident]",
                         "privacy=[message, ticket]",
                         "ticket=[media, message, resident, staff]",
-                        "ticket.search=[survey, ticket, ticket_event]",
                         "topic=[ticket]",
                         "visit=[staff]",
                         "volunteer=[resident]",
@@ -91,4 +90,12 @@ class TableOwnersTest {
             return files.filter(Files::isRegularFile).toList();
         }
     }
+
+@Test
+void eachFileIsInTheFolderOfItsPackage() throws IOException {
+ for (Path file : sources()) {
+  String name = Files.readString(file).lines().filter(line -> line.startsWith("package ")).findFirst().orElseThrow();
+  assertThat(file).hasParentRaw(Path.of("src/main/java", name.replaceAll("^package |;", "").split("\\.")));
+ }
+}
 }

@@ -26,6 +26,9 @@ public final class Batcher<I, K, R> {
     /** A hung connection must not block later requests. A statement normally takes milliseconds. */
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
+    /** Under load, the pause lets the next batch grow. A statement costs much more than one more row. */
+    private static final Duration PAUSE = Duration.ofMillis(3);
+
     private final Function<I, K> key;
     private final Function<List<I>, Mono<Map<K, R>>> statement;
     private final Queue<Request<I, R>> waiting = new ConcurrentLinkedQueue<>();
@@ -66,15 +69,22 @@ public final class Batcher<I, K, R> {
             Mono.defer(() -> statement.apply(batch.stream().map(Request::input).toList()))
                     .timeout(TIMEOUT)
                     .defaultIfEmpty(Map.of())
-                    .doFinally(end -> {
-                        busy.set(false);
-                        run();
-                    })
+                    .doFinally(end -> runNextAfter(batch.size()))
                     .subscribe(
                             results -> batch.forEach(each -> complete(each, results.get(key.apply(each.input)))),
                             problem -> batch.forEach(each -> each.result.tryEmitError(problem)));
             return;
         }
+    }
+
+    /** A lone request shows that there is no load, so nobody waits after it. */
+    private void runNextAfter(int batchSize) {
+        Mono<Long> pause = batchSize > 1 ? Mono.delay(PAUSE) : Mono.empty();
+        pause.doFinally(end -> {
+                    busy.set(false);
+                    run();
+                })
+                .subscribe();
     }
 
     private static <R> void complete(Request<?, R> waiting, @Nullable R result) {

@@ -143,6 +143,10 @@ final class EmergencyDetector {
 
     /** Detects a current emergency in the text. */
     Danger detect(String words) {
+        return recent.get(words, this::detectInMessage);
+    }
+
+    private Danger detectInMessage(String words) {
         Danger whole = detectInText(words);
         String rest = COURTESY.matcher(
                         FORMALITIES.matcher(PersonalData.remove(words)).replaceAll(""))
@@ -154,7 +158,7 @@ final class EmergencyDetector {
     private Danger detectInText(String words) {
 
         return pieces(words).stream()
-                .map(piece -> recent.get(piece, this::detectInPiece))
+                .map(this::detectInPiece)
                 .filter(found -> !found.kind().isEmpty())
                 .max(Comparator.comparingDouble(Danger::probability))
                 .orElseGet(() -> detectInClause(words));
@@ -174,7 +178,7 @@ final class EmergencyDetector {
                 .filter(clause -> clause.length() >= MIN_LENGTH
                         && (verbatim.containsKey(clause)
                                 || clause.length() >= SHORTEST_CLAUSE && byCharacters(clause) >= CLAUSE_THRESHOLD))
-                .map(clause -> recent.get(clause, this::detectInPiece))
+                .map(this::detectInPiece)
                 // Many ordinary complaints start with 救命啊.
                 .filter(found ->
                         found.probability() >= CLAUSE_THRESHOLD && !found.kind().equals("help"))

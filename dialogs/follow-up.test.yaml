@@ -37,7 +37,7 @@ stories:
       - resident: 没有
         does: [Remark]
         bot:
-          - 谢谢您，祝您生活顺心。
+          - "5 分记下了。谢谢您，祝您生活顺心。"
 
   - case: 没修好，重新打开
     on: "follow-up"
@@ -193,7 +193,7 @@ stories:
       - resident: 没有
         does: [Remark]
         bot:
-          - 谢谢您，祝您生活顺心。
+          - "3 分记下了。这次没让您完全满意，抱歉。要是还没办好，回复“没修好”，我请他们再来。"
 
   - case: 哪一件都不是
     on: "which-ticket"
@@ -271,3 +271,45 @@ stories:
       - resident: 又不亮了
         bot:
           - 编号 1013（照明报修）已经撤回了。还要处理的话，告诉我在哪里、怎么了，我重新登记。
+
+  - case: 说错了是什么坏了
+    on: "follow-up"
+    given:
+      ticket.number: "1013"
+      ticket.office: 幸福里物业服务中心
+      ticket.title: 照明报修
+      ticket.status: dispatched
+      reply: category
+    turns:
+      - resident: 不是门禁，是灯
+        does: [AddToTicket]
+        bot:
+          - 改好了，编号 1013 按“照明报修”办，由幸福里物业服务中心负责。
+
+  - case: 问办单的人
+    on: "follow-up"
+    given:
+      ticket.number: "1013"
+      ticket.office: 幸福里物业服务中心
+      ticket.title: 照明报修
+      ticket.status: dispatched
+      reply: question
+    turns:
+      - resident: 这个收费吗
+        does: [AddToTicket]
+        bot:
+          - 这个要问幸福里物业服务中心，我把您的问题记到编号 1013 上了，请他们答复您。着急就回复“人工”。
+
+  - case: 不想让对方知道
+    on: "follow-up"
+    given:
+      ticket.number: "1013"
+      ticket.office: 幸福里物业服务中心
+      ticket.title: 照明报修
+      ticket.status: dispatched
+      reply: anonymous
+    turns:
+      - resident: 别说是我反映的
+        does: [AddToTicket]
+        bot:
+          - 明白，您不想让对方知道。这句话写在编号 1013 上了，办事的人看得到。

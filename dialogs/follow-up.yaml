@@ -87,4 +87,16 @@ steps:
       - end:
   - ticket: add
     note: "{request}"
+  - when: reply == "category"
+    then:
+      - say: 改好了，编号 {ticket.number} 按“{ticket.title}”办，由{ticket.office}负责。
+      - end:
+  - when: reply == "question"
+    then:
+      - say: 这个要问{ticket.office}，我把您的问题记到编号 {ticket.number} 上了，请他们答复您。着急就回复“人工”。
+      - end:
+  - when: reply == "anonymous"
+    then:
+      - say: 明白，您不想让对方知道。这句话写在编号 {ticket.number} 上了，办事的人看得到。
+      - end:
   - say: 好的，已经记到编号 {ticket.number}（{ticket.title}），{ticket.office}能看到。要是说的别的事，告诉我在哪里、怎么了就行。

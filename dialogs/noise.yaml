@@ -13,16 +13,11 @@ steps:
         label: 具体情况
         text: 具体是什么情况？
 
-  - hear: times
-    accept: time
-    when: past
-    label: 什么时候吵
-
   - ask: place
     accept: place
     text: 声音是从哪里来的？说楼号单元，或者附近是什么地方。
 
   - ticket: open
-    summary: "{request} {detail} {times}"
+    summary: "{request} {detail}"
 
   - call: registered

@@ -6,7 +6,7 @@ give-up: 我请工作人员直接联系您，您说的都记下了，看到后�
 which-place: 您说的是哪里？
 which-unit: "{place}的几单元？不在楼里的话，说一下大概位置就行。"
 which-building: "{place}的哪里？请说楼号和单元号，比如“3号楼2单元”；不在楼里就说大概位置。"
-further-noted: 您还说了{titles}，我也记下了，咱们一件一件来。
+further-noted: 您说了不止一件事，咱们一件一件来。
 confirm-again: 回复“是”就登记；哪里不对，直接告诉我。
 change-which: 好的，哪里要改？回复数字，或者直接说对的。
 changed: 好的，{label}改成“{value}”。

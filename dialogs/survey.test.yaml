@@ -13,7 +13,7 @@ stories:
       - resident: 师傅来得快
         does: [Remark 师傅来得快]
         bot:
-          - 谢谢您，祝您生活顺心。
+          - "5 分记下了。谢谢您，祝您生活顺心。"
 
   - case: 不满意，重新打开
     given:
@@ -69,3 +69,19 @@ stories:
         does: [Remark 楼道灯还是不亮]
         bot:
           - 记下了，工作人员会尽快联系您。
+
+  - case: 一般，道个歉
+    given:
+      ticket.number: "1013"
+      score: "3"
+    outcome:
+      low: "false"
+    turns:
+      - resident: 一般
+        does: [Rate 3]
+        bot:
+          - 谢谢您给编号 1013 打了 3 分。还有什么想说的吗？没有就回复“没有”。
+      - resident: 来得太慢
+        does: [Remark 来得太慢]
+        bot:
+          - "3 分记下了。这次没让您完全满意，抱歉。要是还没办好，回复“没修好”，我请他们再来。"

@@ -27,4 +27,8 @@ steps:
         optional: true
         text: 谢谢您给编号 {ticket.number} 打了 {score} 分。还有什么想说的吗？没有就回复“没有”。
       - remark: remark
-      - say: 谢谢您，祝您生活顺心。
+      - when: score == 3
+        then:
+          - say: 3 分记下了。这次没让您完全满意，抱歉。要是还没办好，回复“没修好”，我请他们再来。
+        otherwise:
+          - say: "{score} 分记下了。谢谢您，祝您生活顺心。"

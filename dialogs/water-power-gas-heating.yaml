@@ -38,7 +38,7 @@ steps:
   - call: registered
   - when: what == "leak"
     then:
-      - say: 能关水阀的话先关上，电器挪开一点，别让水泡到。
+      - say: 先把电器挪开，别让水泡到。要是水管漏的，能关水阀就先关上。
 
   - when: what == "gas"
     then:

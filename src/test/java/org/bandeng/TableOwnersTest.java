@@ -91,11 +91,17 @@ class TableOwnersTest {
         }
     }
 
-@Test
-void eachFileIsInTheFolderOfItsPackage() throws IOException {
- for (Path file : sources()) {
-  String name = Files.readString(file).lines().filter(line -> line.startsWith("package ")).findFirst().orElseThrow();
-  assertThat(file).hasParentRaw(Path.of("src/main/java", name.replaceAll("^package |;", "").split("\\.")));
- }
-}
+    @Test
+    void eachFileIsInTheFolderOfItsPackage() throws IOException {
+        for (Path file : sources()) {
+            String name = Files.readString(file)
+                    .lines()
+                    .filter(line -> line.startsWith("package "))
+                    .findFirst()
+                    .orElseThrow();
+            assertThat(file)
+                    .hasParentRaw(Path.of(
+                            "src/main/java", name.replaceAll("^package |;", "").split("\\.")));
+        }
+    }
 }

@@ -45,7 +45,9 @@ public record InboundMessage(
             // The important parts are at the beginning or the end.
             return text.length() <= LONGEST
                     ? text
-                    : text.substring(0, LONGEST - end) + "…" + text.substring(text.length() - end + 1);
+                    : (text.substring(0, LONGEST - end) + "…" + text.substring(text.length() - end + 1))
+                            // A cut may leave half an emoji, which is not valid text.
+                            .replaceAll("\\p{Cs}", "");
         }
 
         /**

@@ -30,6 +30,12 @@ public enum ReplyIntent implements Coded {
     THANKS,
     /** A picture without text. */
     PICTURE,
+    /** A correction of what is broken: 不是灯，是门禁. */
+    CATEGORY,
+    /** A question that the assignee must answer: 这个收费吗. */
+    QUESTION,
+    /** A wish not to be named: 别说是我反映的. */
+    ANONYMOUS,
     /** Any other text. */
     WORDS;
 
@@ -59,7 +65,12 @@ public enum ReplyIntent implements Coded {
     private static final Pattern REPAIRED = Pattern.compile("(?:修|换|弄|处理|解决)好|(?<![让叫用])师傅");
 
     private static final Pattern TRAILING_PUNCTUATION = Pattern.compile("[\\s。！!？?~～.、…]+$");
-    private static final Pattern QUESTION = Pattern.compile("(?:吗|没|没有|呢)$");
+    private static final Pattern QUESTION_ENDING = Pattern.compile("(?:吗|没|没有|呢)$");
+
+    private static final Pattern ASKS = Pattern.compile("(?:吗|[?？]|多少钱?|是谁)[啊呀。]?$|要不要|用不用|收不收|需不需|能不能|谁来|谁出");
+
+    private static final Pattern NOT_TO_BE_NAMED = Pattern.compile(
+            "(?<!不用|不必|不需要)(?:匿名|保密)|(?:别|不要|不能|不想|甭)[^，,。]{0,7}(?:是我|提我|我的?名字|我家?的?门牌|透露|暴露|把我.{0,4}说出)");
 
     private static final Map<ReplyIntent, Pattern> PATTERNS = new LinkedHashMap<>();
 
@@ -138,6 +149,14 @@ public enum ReplyIntent implements Coded {
                         || ends && (intent.probability() >= PROBABLE || words.contains("不用来了")) && isCalledOff(words));
     }
 
+    /** Tells apart the comments on a ticket that need their own answer. All others are {@link #WORDS}. */
+    public static ReplyIntent ofComment(String words) {
+        if (NOT_TO_BE_NAMED.matcher(words).find()) {
+            return ANONYMOUS;
+        }
+        return ASKS.matcher(words).find() ? QUESTION : WORDS;
+    }
+
     static boolean isStillWanted(String words) {
         return STILL_WANTED.matcher(words).find();
     }
@@ -161,7 +180,7 @@ public enum ReplyIntent implements Coded {
         if (RatingParser.parse(words).isPresent() && !plain.startsWith("第")) {
             return MARK;
         }
-        boolean question = QUESTION.matcher(plain).find() || words.endsWith("？") || words.endsWith("?");
+        boolean question = QUESTION_ENDING.matcher(plain).find() || words.endsWith("？") || words.endsWith("?");
         for (Map.Entry<ReplyIntent, Pattern> each : PATTERNS.entrySet()) {
             boolean whole = each.getKey() == CHOICE || each.getKey() == THANKS;
             if (whole

@@ -24,12 +24,12 @@ public record TurnResult(
     }
 
     /** Joins all replies into one message; empty if there are none. */
-    String reply() {
+    public String reply() {
         String all = String.join("\n", replies);
         return all.isBlank() ? "" : all;
     }
 
-    TurnResult precededBy(String reply) {
+    public TurnResult precededBy(String reply) {
         return new TurnResult(Stream.concat(Stream.of(reply), replies.stream()).toList(), choices, after, turn);
     }
 

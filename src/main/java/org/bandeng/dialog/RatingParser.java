@@ -63,7 +63,24 @@ public final class RatingParser {
     private static final Pattern SCORE_AFFIXES =
             Pattern.compile("^我?[打给]个?|(?:(?<!满)分|(?<=.)好评|星|颗星|了|的|吧|哦|啊|呀){1,5}$");
 
+    /** A rating that replaces an earlier one: 按错了 是5分, 改成满意. */
+    private static final Pattern CORRECTION = Pattern.compile(
+            "(?s)^(?:.{0,20}(?:错了|反了|手滑|不对)|(?=.{0,6}改[成为])|不是.分?)(?:.{0,12}?(?:是|改[成为]|[想要该][打给]))?[\\s，,。！!了]{0,4}(?<score>(?:"
+                    + POINTS + "|(?:非常|很|不太)?不?满意|一般)|(?<digit>[1-5]))[的啊吧。！!]{0,2}");
+
     private RatingParser() {}
+
+    /**
+     * Returns the rating that replaces an earlier one, or empty if the text is no such correction.
+     *
+     * @param justRated whether the last message was a rating; only then is the 3 in 错了 是3 a score and not a building
+     */
+    public static Optional<String> correction(String words, boolean justRated) {
+        return Optional.of(CORRECTION.matcher(words.strip()))
+                .filter(found -> found.matches() && (justRated || found.group("digit") == null))
+                .map(found -> found.group("score"))
+                .filter(score -> parse(score).isPresent());
+    }
 
     /** Returns the score, or empty if the text is not a rating. */
     public static OptionalInt parse(String words) {

@@ -81,8 +81,8 @@ public record Variable(String name, ValueType type, String from, int longest, Li
         registerEnum(
                 "on: follow-up",
                 "reply",
-                "mark choice done undone urge cancel correct words picture",
-                "居民的回话：mark 打分、choice 选了一件、done 好了、undone 没好、urge 催、cancel 不报了、correct 说错了、words 别的话、picture 照片");
+                "mark choice done undone urge cancel correct category question anonymous words picture",
+                "居民的回话：mark 打分、choice 选了一件、done 好了、undone 没好、urge 催、cancel 不报了、correct 说错了、category 说错了是什么坏了（类别已经改好）、question 问办单的人、anonymous 别说是我、words 别的话、picture 照片");
         registerEnum("on: emergency-reply", "wants", "more hurry advice", "报了危险以后又说的话：more 新情况、hurry 催、advice 问怎么办");
         registerEnum(
                 "on: emergency",

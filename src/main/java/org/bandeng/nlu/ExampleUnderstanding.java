@@ -40,7 +40,7 @@ public final class ExampleUnderstanding implements Understanding {
 
     /** Matches an opening clause about a solved problem: 灯是修好了 可是包装盒丢在楼道 is not about the lamp. */
     private static final Pattern SETTLED =
-            Pattern.compile("^.{0,20}(?:[修换弄]好了|没毛病|没问题).{0,4}(?:可是|但是|不过|就是)(?=[^又]{8})");
+            Pattern.compile("^.{0,20}(?:[修换弄]好了|没毛病|没问题|没事|没坏|是好的).{0,4}(?:可是|但是|不过|就是)(?=[^又]{8})");
 
     private static final Cache<UUID, Models> LEARNED =
             Caffeine.newBuilder().weakValues().build();

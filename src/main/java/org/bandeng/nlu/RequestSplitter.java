@@ -36,6 +36,9 @@ final class RequestSplitter {
     /** The 1. of 1.12号楼路灯坏 is no part of the address. */
     private static final Pattern LIST_NUMBER = Pattern.compile("(?<![^\\s，,；;。：:])[1-9][.．、]");
 
+    /** A clause that rules something out requests nothing: 电梯也没事. */
+    private static final Pattern FINE = Pattern.compile("(?<![不没])(?:没事|没问题|没毛病|没坏|是好的|好好的|挺好|正常)[的了啊]?$");
+
     private static final double THRESHOLD_AFTER_CONNECTIVE = 0.5;
 
     /** The minimum length of a clause that can be a request. */
@@ -105,7 +108,8 @@ final class RequestSplitter {
         Matcher joint = CONNECTIVE.matcher(clause);
         boolean found = joint.find();
         boolean joined = found || afterJoint;
-        if (!first && !joined && !PLACE.matcher(clause).find()) {
+        if (FINE.matcher(clause).find()
+                || !first && !joined && !PLACE.matcher(clause).find()) {
             return "";
         }
         String rest = found ? clause.substring(joint.end()) : clause;

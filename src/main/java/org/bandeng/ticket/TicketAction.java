@@ -82,7 +82,7 @@ public enum TicketAction implements Coded {
     /** 改内容: changes the summary. */
     EDIT(Sets.OPEN, null, by(STAFF)),
     /** 改类别: corrects the category. */
-    RECATEGORIZE(Sets.ALIVE, null, by(STAFF)),
+    RECATEGORIZE(Sets.ALIVE, null, by(RESIDENT, STAFF)),
     /** 改地点: corrects the place. */
     RELOCATE(Sets.OPEN, null, by(RESIDENT, NEIGHBOUR, STAFF));
 

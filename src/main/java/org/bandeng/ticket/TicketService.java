@@ -143,6 +143,20 @@ public class TicketService {
                         TicketCommand.of(TicketAction.RELOCATE, Actor.RESIDENT, placeText))));
     }
 
+    /**
+     * Sets the category after the reporter has corrected what is broken.
+     *
+     * @return the ticket; empty if it is urgent or already accepted, because staff then decide
+     */
+    public Mono<Ticket> recategorizeByReporter(TicketNumber number, String category, String title) {
+        return transaction.transactional(lockAndLoad(number)
+                .filter(ticket -> ticket.allows(TicketAction.ACCEPT) && !ticket.urgent())
+                .flatMap(ticket -> correct(
+                        ticket,
+                        ticket.withCategory(category, title),
+                        TicketCommand.of(TicketAction.RECATEGORIZE, Actor.RESIDENT, ticket.title() + " → " + title))));
+    }
+
     /** Lets a neighbour follow a ticket; empty if it is no longer open. */
     public Mono<Ticket> join(TicketNumber number, ResidentId neighbour, String note) {
         return transaction.transactional(lockAndLoad(number)

@@ -182,9 +182,7 @@ class ConversationRepairIT {
 
     @Test
     void aRelapseIsNoCommentOnAGoodRating() {
-        TicketNumber number = auntLi.reports("10号楼2单元楼道灯坏了");
-        Staff.wangFang(program).does(TicketAction.ACCEPT, number, "");
-        Staff.wangFang(program).does(TicketAction.RESOLVE, number, "换了灯泡");
+        herLampIsRepaired();
         auntLi.says("5分");
 
         assertThat(auntLi.says("昨天修的灯又不亮了")).contains("没弄好吗");
@@ -218,6 +216,62 @@ class ConversationRepairIT {
         auntLi.reports(second);
 
         assertThat(herTickets("summary")).singleElement().asString().contains(subject);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "不是灯，是门禁坏了, security-fire",
+        "说错了 不是灯 是下水道堵了, road-drainage",
+        "不是楼道灯 是电梯口的灯, lighting",
+        "不对 在电梯旁边, lighting"
+    })
+    void theReporterCorrectsWhatIsBroken(String words, String category) {
+        auntLi.reports("12号楼4单元楼道灯坏了");
+        auntLi.says(words);
+
+        assertThat(herTickets("category")).containsExactly(category);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 按错了 是5分, 5, true", "5, 点错了，应该是1, 1, true", "4分 还不错, 改成5分吧, 5, false"})
+    void aRatingCanBeCorrected(String first, String correction, int score, boolean open) {
+        herLampIsRepaired();
+        auntLi.says(first);
+        auntLi.says(correction);
+
+        assertThat(herTickets("(select score::int from survey where ticket_id = t.id)"))
+                .containsExactly(score);
+        assertThat(herTickets("open")).containsExactly(open);
+    }
+
+    @Test
+    void aRatingAndAReportInOneMessageBothCount() {
+        herLampIsRepaired();
+
+        assertThat(auntLi.says("5分，另外10号楼2单元门禁刷不开了")).contains("5 分记下了", "登记好了");
+        assertThat(herTickets("category || ' ' || open"))
+                .containsExactlyInAnyOrder("lighting false", "security-fire true");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"别说是我反映的, 不想让对方知道", "帮我保密啊, 不想让对方知道", "家里要留人吗, 请他们答复您"})
+    void aCommentGetsAFittingAnswer(String words, String answer) {
+        auntLi.reports("10号楼1单元楼上半夜拖椅子吵死了");
+
+        assertThat(auntLi.says(words)).contains(answer);
+    }
+
+    @Test
+    void whatIsFineGetsNoTicket() {
+        auntLi.reports("灯是好的 电梯也没事 就是7号楼3单元门口的树该剪枝了");
+
+        assertThat(herTickets("category")).containsExactly("greening");
+    }
+
+    private void herLampIsRepaired() {
+        TicketNumber lamp = auntLi.reports("10号楼2单元楼道灯坏了");
+        Staff.wangFang(program).does(TicketAction.ACCEPT, lamp, "");
+        Staff.wangFang(program).does(TicketAction.RESOLVE, lamp, "换了灯泡");
     }
 
     private List<Object> herTickets(String column) {

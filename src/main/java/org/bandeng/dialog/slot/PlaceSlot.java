@@ -31,6 +31,9 @@ public record PlaceSlot(boolean home) implements SlotType {
     private static final Pattern WITHOUT_BUILDING =
             Pattern.compile("[就在是]{0,2}(?:[0-9一二三四五六七八九十]{1,2}[楼层]|[我咱俺]们?[家楼])");
 
+    /** The words around a repeated place: 就是15号楼啊. */
+    private static final Pattern FILLERS = Pattern.compile("^(?:[我都]说了|就[是在]){1,2}(?=..)|(?<=..)[啊呀嘛！!。]{1,3}$");
+
     private static final int SHORTEST = 2;
 
     /** 不知道哪个门 says nothing, but 不知道几单元，最西边 does. */
@@ -127,7 +130,7 @@ public record PlaceSlot(boolean home) implements SlotType {
     /** Combines the partial place with the resident's description. */
     private static Answer withDescription(Answer coarse, String words) {
         if (coarse.text().isEmpty()) {
-            return new Answer("", words);
+            return new Answer("", FILLERS.matcher(words).replaceAll(""));
         }
         boolean nothing = !(words.length() > LONGEST_REFUSAL
                         && SOMEWHERE.matcher(words).find())

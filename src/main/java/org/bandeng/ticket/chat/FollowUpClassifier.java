@@ -2,11 +2,14 @@ package org.bandeng.ticket.chat;
 
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.bandeng.conversation.ReplyIntent;
 import org.bandeng.conversation.ScriptSelector;
 import org.bandeng.conversation.release.DialogRelease;
+import org.bandeng.dialog.CorrectionParser;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.dialog.Script;
@@ -82,9 +85,19 @@ record FollowUpClassifier(
         };
     }
 
+    /** Returns whether a clause of the text introduces another subject. */
+    static boolean announcesAnother(String words) {
+        return Stream.of(words.split("[，,。！!\\s]")).anyMatch(ANOTHER.asPredicate());
+    }
+
     /** Returns the intent of the message when read as a reply. */
     ReplyIntent replyIntent() {
         ReplyIntent kind = ReplyIntent.of(input.text(), intent);
+        if (latest != null
+                && CorrectionParser.parse(input.text()).isPresent()
+                && correctedCategory(input.text(), latest, release).isPresent()) {
+            return ReplyIntent.CORRECT;
+        }
         boolean certain = hasCertainCategory();
         if (kind == ReplyIntent.UNDONE && certain && isNewReport()) {
             // For example 电梯又停了 from a resident who has only reported a lamp.
@@ -102,6 +115,21 @@ record FollowUpClassifier(
                 && input.reading().place().named()
                 && (intent.kind() == Intent.CORRECT || new ScriptSelector(release, "").isJustAddress(input.text()));
         return moved ? ReplyIntent.CORRECT : kind;
+    }
+
+    /** Returns the category that replaces the ticket's, if the message denies the ticket's subject and names another. */
+    static Optional<Script> correctedCategory(String words, RecentTicket ticket, DialogRelease release) {
+        String meant = CorrectionParser.withoutNegatedPart(words);
+        boolean denied = ticket.about().stream().anyMatch(words::contains)
+                && ticket.about().stream().noneMatch(meant::contains);
+        return release.understanding().categories(meant).stream()
+                .limit(1)
+                .filter(guess -> ticket.own() && denied && guess.isSure())
+                .flatMap(guess -> release.scripts().named(guess.category()).stream())
+                .filter(script -> script.isMatter()
+                        && script.asksForPlace()
+                        && !script.title().equals(ticket.title()))
+                .findFirst();
     }
 
     /** Returns whether the message clearly belongs to one ticket category. */

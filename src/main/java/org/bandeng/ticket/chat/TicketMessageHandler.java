@@ -16,7 +16,6 @@ import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.CommunityProperties;
 import org.bandeng.community.Place;
-import org.bandeng.community.PlaceId;
 import org.bandeng.conversation.DialogRunner;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.ReplyIntent;
@@ -25,6 +24,7 @@ import org.bandeng.conversation.StaffHandover;
 import org.bandeng.conversation.TurnResult;
 import org.bandeng.dialog.Answer;
 import org.bandeng.dialog.Candidate;
+import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.DialogEngine;
 import org.bandeng.dialog.DialogFrame;
 import org.bandeng.dialog.Input;
@@ -38,6 +38,7 @@ import org.bandeng.dialog.slot.PlaceSlot;
 import org.bandeng.nlu.Intent;
 import org.bandeng.nlu.Prediction;
 import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.TicketService;
 import org.bandeng.ticket.TicketStatus;
 import org.bandeng.ticket.survey.SurveyService;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +78,7 @@ class TicketMessageHandler implements RequestHandler {
     private final StaffHandover handover;
     private final TicketActionExecutor actions;
     private final SurveyService surveys;
+    private final TicketService ticketService;
     private final RecentTickets recentTickets;
     private final EmergencyFollowUp emergencyFollowUp;
     private final AssigneeCommandParser assigneeCommandParser;
@@ -135,7 +137,9 @@ class TicketMessageHandler implements RequestHandler {
 
         @Override
         public Mono<TurnResult> handleText(MessageContext context, Input.Words input) {
-            return TicketMessageHandler.this.handleText(context, input, input.tapped(), all);
+            return correctRating(context, input.text())
+                    .switchIfEmpty(Mono.defer(
+                            () -> TicketMessageHandler.this.handleText(context, input, input.tapped(), all)));
         }
 
         @Override
@@ -323,18 +327,10 @@ class TicketMessageHandler implements RequestHandler {
         if (decision instanceof ReplyMatcher.Decision.Matched to) {
             String number = to.matter().number().toString();
             if (to.kind() == ReplyIntent.CORRECT) {
-                PlaceId before = to.matter().placeId();
-                Place place = before == null
-                        ? null
-                        : messageContext.directory().place(before).orElse(null);
-                return followUp(
-                        messageContext,
-                        messageContext.interpreter().correction(input.text(), place),
-                        to.kind(),
-                        number);
+                return correct(messageContext, input.text(), to.matter());
             }
             return to.kind() == ReplyIntent.MARK
-                    ? startSurvey(messageContext, number, input.text())
+                    ? rate(messageContext, number, input.text())
                     : followUp(messageContext, input, to.kind(), number);
         }
         if (decision instanceof ReplyMatcher.Decision.Ambiguous which) {
@@ -368,6 +364,49 @@ class TicketMessageHandler implements RequestHandler {
                 .orElseGet(() -> dialogs.runTurn(context, input));
     }
 
+    /** Corrects a ticket's category, its place or both. */
+    private Mono<TurnResult> correct(MessageContext context, String words, RecentTicket ticket) {
+        Place before = Optional.ofNullable(ticket.placeId())
+                .flatMap(context.directory()::place)
+                .orElse(null);
+        Input.Words input = context.interpreter().correction(words, before);
+        return Mono.justOrEmpty(FollowUpClassifier.correctedCategory(words, ticket, context.release()))
+                .flatMap(script -> context.requireTransaction(
+                        () -> ticketService.recategorizeByReporter(ticket.number(), script.name(), script.title())))
+                .hasElement()
+                .flatMap(changed -> followUp(
+                        context,
+                        input,
+                        changed && !input.reading().place().named() ? ReplyIntent.CATEGORY : ReplyIntent.CORRECT,
+                        ticket.number().toString()));
+    }
+
+    /** Replaces the rating that the resident has just given. Returns empty if the text corrects none. */
+    private Mono<TurnResult> correctRating(MessageContext context, String words) {
+        DialogFrame top = context.talk().top();
+        boolean justRated = top != null && top.answers().containsKey("low");
+        MessageContext outside = justRated ? context.with(context.before().withoutTop()) : context;
+        return Mono.justOrEmpty(RatingParser.correction(words, justRated))
+                .filter(score -> !outside.isInDialog())
+                .flatMap(score -> context.requireTransaction(() -> surveys.retractLatest(context.sender(), words))
+                        .flatMap(ticket -> startSurvey(outside, ticket.toString(), score)));
+    }
+
+    /** Rates a ticket. A report that follows the rating gets its own ticket: 5分，另外电梯坏了. */
+    private Mono<TurnResult> rate(MessageContext context, String ticket, String words) {
+        Input.Words rest = context.interpreter().interpret(RatingParser.remark(words), "", ConversationState.EMPTY);
+        Mono<TurnResult> rated = startSurvey(context, ticket, words);
+        return FollowUpClassifier.announcesAnother(rest.text())
+                        && context.release()
+                                .scripts()
+                                .named(rest.reading().matter())
+                                .filter(script -> script.isMatter() && script.asksForPlace())
+                                .isPresent()
+                ? rated.flatMap(first -> dialogs.runTurn(context.with(first.after()), rest)
+                        .map(second -> second.precededBy(first.reply())))
+                : rated;
+    }
+
     private Candidate candidate(RecentTicket recentTicket, NotificationTexts texts) {
         // A neighbour's room number is never shown.
         String place = recentTicket.own() || !recentTicket.place().isEmpty()
@@ -393,7 +432,7 @@ class TicketMessageHandler implements RequestHandler {
         return actions.findReportedOrFollowed(number, messageContext)
                 .map(ticket -> {
                     Map<String, String> known = new HashMap<>(actions.scriptVariables(ticket, messageContext));
-                    known.put("reply", kind.code());
+                    known.put("reply", (kind == ReplyIntent.WORDS ? ReplyIntent.ofComment(input.text()) : kind).code());
                     return known;
                 })
                 .flatMap(

@@ -1,6 +1,7 @@
 package org.bandeng.ticket.survey;
 
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
 import lombok.RequiredArgsConstructor;
@@ -33,6 +34,9 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
 
     /** The highest rating that counts as dissatisfied and can reopen the ticket. */
     public static final int LOW = 2;
+
+    /** How long a resident can correct a rating. */
+    private static final Duration CORRECTION_WINDOW = Duration.ofHours(1);
 
     private static final String SELECT = """
             select s.id, t.number as ticket, s.asked_at, s.score, s.comment
@@ -139,8 +143,7 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
                           and s.asked_at = (select max(asked_at) from survey where ticket_id = t.id)""", score, clock.instant(), ticket, resident)
                 .filter(rows -> rows > 0)
                 .flatMap(rows -> tickets.byNumber(ticket))
-                .flatMap(rated -> applyRating(
-                        rated, rated.resident().equals(resident) ? Actor.RESIDENT : Actor.NEIGHBOUR, score));
+                .flatMap(rated -> applyRating(rated, actor(rated, resident), score));
     }
 
     /**
@@ -167,6 +170,33 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
      * @param reopened whether the ticket was reopened
      */
     public record RatingResult(boolean low, boolean reopened) {}
+
+    /**
+     * Clears the resident's latest rating, so that {@link #rate} accepts another in the same transaction. A ticket that the
+     * rating has reopened stays open, and its assignee reads the resident's words.
+     *
+     * @return the rated ticket; empty if the rating is older than an hour or a later resolution has replaced it
+     */
+    public Mono<TicketNumber> retractLatest(ResidentId resident, String words) {
+        return sql.queryFirst(TicketId.class, """
+                        update survey s set score = null, answered_at = null
+                        where id = (select id from survey where resident_id = $1 and answered_at > $2 order by answered_at desc limit 1)
+                          and asked_at = (select max(asked_at) from survey where ticket_id = s.ticket_id)
+                        returning ticket_id""", resident, clock.instant().minus(CORRECTION_WINDOW))
+                .flatMap(tickets::find)
+                .flatMap(ticket -> ticket.status().isOpen()
+                        ? ticketService
+                                .getObject()
+                                .change(
+                                        ticket.number(),
+                                        TicketCommand.of(TicketAction.ADD, actor(ticket, resident), words))
+                        : Mono.just(ticket))
+                .map(Ticket::number);
+    }
+
+    private static Actor actor(Ticket ticket, ResidentId resident) {
+        return ticket.resident().equals(resident) ? Actor.RESIDENT : Actor.NEIGHBOUR;
+    }
 
     /** Adds a comment to the resident's latest rating of the ticket. */
     public Mono<Void> addComment(ResidentId resident, TicketNumber ticket, String words) {

@@ -57,14 +57,12 @@ class TableOwnersTest {
                         "conversation=[delivery, staff, ticket, ticket_follower]",
                         "inbox=[conversation_wait, dialog_turn, doorstep_task, media, message, resident, staff, survey, ticket, ticket_event, ticket_follower, ticket_mention, ticket_task]",
                         "media=[message]",
-                        "ops=[delivery, ticket]",
+                        "ops=[ticket]",
                         "poll=[resident]",
                         "privacy=[message, ticket]",
                         "ticket=[media, message, resident, staff]",
                         "topic=[ticket]",
-                        "visit=[staff]",
-                        "volunteer=[resident]",
-                        "wechat=[resident]");
+                        "volunteer=[resident]");
     }
 
     private static Map<String, Set<String>> featuresByTable(Pattern use) throws IOException {

@@ -13,6 +13,7 @@ import org.bandeng.community.StaffId;
 import org.bandeng.data.Batcher;
 import org.bandeng.data.Sql;
 import org.bandeng.data.SqlParameters;
+import org.bandeng.data.StatusCount;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
 import org.springframework.transaction.NoTransactionException;
@@ -332,5 +333,11 @@ public class Outbox {
         return sql.execute("""
                         update delivery set status = 'held', problem = $1
                         where message_id = $2 and status in ('sent', 'unconfirmed')""", problem, messageId);
+    }
+
+    /** Counts the messages that have not arrived, by status. */
+    public Flux<StatusCount> countUnsent() {
+        return sql.query(
+                StatusCount.class, "select status, count(*) from delivery where status <> 'sent' group by status");
     }
 }

@@ -7,6 +7,7 @@
             "conversation :: release",
             "data",
             "embedded",
+            "notification",
             "portal",
             "ticket",
             "ticket :: routing",

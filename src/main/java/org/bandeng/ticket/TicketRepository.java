@@ -8,6 +8,7 @@ import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.Sql;
+import org.bandeng.data.StatusCount;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -181,5 +182,16 @@ public class TicketRepository {
     /** The reporter of a ticket and the neighbours who follow it. */
     public Flux<ResidentId> reportersOf(Ticket ticket) {
         return followersOf(ticket.id()).startWith(ticket.resident()).distinct();
+    }
+
+    /** Counts all tickets by status. */
+    public Flux<StatusCount> countByStatus() {
+        return sql.query(StatusCount.class, "select status, count(*) from ticket group by status");
+    }
+
+    /** Counts the tickets whose deadline has passed, in one row with the status {@code open}. */
+    public Flux<StatusCount> countOverdue(Instant now) {
+        return sql.query(
+                StatusCount.class, "select 'open' as status, count(*) from ticket where open and due_at < $1", now);
     }
 }

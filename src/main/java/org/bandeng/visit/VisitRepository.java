@@ -8,6 +8,8 @@ import java.time.LocalTime;
 import org.bandeng.community.Encryption;
 import org.bandeng.community.Secrets;
 import org.bandeng.community.StaffId;
+import org.bandeng.community.StaffMember;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.data.Sql;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
@@ -22,9 +24,11 @@ public class VisitRepository {
     private static final String SEPARATOR = "\u001f";
 
     private final Sql sql;
+    private final StaffRepository staff;
     private final Encryption encryption;
 
-    VisitRepository(Sql sql, Secrets secrets) {
+    VisitRepository(Sql sql, StaffRepository staff, Secrets secrets) {
+        this.staff = staff;
         this.sql = sql;
         this.encryption = new Encryption(secrets, "care");
     }
@@ -41,9 +45,12 @@ public class VisitRepository {
     }
     /** Returns those whose coordinator has left, has no WeChat or may not open the page. */
     public Flux<Recipient> withoutCoordinator() {
-        return recipients("""
-                select r.* from visit_recipient r join staff s on s.id = coordinator_id
-                where s.left_at is not null or s.resident_id is null or s.role not in ('dispatcher', 'admin')""");
+        return staff.findOfficeStaffWithWeChat()
+                .filter(member -> member.role().isAtLeast(StaffMember.Role.DISPATCHER))
+                .map(StaffMember::id)
+                .collectList()
+                .flatMapMany(able ->
+                        recipients("select * from visit_recipient where coordinator_id <> all($1::bigint[])", able));
     }
 
     Mono<Recipient> find(long id) {

@@ -5,6 +5,8 @@ import java.time.Duration;
 import java.time.Instant;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
+import org.bandeng.community.ResidentId;
+import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.DeferredProcessing;
 import org.bandeng.data.PersonalDataStore;
 import org.bandeng.data.Sql;
@@ -24,6 +26,7 @@ class DeferredMessages implements PersonalDataStore {
     private static final int MAX_ATTEMPTS = 20;
 
     private final Sql sql;
+    private final ResidentRepository residents;
     private final Clock clock;
 
     /**
@@ -66,8 +69,10 @@ class DeferredMessages implements PersonalDataStore {
 
     @Override
     public Mono<Void> erase(long resident) {
-        return sql.execute(
-                "delete from late_message where dedup_key like (select '%|' || open_id || '|%' from resident where id = $1)",
-                resident);
+        return residents
+                .find(new ResidentId(resident))
+                .flatMap(found -> sql.execute(
+                        "delete from late_message where strpos(dedup_key, $1) > 0",
+                        "|" + found.openId().value() + "|"));
     }
 }

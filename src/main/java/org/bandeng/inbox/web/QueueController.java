@@ -14,6 +14,7 @@ import org.bandeng.inbox.Alert;
 import org.bandeng.inbox.CorrectionOptions;
 import org.bandeng.inbox.QueueEntry;
 import org.bandeng.inbox.QueueRepository;
+import org.bandeng.inbox.SavedViewRepository;
 import org.bandeng.ticket.Level;
 import org.bandeng.ticket.TicketStatus;
 import org.bandeng.ticket.search.TicketQueries;
@@ -47,7 +48,7 @@ public class QueueController {
     private final CorrectionOptions corrections;
     private final PhoneContacts contacts;
     private final StaffRepository staff;
-    private final SavedViewController views;
+    private final SavedViewRepository views;
     private final Times times;
 
     @GetMapping("/inbox")

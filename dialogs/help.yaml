@@ -4,7 +4,7 @@ title: 帮助
 purpose: 告诉居民能做什么。
 owner: 社区服务中心
 on: help
-start: [帮助, 菜单, 功能, 怎么用, 你能做什么, 你会什么, help, "?"]
+start: [帮助, 菜单, 功能, 怎么用, 你能做什么, 你会什么, 你会做什么, 你能干啥, 那你能干啥, 你能干什么, 你会干啥, help, "?"]
 interrupts: true
 steps:
   - say: |-

@@ -207,6 +207,13 @@ public record InputInterpreter(
         return new Input.Words(text, "", messageAnalysis.withPlace(place));
     }
 
+    /** Resolves a place next to an earlier one: after 6号楼3单元, 4单元 is in the same building. */
+    public PlaceMatch placeNear(String text, @Nullable Place before) {
+        return HomeAddress.match(release.understanding()
+                .understand(text, directory, before == null ? null : widenToBuilding(before), now)
+                .place());
+    }
+
     /** 写错了，是402 names another flat of the same unit. */
     private static Optional<PlaceMatch> otherRoom(String text, @Nullable Place before) {
         Matcher room = ROOM.matcher(text);

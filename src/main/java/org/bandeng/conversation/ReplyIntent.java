@@ -67,7 +67,14 @@ public enum ReplyIntent implements Coded {
     private static final Pattern TRAILING_PUNCTUATION = Pattern.compile("[\\s。！!？?~～.、…]+$");
     private static final Pattern QUESTION_ENDING = Pattern.compile("(?:吗|没|没有|呢)$");
 
-    private static final Pattern ASKS = Pattern.compile("(?:吗|[?？]|多少钱?|是谁)[啊呀。]?$|要不要|用不用|收不收|需不需|能不能|谁来|谁出");
+    /** The subject in 电梯那个取消 misleads the classifier. */
+    private static final Pattern CANCELS_ONE = Pattern.compile("(?:.{1,8}那[个单条]|(?:两个|全)?都)(?:取消|撤了|不用了)吧?[。！!]?");
+
+    private static final Pattern ARRIVAL =
+            Pattern.compile("(?:师傅|物业|保安|消防[车员队]?|救护车|警察|医生|1[12][09]|人)(?:已经|刚|都)?(?:到|来)[了啦][。！!]?");
+
+    private static final Pattern ASKS =
+            Pattern.compile("(?:吗|\\p{L}[?？]{1,3}|多少钱?|是谁)[啊呀。]?$|要不要|用不用|收不收|需不需|能不能|谁来|谁出");
 
     private static final Pattern NOT_TO_BE_NAMED = Pattern.compile(
             "(?<!不用|不必|不需要)(?:匿名|保密)|(?:别|不要|不能|不想|甭)[^，,。]{0,7}(?:是我|提我|我的?名字|我家?的?门牌|透露|暴露|把我.{0,4}说出)");
@@ -102,7 +109,7 @@ public enum ReplyIntent implements Coded {
 
     /** Matches texts that show the work is still wanted: 先别取消, 别来太早, 明天再来, 再不修我不报了. */
     private static final Pattern STILL_WANTED = Pattern.compile(
-            "(?:谁[让叫说]|为什么|为啥|凭什么|怎么给).{0,3}(?:取消|撤)|(?:以后|再也|下次)我?不报|^(?!.*[好通亮]了).*(?:[明后]天[先就]?(?:别|不用)来|来之?前)|(?:别|不[要用能想]?|甭)(?:给我|急着|先)?(?:取消|撤)|别来(?:太|得)|没(?:说|有|想|让)要?(?:取消|撤)|不是要?(?:取消|撤)|等[明后]天|(?:今天|[上中下]午|晚上)[先就]?(?:别|不用)来|再不|的话|(?:明天|后天|改天|下午|晚点|周.)再?来");
+            "(?:谁[让叫说]|为什么|为啥|凭什么|怎么给).{0,3}(?:取消|撤)|(?:以后|再也|下次)我?不报|^(?!.*[好通亮]了).*(?:[明后]天[先就]?(?:别|不用)来|来之?前)|(?:别|不[要用能想]?|甭)(?:给我|急着|先)?(?:取消|撤)|别来(?:太|得)|没(?:说|有|想|让)要?(?:取消|撤)|不是要?(?:取消|撤)|说.{0,3}报过了$|^(?!.*(?:取消|撤|不用?[弄修报]|[好通亮]了)).*(?:不在家|家里没人|先别|尽快)|等[明后]天|(?:今天|[上中下]午|晚上)[先就]?(?:别|不用)来|再不|的话|(?:明天|后天|改天|下午|晚点|周.)再?来");
 
     /** Returns whether a text says that the problem is not fixed, even if it also contains a rating. */
     public static boolean isUndone(String words) {
@@ -117,8 +124,12 @@ public enum ReplyIntent implements Coded {
      */
     public static ReplyIntent of(String words, Prediction<Intent> intent) {
         ReplyIntent said = of(words);
-        if (said != MARK && callsOff(words, intent)) {
+        if (said != MARK
+                && (callsOff(words, intent) || CANCELS_ONE.matcher(words).matches() && !isStillWanted(words))) {
             return CANCEL;
+        }
+        if (isArrival(words)) {
+            return WORDS;
         }
         if (said == MARK || said == CHOICE || intent.probability() < PROBABLE) {
             return said;
@@ -155,6 +166,11 @@ public enum ReplyIntent implements Coded {
             return ANONYMOUS;
         }
         return ASKS.matcher(words).find() ? QUESTION : WORDS;
+    }
+
+    /** Returns whether the text says that help has arrived. The classifiers confuse it with the question whether it has. */
+    public static boolean isArrival(String words) {
+        return ARRIVAL.matcher(words).matches();
     }
 
     static boolean isStillWanted(String words) {

@@ -44,7 +44,7 @@ public record ScriptSelector(DialogRelease release, String opinion) {
     /** Matches filler words in reports. 坏了好几天了也没人来 says that something is wrong, but not what. */
     private static final Pattern REPORT_FILLERS = Pattern.compile(
             "(?:好几天|好多天|[几两三]天|好久|多久|一直|老是|总是|到底|怎么回事|怎么办|怎么|没法待|没法住|受不了|问题|情况|东西|家里|这里|那里|这个|那个|我们|你们|他们|"
-                    + "师傅|派|看一下|看看|一下|处理|解决|反映|帮忙|麻烦|严重|糟糕|着急|没有|没人|可以|需要|想要|您好|你好|能不能|不能用|用不了|不好使|出了?|坏|修|弄|搞|管|来|快|急|烦|"
+                    + "师傅|派|看一下|看看|一下|处理|解决|反映|报修|帮忙|麻烦|严重|糟糕|着急|没有|没人|可以|需要|想要|您好|你好|能不能|不能用|用不了|不好使|出了?|坏|修|弄|搞|管|来|快|急|烦|"
                     + "我|你|您|他|她|它|这|那|家|人|事|个|件|点|天|又|还|也|都|就|太|真|很|好|是|有|没|不|行|能|要|想|说|跟|请|帮|给|把|被|在|去|到|过|了|的|得|着|呢|吗|吧|啊|呀|啦|嘛|哎|唉)++");
 
     /** A question needs this probability if it could also be a repair request. */
@@ -230,9 +230,15 @@ public record ScriptSelector(DialogRelease release, String opinion) {
         String rest = ADDRESS_FILLERS.matcher(letters).replaceAll("");
         return rest.length() < MIN_CONTENT_LETTERS
                 || rest.length() < MORE
+                        && !isCertainReport(words)
                         && release.understanding().categories(rest).stream()
                                 .limit(1)
                                 .noneMatch(guess -> guess.isSure() && isMatter(guess));
+    }
+
+    private boolean isCertainReport(String words) {
+        Prediction<Intent> intent = release.understanding().intent(words, EnumSet.allOf(Intent.class));
+        return intent.kind() == Intent.REPORT && intent.probability() >= CERTAIN;
     }
 
     /** 老房子卖了 gives the reason for a new address; 马桶堵了 beside an address is a report. */

@@ -278,9 +278,10 @@ final class DialogStackRunner {
                 && ask.question().kind() instanceof PlaceSlot
                 && !state.opening().text().isEmpty()
                 && !state.opening().text().contains(words.text())
-                && words.reading().place().isOne()
-                && AnswerPatterns.saysMoreThan(
-                        words.text(), words.reading().place().one().name());
+                && (words.reading().place().isOne()
+                        ? AnswerPatterns.saysMoreThan(
+                                words.text(), words.reading().place().one().name())
+                        : PlaceSlot.isDetail(words.text()));
     }
 
     private static Fit fitOf(@Nullable SlotMatch match) {

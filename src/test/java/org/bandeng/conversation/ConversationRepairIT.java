@@ -40,6 +40,10 @@ class ConversationRepairIT {
         "嗯嗯, true",
         "一直没人修，以后不报了, true",
         "不取消, true",
+        "算了 我先忍忍 你们尽快, true",
+        "我不在家 别白跑, true",
+        "先别上门, true",
+        "垃圾那个取消, false",
         "人家是在搬家 当我没说, false",
         "已经没了 不用来了, false"
     })
@@ -52,7 +56,7 @@ class ConversationRepairIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"喂", "救命", "已经报警了", "我们都出来了", "南门的杆子快抬起来让消防车进"})
+    @ValueSource(strings = {"喂", "救命", "已经报警了", "我们都出来了", "我没事", "南门的杆子快抬起来让消防车进"})
     void wordsDuringAFireReachItsTicket(String words) {
         auntLi.says("9号楼4单元着火了");
 
@@ -129,7 +133,7 @@ class ConversationRepairIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"等等，还是得修，别取消", "取消错了", "还是来修一下吧"})
+    @ValueSource(strings = {"等等，还是得修，别取消", "取消错了", "不对还是来吧", "我没让你撤啊", "还是来修一下吧"})
     void aWithdrawalCanBeTakenBack(String words) {
         auntLi.reports("10号楼3单元楼道窗户玻璃碎了");
         auntLi.says("帮我取消吧");
@@ -266,6 +270,34 @@ class ConversationRepairIT {
         auntLi.reports("灯是好的 电梯也没事 就是7号楼3单元门口的树该剪枝了");
 
         assertThat(herTickets("category")).containsExactly("greening");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4单元也是, 幸福里6号楼4单元", "8号楼1单元的也不亮, 幸福里8号楼1单元", "还有9号楼2单元, 幸福里9号楼2单元"})
+    void theSameProblemAtASecondPlaceGetsItsOwnTicket(String words, String place) {
+        auntLi.reports("6号楼3单元楼道灯坏了");
+        auntLi.reports(words);
+
+        assertThat(herTickets("category || place_text"))
+                .containsExactlyInAnyOrder("lighting幸福里6号楼3单元", "lighting" + place);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"我住5号楼1单元", "就在7号楼对面", "我是2号楼的 路过看到的", "我现在在中心广场", "上次5号楼也是这样", "1单元的没坏"})
+    void aPlaceInARemarkNeitherMovesNorOpensATicket(String words) {
+        auntLi.reports("6号楼3单元楼道灯坏了");
+
+        assertThat(auntLi.says(words)).contains("已经记到");
+        assertThat(herTickets("place_text")).containsExactly("幸福里6号楼3单元");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"5号楼1单元窗户也破了", "我住5号楼1单元 家里马桶不下水", "我在东门看到有人乱贴广告", "10号楼4单元的保洁半个月没来拖过地了"})
+    void anotherProblemElsewhereIsNoComment(String words) {
+        auntLi.reports("6号楼3单元楼道灯坏了");
+        auntLi.reports(words);
+
+        assertThat(herTickets("category")).hasSize(2).doesNotHaveDuplicates();
     }
 
     private void herLampIsRepaired() {

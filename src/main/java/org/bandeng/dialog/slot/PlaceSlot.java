@@ -34,6 +34,12 @@ public record PlaceSlot(boolean home) implements SlotType {
     /** The words around a repeated place: 就是15号楼啊. */
     private static final Pattern FILLERS = Pattern.compile("^(?:[我都]说了|就[是在]){1,2}(?=..)|(?<=..)[啊呀嘛！!。]{1,3}$");
 
+    private static final Pattern DETAIL =
+            Pattern.compile("[^楼栋门路街园场库棚]{0,12}(?:[天周月久]了|特别.|太.{1,2}了|[黑臭吵冷]得?很?|厉害|严重|摔.{0,3})[啊。！!]?");
+
+    private static final Pattern WAIT =
+            Pattern.compile("(?:等一?[下等会]儿?|稍等|快点?来?|赶紧的?来?|[，,啊\\s]){0,4}(?:我去?(?:看看|看一?下|问问|问一?下).{0,4})?");
+
     private static final int SHORTEST = 2;
 
     /** 不知道哪个门 says nothing, but 不知道几单元，最西边 does. */
@@ -119,12 +125,19 @@ public record PlaceSlot(boolean home) implements SlotType {
 
     /** Whether the text is never stored as a place, however often it is sent: 是, 2, 我不知道. */
     private static boolean isNoPlace(String words) {
-        return AnswerPatterns.isYes(words)
+        return isDetail(words)
+                || WAIT.matcher(words).matches()
+                || AnswerPatterns.isYes(words)
                 || AnswerPatterns.isNo(words)
                 || AnswerPatterns.ordinal(words) > 0
                 || AnswerPatterns.isRefusal(words)
                 || AnswerPatterns.isUnknown(words)
                 || AnswerPatterns.normalize(words).length() < SHORTEST;
+    }
+
+    /** Whether the text goes on describing the problem instead of naming a place: 坏三天了, 晚上特别黑. */
+    public static boolean isDetail(String words) {
+        return DETAIL.matcher(words).matches() && !SOMEWHERE.matcher(words).find();
     }
 
     /** Combines the partial place with the resident's description. */

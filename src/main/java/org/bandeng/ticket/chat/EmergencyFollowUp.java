@@ -12,6 +12,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.conversation.MessageContext;
+import org.bandeng.conversation.ReplyIntent;
+import org.bandeng.conversation.ScriptSelector;
 import org.bandeng.conversation.StoredConversation;
 import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.dialog.DialogEngine;
@@ -84,7 +86,8 @@ class EmergencyFollowUp {
             return Mono.empty();
         }
         // Leaving a lift ends the danger. Leaving a flat that smells of gas does not.
-        boolean evacuated = !emergency.alarm().equals(LIFT) && words.text().matches("[^，,\\s]{0,6}[出下]来了[。！!]?");
+        boolean evacuated =
+                !emergency.alarm().equals(LIFT) && words.text().matches("[^，,\\s]{0,6}[出下]来了[。！!]?|[我人]们?都?没事[。！!]?");
         boolean over = !relapse && !evacuated && sure && reply.kind() == EmergencyReply.OVER && alarm.isEmpty();
         // 喷水池旁边 answers the question about the place; 没人被困 does not.
         boolean answers = !over
@@ -118,7 +121,7 @@ class EmergencyFollowUp {
                     } else {
                         known.put("alarm", another ? plain : emergency.alarm());
                         // A place such as 2单元 only adds information.
-                        boolean asksForNothing = words.reading().place().named();
+                        boolean asksForNothing = words.reading().place().named() || ReplyIntent.isArrival(words.text());
                         known.put(
                                 "wants",
                                 another
@@ -152,7 +155,9 @@ class EmergencyFollowUp {
     /** Returns whether the message corrects the place. The ticket must then be updated at once. */
     private static boolean correctsPlace(MessageContext context, Input.Words words) {
         return words.reading().place().named()
-                && context.interpreter().intent(words.text(), false).kind() == Intent.CORRECT;
+                && (context.interpreter().intent(words.text(), false).kind() == Intent.CORRECT
+                        || words.text().startsWith("是")
+                                && new ScriptSelector(context.release(), "").isJustAddress(words.text()));
     }
 
     private static String wants(EmergencyReply reply) {

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.bandeng.conversation.ReplyIntent;
 import org.bandeng.conversation.ScriptSelector;
 import org.bandeng.conversation.release.DialogRelease;
+import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.CorrectionParser;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.PlaceMatch;
@@ -41,12 +42,20 @@ record FollowUpClassifier(
     private static final Pattern ANOTHER = Pattern.compile("^(?:还有(?!没)|另外|再报|再说一|对了|顺便|顺带)");
 
     /** Matches descriptions of a location: 在水表井后头 is not about water. */
-    private static final Pattern LOCATES = Pattern.compile("^(?:就|是|位置)?(?:在|靠|挨着)");
+    private static final Pattern LOCATES = Pattern.compile("^(?:就|是|位置)?(?:在|靠|挨着)|可以[停走从]");
 
     /** Matches questions that only the ticket's assignee can answer: 师傅电话多少, 这个收费吗. */
     private static final Pattern ABOUT_THE_JOB =
-            Pattern.compile("师傅|谁来|留人|在家等|^(?:那|这个?|维?修|上门)*+(?:需?要不?)*+(?:收不?收?费|[收花给]?钱|多少钱|免费)");
+            Pattern.compile("师傅|阀门?在哪|能调解|谁来|留人|在家等|^(?:那|这个?|维?修|上门)*+(?:需?要不?)*+(?:收不?收?费|[收花给]?钱|多少钱|免费)");
 
+    /** Matches a subject with nothing but its place: 灯是3单元的. */
+    private static final Pattern IS_AT = Pattern.compile(".{1,4}是[^，,\\s]{1,8}(?:单元|号楼|栋|门)的");
+
+    /** Matches a text that is only a landmark: 垃圾桶上面那个 is not about rubbish. */
+    private static final Pattern LANDMARK =
+            Pattern.compile("就?在[^，,\\s]{2,10}(?:[上下前后旁对][面边头]|边上)|[^，,\\s]{2,8}[上下前后旁对][面边头]的?那[个盏根棵块扇]");
+
+    private static final double LIKELY = 0.48;
     private static final double PROBABLE = 0.6;
     private static final double CLEAR = 0.75;
 
@@ -59,7 +68,7 @@ record FollowUpClassifier(
                 .named(input.reading().matter())
                 .filter(Script::isMatter)
                 .orElse(null);
-        if (matter == null) {
+        if (matter == null || latest != null && LANDMARK.matcher(input.text()).matches()) {
             return false;
         }
         boolean other = isCertainly(matter)
@@ -68,7 +77,7 @@ record FollowUpClassifier(
         if (latest == null || !matchesPlace(latest)) {
             boolean remark = intent.kind() == Intent.ADD
                     || !input.reading().place().named() && FOLLOW_UP_INTENTS.contains(intent.kind());
-            return other || !remark;
+            return other || !remark || isOtherSubjectElsewhere();
         }
         if (matter.title().equals(latest.title())
                 || intent.kind() == Intent.ADD && LOCATES.matcher(input.text()).find()) {
@@ -76,13 +85,75 @@ record FollowUpClassifier(
         }
         return switch (intent.kind()) {
             // A follow-up does not repeat the address.
-            case REPORT -> other || another || input.reading().place().named() || intent.probability() >= PROBABLE;
+            case REPORT ->
+                other
+                        || another
+                        || input.reading().place().named()
+                        || intent.probability() >= PROBABLE
+                        || namesOtherSubject(latest);
             case QUESTION ->
                 intent.probability() >= CLEAR
                                 && !ABOUT_THE_JOB.matcher(input.text()).find()
                         || release.understanding().findFaqEntry(input.text()).isPresent();
-            default -> other || another;
+            default ->
+                other
+                        || another
+                        || intent.probability() < CLEAR
+                                && isNotReported(matter)
+                                && namesOtherSubject(latest)
+                                && FollowUpPhrase.of(input.text()) != FollowUpPhrase.ALSO_THERE;
         };
+    }
+
+    /** Returns the phrase that relates the message to the ticket just reported, or else {@link FollowUpPhrase#NONE}. */
+    FollowUpPhrase phrase() {
+        if (latest == null) {
+            return FollowUpPhrase.NONE;
+        }
+        String text = input.text();
+        FollowUpPhrase phrase = FollowUpPhrase.of(text);
+        // A ticket without a place takes any place that the resident names.
+        boolean secondPlace =
+                latest.placeId() != null && input.reading().place().named() && !namesOtherSubject(latest);
+        boolean holds =
+                switch (phrase) {
+                    case ALSO_THERE -> secondPlace && intent.kind() != Intent.DONE && intent.kind() != Intent.CANCEL;
+                    // If the problem is in the resident's home, 我住5号楼 does move it.
+                    case OTHER_PLACE ->
+                        secondPlace
+                                && !(text.startsWith("我") && latest.words().contains("家"))
+                                && !AnswerPatterns.describesProblem(text)
+                                && !hasCertainCategory()
+                                && !(text.startsWith("我") && intent.kind() == Intent.REPORT);
+                    default -> true;
+                };
+        return holds ? phrase : FollowUpPhrase.NONE;
+    }
+
+    /** Returns whether the text is likely about another kind of problem than the ticket. */
+    private boolean namesOtherSubject(RecentTicket ticket) {
+        return !LOCATES.matcher(input.text()).find()
+                && release.understanding().categories(input.text()).stream()
+                        .limit(1)
+                        .filter(guess -> guess.probability() >= LIKELY)
+                        .flatMap(guess -> release.scripts().named(guess.category()).stream())
+                        .anyMatch(script -> script.isMatter()
+                                && !script.answersQuestions()
+                                && !script.head().inPassing()
+                                && !script.title().equals(ticket.title()));
+    }
+
+    /** Another subject at another place is a new report, whatever the intent seems to be. Only a stated correction is not. */
+    private boolean isOtherSubjectElsewhere() {
+        return latest != null
+                && latest.placeId() != null
+                && !matchesPlace(latest)
+                && namesOtherSubject(latest)
+                && FollowUpPhrase.of(input.text()) != FollowUpPhrase.CORRECTION
+                && release.scripts()
+                        .named(input.reading().matter())
+                        .filter(script -> script.isMatter() && !reported.contains(script.title()))
+                        .isPresent();
     }
 
     /** Returns whether a clause of the text introduces another subject. */
@@ -98,6 +169,11 @@ record FollowUpClassifier(
                 && correctedCategory(input.text(), latest, release).isPresent()) {
             return ReplyIntent.CORRECT;
         }
+        if (kind != ReplyIntent.MARK
+                && isOtherSubjectElsewhere()
+                && (kind != ReplyIntent.CORRECT || hasCertainCategory())) {
+            return ReplyIntent.WORDS;
+        }
         boolean certain = hasCertainCategory();
         if (kind == ReplyIntent.UNDONE && certain && isNewReport()) {
             // For example 电梯又停了 from a resident who has only reported a lamp.
@@ -111,7 +187,7 @@ record FollowUpClassifier(
         }
         // A new place without a new problem corrects the latest report: 歪的那根在中心广场 我记混了.
         boolean moved = kind == ReplyIntent.WORDS
-                && !certain
+                && (!certain || IS_AT.matcher(input.text()).matches())
                 && input.reading().place().named()
                 && (intent.kind() == Intent.CORRECT || new ScriptSelector(release, "").isJustAddress(input.text()));
         return moved ? ReplyIntent.CORRECT : kind;

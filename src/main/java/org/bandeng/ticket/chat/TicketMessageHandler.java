@@ -66,7 +66,7 @@ class TicketMessageHandler implements RequestHandler {
 
     /** Matches a message that only takes back a withdrawal. Further words may be about something else. */
     private static final Pattern WANTED_AFTER_ALL = Pattern.compile(
-            "(?:等等|等一?下|算了|不好意思|刚才|那个|[那先我哎呀啊，,。！!\\s]){0,9}+(?:(?:(?:别|不[要用]?)(?:取消|撤)|(?:取消|撤回?)错|还是[得要]?(?:派人|让师傅|请你们)?来?(?:修|来|处理)(?:一下|一趟)?)[了吧啊，,。！!\\s]{0,3}){1,3}");
+            "(?:等等|等一?下|不对|不行|别别别?|算了|不好意思|刚才|那个|[那先我哎呀啊，,。！!\\s]){0,9}+(?:(?:(?:别|不[要用]?|没(?:说要?|让你?)|谁让你)(?:取消|撤)的?|恢复一下|还?要修的?|(?:取消|撤回?)错|还是[得要]?(?:派人|让师傅|请你们)?来?(?:修|来|处理)(?:一下|一趟)?)[了吧啊，,。！!\\s]{0,3}){1,3}");
 
     /** Matches an answer that refers to the place of the latest ticket. */
     private static final Pattern SAME_PLACE =
@@ -273,6 +273,13 @@ class TicketMessageHandler implements RequestHandler {
         if (!messageContext.isInDialog() && takesBackWithdrawal(input, all)) {
             return reportAgain(messageContext, all.get(0));
         }
+        Optional<Mono<TurnResult>> byPhrase = Optional.ofNullable(following.latest())
+                .filter(latest ->
+                        !messageContext.isInDialog() && kind != ReplyIntent.CANCEL && kind != ReplyIntent.MARK)
+                .map(latest -> answerPhrase(messageContext, input, following.phrase(), latest));
+        if (byPhrase.isPresent()) {
+            return byPhrase.get();
+        }
         boolean starts = command.isPresent() && kind == ReplyIntent.WORDS;
         boolean chooses = answers
                 && DialogEngine.pendingQuestion(messageContext.release().scripts(), messageContext.talk())
@@ -290,6 +297,43 @@ class TicketMessageHandler implements RequestHandler {
                 Instant.now(clock));
         ReplyMatcher.Decision decision = ReplyMatcher.decide(input.text(), kind, situation);
         return applyDecision(messageContext, input, decision);
+    }
+
+    /** Answers a phrase about the ticket just reported. Returns null if the classifier should decide. */
+    private @Nullable Mono<TurnResult> answerPhrase(
+            MessageContext context, Input.Words input, FollowUpPhrase phrase, RecentTicket latest) {
+        return switch (phrase) {
+            case NEXT_REPORT -> dialogs.runEvent("not-understood", context);
+            case STATUS ->
+                followUp(context, input, ReplyIntent.CHOICE, latest.number().toString());
+            case OTHER_PLACE ->
+                followUp(context, input, ReplyIntent.WORDS, latest.number().toString());
+            case ALSO_THERE -> reportAlsoThere(context, input, latest);
+            case CORRECTION, NONE -> null;
+        };
+    }
+
+    /** Registers a ticket's problem for a second place, where somebody else may be responsible. Returns null for the same place. */
+    private @Nullable Mono<TurnResult> reportAlsoThere(MessageContext context, Input.Words input, RecentTicket first) {
+        PlaceMatch place = context.interpreter().placeNear(input.text(), placeOf(first, context));
+        String before = String.valueOf(Objects.requireNonNull(first.placeId()).value());
+        Input.Words report = new Input.Words(
+                "%s（同编号 %s）".formatted(input.text(), first.number()),
+                "",
+                input.reading().withPlace(place));
+        return context.release().scripts().matters().stream()
+                .filter(script -> script.title().equals(first.title()) && script.asksForPlace())
+                .findFirst()
+                .filter(script -> !place.isOne() || !place.one().value().equals(before))
+                .map(script ->
+                        dialogs.runTurn(context, new Input.Event("#" + script.name(), report, Map.of(), List.of())))
+                .orElse(null);
+    }
+
+    private static @Nullable Place placeOf(RecentTicket ticket, MessageContext context) {
+        return Optional.ofNullable(ticket.placeId())
+                .flatMap(context.directory()::place)
+                .orElse(null);
     }
 
     private static boolean awaitsPraise(MessageContext context) {
@@ -366,10 +410,8 @@ class TicketMessageHandler implements RequestHandler {
 
     /** Corrects a ticket's category, its place or both. */
     private Mono<TurnResult> correct(MessageContext context, String words, RecentTicket ticket) {
-        Place before = Optional.ofNullable(ticket.placeId())
-                .flatMap(context.directory()::place)
-                .orElse(null);
-        Input.Words input = context.interpreter().correction(words, before);
+
+        Input.Words input = context.interpreter().correction(words, placeOf(ticket, context));
         return Mono.justOrEmpty(FollowUpClassifier.correctedCategory(words, ticket, context.release()))
                 .flatMap(script -> context.requireTransaction(
                         () -> ticketService.recategorizeByReporter(ticket.number(), script.name(), script.title())))

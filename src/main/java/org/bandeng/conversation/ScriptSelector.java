@@ -134,7 +134,8 @@ public record ScriptSelector(DialogRelease release, String opinion) {
                         || SUBJECT_ALONE.matcher(words.strip()).matches())) {
             return "";
         }
-        boolean anything = !inDialog && isInformative(words, intent);
+        // Inside a dialog, only a certain report with its own place may have an uncertain category.
+        boolean anything = (!inDialog || reports && intent.probability() >= CERTAIN) && isInformative(words, intent);
         return category.filter(script -> !inDialog || intent.kind() == Intent.REPORT)
                 .or(() -> release.scripts().named(opinion))
                 .or(() -> anything ? best(analysis, letters(words) >= MIN_CATCH_ALL_LETTERS) : Optional.empty())

@@ -23,6 +23,9 @@ final class DialogStackRunner {
 
     private static final int MAX_QUEUED = 3;
 
+    /** A shorter opening, such as 太臭了, names no subject. */
+    private static final int SHORTEST_REPORT = 4;
+
     /** Holds the open report, a full queue and the request that did not fit into it. */
     private static final int MAX_DRAFTS = MAX_QUEUED + 2;
 
@@ -242,6 +245,9 @@ final class DialogStackRunner {
             case OTHER_REQUEST -> other.isPresent();
             case SPECIFIC_REQUEST ->
                 other.isPresent() && !other.get().head().about().isEmpty();
+            case WHOLE_REPORT -> other.isPresent() && isWholeReport(words, other.get(), script, top);
+            case ADDRESS_FIRST -> PlaceSlot.beginsWithAddress(words.text());
+            case HOME -> script.head().events().contains("address");
             case SUBJECT_CHANGE -> SUBJECT_CHANGE.matcher(words.text()).find();
             case BY_THE_WAY -> BY_THE_WAY.matcher(words.text()).find();
             case REPORT -> script.isMatter() || script.isFallback();
@@ -257,11 +263,16 @@ final class DialogStackRunner {
                 }
                 run(words);
             }
+            case BOTH -> {
+                queued.add(0, words);
+                run(words);
+            }
             case INTERRUPT -> handleInterruptingIntent(words, script, top);
             case QUEUE -> queueRequest(words, other.orElseThrow());
             case REPLACE -> {
                 stack.remove(stack.size() - 1);
-                start(other.orElseThrow(), words.withText((top.opening().text() + " " + words.text()).strip()));
+                String opening = holds.test(Fact.HOME) ? "" : top.opening().text();
+                start(other.orElseThrow(), words.withText((opening + " " + words.text()).strip()));
             }
             case SKIP -> {
                 queued.add(0, words);
@@ -273,15 +284,37 @@ final class DialogStackRunner {
 
     /** Whether the answer about the place says more than the place: 12号楼旁边化粪池冒了. */
     private static boolean addsToReport(Input.Words words, Script script, DialogFrame state) {
-        return state.at() < script.steps().size()
-                && script.steps().get(state.at()) instanceof Step.Ask ask
-                && ask.question().kind() instanceof PlaceSlot
+        return asksForPlace(script, state)
                 && !state.opening().text().isEmpty()
                 && !state.opening().text().contains(words.text())
                 && (words.reading().place().isOne()
                         ? AnswerPatterns.saysMoreThan(
                                 words.text(), words.reading().place().one().name())
                         : PlaceSlot.isDetail(words.text()));
+    }
+
+    private static boolean asksForPlace(Script script, DialogFrame state) {
+        return state.at() < script.steps().size()
+                && script.steps().get(state.at()) instanceof Step.Ask ask
+                && ask.question().kind() instanceof PlaceSlot;
+    }
+
+    /** A text that names the open dialog's subject goes on with it. In an emergency, every place is taken at once. */
+    private static boolean isWholeReport(Input.Words words, Script other, Script script, DialogFrame state) {
+        if (script.head().events().contains("address")) {
+            return true;
+        }
+        // An address is often followed by a consequence: 3号楼1单元墙皮都泡掉了.
+        if (PlaceSlot.beginsWithBuilding(words.text())
+                && (other.head().about().stream().noneMatch(words.text()::contains)
+                        || state.opening().text().length() < SHORTEST_REPORT)) {
+            return false;
+        }
+        return asksForPlace(script, state)
+                && !script.head().events().contains("emergency")
+                && !isSubjectUnknown(script, state)
+                && script.head().about().stream().noneMatch(words.text()::contains)
+                && PlaceSlot.isStatement(words.text());
     }
 
     private static Fit fitOf(@Nullable SlotMatch match) {

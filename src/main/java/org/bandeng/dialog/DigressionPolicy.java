@@ -13,6 +13,16 @@ final class DigressionPolicy {
             new Rule(Decision.REPLACE, Set.of(Fit.WEAK), Fact.SPECIFIC_REQUEST, Fact.SUBJECT_UNKNOWN),
             new Rule(Decision.REPLACE, Set.of(Fit.NONE), Fact.SPECIFIC_REQUEST, Fact.FALLBACK),
             new Rule(Decision.QUEUE, Set.of(Fit.STRONG), Fact.OTHER_REQUEST, Fact.SUBJECT_CHANGE),
+            new Rule(Decision.BOTH, Set.of(Fit.STRONG), Fact.WHOLE_REPORT, Fact.ADDRESS_FIRST, Fact.BY_THE_WAY),
+            new Rule(Decision.BOTH, Set.of(Fit.STRONG), Fact.WHOLE_REPORT, Fact.ADDRESS_FIRST, Fact.HOME),
+            new Rule(
+                    Decision.ANSWER,
+                    Set.of(Fit.STRONG, Fit.PARTIAL),
+                    Fact.WHOLE_REPORT,
+                    Fact.ADDRESS_FIRST,
+                    Fact.REPORT),
+            new Rule(Decision.REPLACE, Set.of(Fit.values()), Fact.WHOLE_REPORT, Fact.HOME),
+            new Rule(Decision.QUEUE, Set.of(Fit.STRONG, Fit.PARTIAL, Fit.WEAK), Fact.WHOLE_REPORT, Fact.REPORT),
             new Rule(Decision.SKIP, Set.of(Fit.NONE, Fit.WEAK, Fit.PARTIAL), Fact.OTHER_REQUEST, Fact.OPTIONAL),
             new Rule(Decision.QUEUE, Set.of(Fit.NONE), Fact.OTHER_REQUEST),
             new Rule(Decision.QUEUE, Set.of(Fit.WEAK, Fit.PARTIAL), Fact.OTHER_REQUEST, Fact.BY_THE_WAY));
@@ -37,6 +47,12 @@ final class DigressionPolicy {
         OTHER_REQUEST,
         /** That other script has keywords, so it is no catch-all. */
         SPECIFIC_REQUEST,
+        /** A place is asked for, and the message describes another problem in full: 3号楼门口下水道堵了. */
+        WHOLE_REPORT,
+        /** The message begins with an address that stands alone: 3号楼2单元，马桶下面漏的. */
+        ADDRESS_FIRST,
+        /** The open dialog asks where the resident lives. */
+        HOME,
         /** The message begins like 对了 or 另外. */
         SUBJECT_CHANGE,
         /** The message contains words like 还有 or 也坏了. */
@@ -53,6 +69,8 @@ final class DigressionPolicy {
 
     enum Decision {
         ANSWER,
+        /** Answers the question and starts the other request afterwards. */
+        BOTH,
         /** Runs the requested script and then returns to the question. */
         INTERRUPT,
         /** Drops the open dialog and starts the other request. */

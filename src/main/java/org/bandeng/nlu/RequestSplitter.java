@@ -39,6 +39,9 @@ final class RequestSplitter {
     /** A clause that rules something out requests nothing: 电梯也没事. */
     private static final Pattern FINE = Pattern.compile("(?<![不没])(?:没事|没问题|没毛病|没坏|是好的|好好的|挺好|正常)[的了啊]?$");
 
+    /** A clause that only gives the resident's address. */
+    private static final Pattern HOME = Pattern.compile("我们?家?[住在是]{0,2}[0-9一二三四五六七八九十号楼栋幢单元室-]{3,16}的?");
+
     private static final double THRESHOLD_AFTER_CONNECTIVE = 0.5;
 
     /** The minimum length of a clause that can be a request. */
@@ -113,7 +116,8 @@ final class RequestSplitter {
             return "";
         }
         String rest = found ? clause.substring(joint.end()) : clause;
-        if (PlainText.of(rest).length() < (joined || first ? SHORTEST_JOINED : SHORTEST)) {
+        if (HOME.matcher(rest).matches()
+                || PlainText.of(rest).length() < (joined || first ? SHORTEST_JOINED : SHORTEST)) {
             return "";
         }
         double needed = joined ? THRESHOLD_AFTER_CONNECTIVE : THRESHOLD_WITHOUT_CONNECTIVE;

@@ -300,6 +300,34 @@ class ConversationRepairIT {
         assertThat(herTickets("category")).hasSize(2).doesNotHaveDuplicates();
     }
 
+    @Test
+    void anotherReportDoesNotAnswerWhere() {
+        auntLi.says("树该修剪了");
+
+        assertThat(auntLi.says("3号楼3单元门禁刷不开了")).contains("我也记下了");
+        auntLi.says("8号楼4单元");
+        assertThat(herTickets("category || place_text"))
+                .containsExactlyInAnyOrder("greening幸福里8号楼4单元", "security-fire幸福里3号楼3单元");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"东门的监控坏了, ''", "3号楼3单元501，门禁刷不开了, 501"})
+    void aReportIsNotLostAsAnAddress(String words, String room) {
+        auntLi.says("换地址");
+        auntLi.says(words);
+
+        assertThat(herTickets("category || home_room")).containsExactly("security-fire" + room);
+    }
+
+    @Test
+    void anotherDangerAfterTheAllClearGetsItsOwnTicket() {
+        auntLi.says("12号楼4单元电梯困人了");
+        auntLi.says("出来了 没事了");
+
+        assertThat(auntLi.says("热水器那边漏气了 屋里好大味道")).contains("在哪里");
+        assertThat(herTickets("urgent")).containsExactly(true, true);
+    }
+
     private void herLampIsRepaired() {
         TicketNumber lamp = auntLi.reports("10号楼2单元楼道灯坏了");
         Staff.wangFang(program).does(TicketAction.ACCEPT, lamp, "");

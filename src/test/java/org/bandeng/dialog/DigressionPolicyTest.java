@@ -2,6 +2,7 @@ package org.bandeng.dialog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,10 +21,16 @@ class DigressionPolicyTest {
             在哪里 → 漏水了  | NONE    | OTHER_REQUEST                                  | QUEUE
             垃圾桶那边       | WEAK    | OTHER_REQUEST                                  | ANSWER
             5号楼门禁也坏了   | PARTIAL | OTHER_REQUEST BY_THE_WAY                       | QUEUE
+            东门下水道堵了    | STRONG  | WHOLE_REPORT REPORT                            | QUEUE
+            3号楼，马桶漏的   | STRONG  | WHOLE_REPORT REPORT ADDRESS_FIRST              | ANSWER
+            3号楼，门也坏了   | STRONG  | WHOLE_REPORT REPORT ADDRESS_FIRST BY_THE_WAY   | BOTH
+            住哪 → 3号楼，漏水 | STRONG  | WHOLE_REPORT HOME ADDRESS_FIRST                | BOTH
+            住哪 → 东门灯坏了 | STRONG  | WHOLE_REPORT HOME                              | REPLACE
             """)
     void decidesByTheFitAndTheFacts(
             String example, DigressionPolicy.Fit fit, String facts, DigressionPolicy.Decision decision) {
-        assertThat(DigressionPolicy.decide(fit, fact -> facts.contains(fact.name())))
+        assertThat(DigressionPolicy.decide(
+                        fit, fact -> List.of(facts.split(" ")).contains(fact.name())))
                 .as(example)
                 .isEqualTo(decision);
     }

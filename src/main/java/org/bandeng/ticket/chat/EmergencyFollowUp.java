@@ -80,8 +80,13 @@ class EmergencyFollowUp {
         boolean sure = reply.probability() >= MIN_PROBABILITY;
         Prediction<Intent> intent = context.interpreter().intent(words.text(), false);
         boolean relapse = emergency.calledOffAt() != null;
+        // After the all-clear, another kind of danger needs its own ticket and place.
+        boolean otherKind = !Set.of("", GENERIC_ALARM).contains(alarm)
+                && !alarm.equals(emergency.alarm())
+                && intent.kind() != Intent.UNDONE;
         if (relapse
-                && (alarm.isEmpty() && intent.kind() != Intent.UNDONE
+                && (otherKind
+                        || alarm.isEmpty() && intent.kind() != Intent.UNDONE
                         || words.reading().place().named())) {
             return Mono.empty();
         }

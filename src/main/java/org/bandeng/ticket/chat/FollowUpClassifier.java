@@ -14,6 +14,7 @@ import org.bandeng.dialog.CorrectionParser;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.dialog.Script;
+import org.bandeng.dialog.slot.PlaceSlot;
 import org.bandeng.nlu.Analysis;
 import org.bandeng.nlu.Intent;
 import org.bandeng.nlu.Prediction;
@@ -54,6 +55,8 @@ record FollowUpClassifier(
     /** Matches a text that is only a landmark: 垃圾桶上面那个 is not about rubbish. */
     private static final Pattern LANDMARK =
             Pattern.compile("就?在[^，,\\s]{2,10}(?:[上下前后旁对][面边头]|边上)|[^，,\\s]{2,8}[上下前后旁对][面边头]的?那[个盏根棵块扇]");
+
+    private static final Pattern SLIP = Pattern.compile("(?:上一?条|刚才|刚刚)(?:手滑|手误|[打写说]错)");
 
     private static final double LIKELY = 0.48;
     private static final double PROBABLE = 0.6;
@@ -146,7 +149,7 @@ record FollowUpClassifier(
     /** Another subject at another place is a new report, whatever the intent seems to be. Only a stated correction is not. */
     private boolean isOtherSubjectElsewhere() {
         return latest != null
-                && latest.placeId() != null
+                && (latest.placeId() != null || PlaceSlot.isStatement(input.text()))
                 && !matchesPlace(latest)
                 && namesOtherSubject(latest)
                 && FollowUpPhrase.of(input.text()) != FollowUpPhrase.CORRECTION
@@ -189,7 +192,9 @@ record FollowUpClassifier(
         boolean moved = kind == ReplyIntent.WORDS
                 && (!certain || IS_AT.matcher(input.text()).matches())
                 && input.reading().place().named()
-                && (intent.kind() == Intent.CORRECT || new ScriptSelector(release, "").isJustAddress(input.text()));
+                && (intent.kind() == Intent.CORRECT
+                        || SLIP.matcher(input.text()).find()
+                        || new ScriptSelector(release, "").isJustAddress(input.text()));
         return moved ? ReplyIntent.CORRECT : kind;
     }
 

@@ -213,7 +213,9 @@ class TicketMessageHandler implements RequestHandler {
     private Input.Words withLatestTicketPlace(
             MessageContext messageContext, Input.Words input, List<RecentTicket> all) {
         MessageAnalysis analysis = input.reading();
-        if (analysis.alarm().isEmpty() || analysis.place().named()) {
+        if (analysis.alarm().isEmpty()
+                || analysis.place().named()
+                || messageContext.before().emergency() != null) {
             return input;
         }
         Instant justNow = Instant.now(clock).minus(CONTINUATION_WINDOW);

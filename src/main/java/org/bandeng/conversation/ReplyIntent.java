@@ -67,9 +67,6 @@ public enum ReplyIntent implements Coded {
     private static final Pattern TRAILING_PUNCTUATION = Pattern.compile("[\\s。！!？?~～.、…]+$");
     private static final Pattern QUESTION_ENDING = Pattern.compile("(?:吗|没|没有|呢)$");
 
-    /** The subject in 电梯那个取消 misleads the classifier. */
-    private static final Pattern CANCELS_ONE = Pattern.compile("(?:.{1,8}那[个单条]|(?:两个|全)?都)(?:取消|撤了|不用了)吧?[。！!]?");
-
     private static final Pattern ARRIVAL =
             Pattern.compile("(?:师傅|物业|保安|消防[车员队]?|救护车|警察|医生|1[12][09]|人)(?:已经|刚|都)?(?:到|来)[了啦][。！!]?");
 
@@ -124,8 +121,7 @@ public enum ReplyIntent implements Coded {
      */
     public static ReplyIntent of(String words, Prediction<Intent> intent) {
         ReplyIntent said = of(words);
-        if (said != MARK
-                && (callsOff(words, intent) || CANCELS_ONE.matcher(words).matches() && !isStillWanted(words))) {
+        if (said != MARK && callsOff(words, intent)) {
             return CANCEL;
         }
         if (isArrival(words)) {

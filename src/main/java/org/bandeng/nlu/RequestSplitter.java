@@ -37,7 +37,7 @@ final class RequestSplitter {
     private static final Pattern LIST_NUMBER = Pattern.compile("(?<![^\\s，,；;。：:])[1-9][.．、]");
 
     /** A clause that rules something out requests nothing: 电梯也没事. */
-    private static final Pattern FINE = Pattern.compile("(?<![不没])(?:没事|没问题|没毛病|没坏|是好的|好好的|挺好|正常)[的了啊]?$");
+    private static final Pattern FINE = Pattern.compile("(?<![不没].{0,4})(?:没事|没问题|没毛病|没坏|是好的|好好的|挺好|正常)[的了啊]?$");
 
     /** A clause that only gives the resident's address. */
     private static final Pattern HOME = Pattern.compile("我们?家?[住在是]{0,2}[0-9一二三四五六七八九十号楼栋幢单元室-]{3,16}的?");

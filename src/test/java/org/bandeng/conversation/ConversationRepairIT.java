@@ -43,7 +43,6 @@ class ConversationRepairIT {
         "算了 我先忍忍 你们尽快, true",
         "我不在家 别白跑, true",
         "先别上门, true",
-        "垃圾那个取消, false",
         "人家是在搬家 当我没说, false",
         "已经没了 不用来了, false"
     })
@@ -230,7 +229,7 @@ class ConversationRepairIT {
         "不对 在电梯旁边, lighting"
     })
     void theReporterCorrectsWhatIsBroken(String words, String category) {
-        auntLi.reports("12号楼4单元楼道灯坏了");
+        auntLi.reports("6号楼3单元楼道灯坏了");
         auntLi.says(words);
 
         assertThat(herTickets("category")).containsExactly(category);
@@ -326,6 +325,17 @@ class ConversationRepairIT {
 
         assertThat(auntLi.says("热水器那边漏气了 屋里好大味道")).contains("在哪里");
         assertThat(herTickets("urgent")).containsExactly(true, true);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"装反了，不是很满意", "按错了，不想给5分", "1013打错了，是5分"})
+    void otherWordsDoNotReplaceARating(String words) {
+        herLampIsRepaired();
+        auntLi.says("2");
+        auntLi.says(words);
+
+        assertThat(herTickets("(select score::int from survey where ticket_id = t.id)"))
+                .containsExactly(2);
     }
 
     private void herLampIsRepaired() {

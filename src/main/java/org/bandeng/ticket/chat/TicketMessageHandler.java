@@ -213,9 +213,7 @@ class TicketMessageHandler implements RequestHandler {
     private Input.Words withLatestTicketPlace(
             MessageContext messageContext, Input.Words input, List<RecentTicket> all) {
         MessageAnalysis analysis = input.reading();
-        if (analysis.alarm().isEmpty()
-                || analysis.place().named()
-                || messageContext.before().emergency() != null) {
+        if (analysis.alarm().isEmpty() || analysis.place().named() || isLatestAnEmergency(messageContext, all)) {
             return input;
         }
         Instant justNow = Instant.now(clock).minus(CONTINUATION_WINDOW);
@@ -338,6 +336,13 @@ class TicketMessageHandler implements RequestHandler {
                 .orElse(null);
     }
 
+    private static boolean isLatestAnEmergency(MessageContext context, List<RecentTicket> all) {
+        var emergency = context.before().emergency();
+        return emergency != null
+                && !all.isEmpty()
+                && all.get(0).number().toString().equals(emergency.ticket());
+    }
+
     private static boolean awaitsPraise(MessageContext context) {
         DialogFrame top = context.talk().top();
         return top != null
@@ -440,7 +445,9 @@ class TicketMessageHandler implements RequestHandler {
     private Mono<TurnResult> rate(MessageContext context, String ticket, String words) {
         Input.Words rest = context.interpreter().interpret(RatingParser.remark(words), "", ConversationState.EMPTY);
         Mono<TurnResult> rated = startSurvey(context, ticket, words);
-        return FollowUpClassifier.announcesAnother(rest.text())
+        // After a low rating, 还有垃圾没清走 gives the reason.
+        return RatingParser.parse(words).orElseThrow() > SurveyService.LOW
+                        && FollowUpClassifier.announcesAnother(rest.text())
                         && context.release()
                                 .scripts()
                                 .named(rest.reading().matter())

@@ -81,7 +81,7 @@ public class DialogPublisher {
         DialogFiles.misnamed(dialogs.folder()).forEach(problem -> log.warn("{}", problem));
         Map<String, FileTime> stamps = modificationTimes();
         seen = folderIsPublished() ? stamps : Map.of();
-        storeVersions(dialogs.release().texts(), null, "")
+        versions.storeIfChanged(dialogs.release().texts(), null, "")
                 .flatMap(kept -> versions.activeSince(Instant.now(clock).minus(VERSION_LOOKBACK))
                         .publishOn(Schedulers.boundedElastic())
                         .flatMap(version -> Mono.justOrEmpty(script(version)))
@@ -222,7 +222,7 @@ public class DialogPublisher {
         return withReleaseLock(Mono.fromCallable(
                                 () -> next.apply(dialogs.release().texts().getOrDefault(file, "")))
                         .flatMap(text -> Mono.fromCallable(() -> parseAndCheck(textsWith(file, text)))
-                                .flatMap(release -> storeVersions(Map.of(file, text), staff, note)
+                                .flatMap(release -> versions.storeIfChanged(Map.of(file, text), staff, note)
                                         .thenReturn(release))
                                 .flatMap(release -> Mono.fromCallable(
                                                 () -> DialogFiles.save(dialogs.folder(), file, text))
@@ -263,7 +263,7 @@ public class DialogPublisher {
             DialogRelease next = parseAndCheck(texts);
             Map<String, String> changed = new TreeMap<>(texts);
             changed.entrySet().removeIf(each -> each.getValue().equals(before.get(each.getKey())));
-            return storeVersions(changed, null, "").then(Mono.fromRunnable(() -> {
+            return versions.storeIfChanged(changed, null, "").then(Mono.fromRunnable(() -> {
                 dialogs.publish(next);
                 log.info(
                         "Published: {}",
@@ -328,14 +328,6 @@ public class DialogPublisher {
         if (!problems.isEmpty()) {
             throw new ProblemsException(problems);
         }
-    }
-
-    /** Stores the texts as versions and returns how many were new. */
-    private Mono<Long> storeVersions(Map<String, String> texts, @Nullable StaffId staff, String note) {
-        return Flux.fromIterable(new TreeMap<>(texts).entrySet())
-                .concatMap(each -> versions.storeIfChanged(
-                        each.getKey(), DialogFiles.revision(each.getValue()), each.getValue(), staff, note))
-                .reduce(0L, Long::sum);
     }
 
     private Map<String, FileTime> modificationTimes() {

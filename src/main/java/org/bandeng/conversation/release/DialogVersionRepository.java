@@ -1,5 +1,7 @@
 package org.bandeng.conversation.release;
 
+import org.bandeng.dialog.yaml.DialogFiles;
+import java.util.TreeMap;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Collection;
@@ -31,23 +33,20 @@ public class DialogVersionRepository {
     public record Version(
             long id, String file, String revision, String content, Instant at, String staff, String note) {}
 
-    /** Stores a version unless it equals the latest one. Returns 1 if it was stored. */
-    public Mono<Long> storeIfChanged(
-            String file, String revision, String content, @Nullable StaffId staff, String note) {
+    /** Stores the texts, by file name, that differ from their latest versions. Returns how many were stored. */
+    public Mono<Long> storeIfChanged(Map<String, String> texts, @Nullable StaffId staff, String note) {
+        Map<String, String> ordered = new TreeMap<>(texts);
         return sql.update(
                 """
-                        insert into dialog_version (file, revision, content, published_at, staff_id, note)
-                        select :file, :revision, :content, :at, nullif(:staff, 0), :note
-                        where not exists (
-                            select from (select revision from dialog_version where file = :file order by id desc limit 1) last
-                            where last.revision = :revision)""",
-                new SqlParameters()
-                        .with("file", file)
-                        .with("revision", revision)
-                        .with("content", content)
-                        .with("at", clock.instant())
-                        .with("staff", staff == null ? 0L : staff.value())
-                        .with("note", note));
+                insert into dialog_version (file, revision, content, published_at, staff_id, note)
+                select file, revision, content, $4, $5, $6 from unnest($1::text[], $2::text[], $3::text[]) as next(file, revision, content)
+                where revision is distinct from (select v.revision from dialog_version v where v.file = next.file order by v.id desc limit 1)""",
+                ordered.keySet(),
+                ordered.values().stream().map(DialogFiles::revision).toList(),
+                ordered.values(),
+                clock.instant(),
+                staff,
+                note);
     }
 
     /** The versions of a file, the latest first. */

@@ -86,7 +86,7 @@ class CannedAnswersForm extends SettingsForm {
         return text().doOnNext(present -> DialogPublisher.requireUnchanged(file, base, present))
                 .then(Mono.defer(() -> answers.replace(answers(text))))
                 .then(text())
-                .flatMap(saved -> versions.storeIfChanged(file, DialogFiles.revision(saved), saved, staff, ""))
+                .flatMap(saved -> versions.storeIfChanged(Map.of(file, saved), staff, ""))
                 .then();
     }
 

@@ -1,5 +1,6 @@
 package org.bandeng.studio.web;
 
+import java.util.Map;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +72,7 @@ class SettingsController {
                     String text = SettingsForm.dump(settings.write(tables));
                     // Store the current text as a version, so that even the first change can be undone.
                     return form.has("save")
-                            ? versions.storeIfChanged(settings.file, base, present, null, "")
+                            ? versions.storeIfChanged(Map.of(settings.file, present), null, "")
                                     .then(settings.save(base, text, form.user().id()))
                                     .thenReturn("redirect:/inbox/" + name + "?said=saved")
                             : settings.check(text)

@@ -1,5 +1,6 @@
 package org.bandeng.ticket.chat;
 
+import java.text.Normalizer;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -61,12 +62,19 @@ class AssigneeCommandParser {
         register("explain", "办不了", "不能办");
     }
 
-    /** Matches 办结; 办结 1013 换了灯泡; 办结，换了灯泡. A number followed by a unit such as 楼 or 天 is not a ticket number. */
-    private static final Pattern COMMAND =
-            Pattern.compile("""
+    /**
+     * Matches 办结; 办结 1013 换了灯泡; 办结，换了灯泡. A number with a unit is not a ticket number. Ticket numbers have at least four
+     * digits, and so long a number can only be a room, a date or an amount: 1013楼道 names no floor.
+     */
+    static final Pattern COMMAND = Pattern.compile(
+            """
             (?<word>%s)了?(?:
-                [\\s:：,，]*(?:编号|工单)?[\\s:：]*(?<number>[0-9]{2,15})(?![-0-9.号楼栋幢层单室年月日点天个米分小元块户件])[\\s:：,，]*(?<told>.{0,300})
-                |[\\s:：,，。]+(?<words>\\S.{0,299}))?""".formatted(String.join("|", WORDS.keySet())), Pattern.DOTALL | Pattern.COMMENTS);
+                [\\s:：,，。]*(?:编号|工单号?|单号)?[\\s:：\\#＃]*
+                (?<number>\\d{4,15}+|\\d{2,3}+(?![-.号楼栋幢层单月日点天个分小件]))
+                (?!\\d|室(?![内外])|户(?!外)|[年米元块]|[-.]\\d+[-.米元块])
+                (?:[-.]|号(?:工?单(?!元))?)?[\\s:：,，。、]*(?<told>.{0,300})
+                |[\\s:：,，。]+(?<words>\\S.{0,299}))?""".formatted(String.join("|", WORDS.keySet())),
+            Pattern.DOTALL | Pattern.COMMENTS | Pattern.UNICODE_CHARACTER_CLASS);
 
     /** The ticket actions for each command. */
     private static final Map<String, Set<TicketAction>> ACTIONS = Map.of(
@@ -177,7 +185,7 @@ class AssigneeCommandParser {
             MessageContext context, StaffMember member, String deed, String number, String said) {
         Map<String, String> known = variables(context, deed, said);
 
-        return Mono.justOrEmpty(TicketNumber.parse(number))
+        return Mono.justOrEmpty(TicketNumber.parse(Normalizer.normalize(number, Normalizer.Form.NFKC)))
                 .flatMap(tickets::byNumber)
                 .filterWhen(ticket -> mayAccess(member, ticket))
                 .map(ticket -> {

@@ -5,13 +5,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.http.server.PathContainer;
+import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.stereotype.Component;
 import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebFilter;
@@ -52,6 +55,10 @@ class AuditFilter implements WebFilter {
             Rule.of(HttpMethod.POST, "/inbox/qr/{*subject}", AuditLog.Action.WECHAT),
             Rule.of(HttpMethod.POST, "/inbox/account/{*subject}", AuditLog.Action.ACCOUNT));
 
+    private static final List<PathPattern> SEARCH_PAGES = Stream.of("/inbox", "/inbox/rows", "/inbox/queue")
+            .map(PathPatternParser.defaultInstance::parse)
+            .toList();
+
     private final AuditLog audit;
 
     @Override
@@ -71,8 +78,7 @@ class AuditFilter implements WebFilter {
     private static @Nullable AuditedRequest classify(ServerWebExchange exchange) {
         PathContainer path = exchange.getRequest().getPath().pathWithinApplication();
         // The search shows what residents wrote. Its words may be a telephone number, so they are not recorded.
-        if (path.value().matches("/inbox(?:/rows|/queue)?")
-                && exchange.getRequest().getQueryParams().containsKey("text")) {
+        if (SEARCH_PAGES.stream().anyMatch(page -> page.matches(path)) && mayHaveSearchText(exchange.getRequest())) {
             return new AuditedRequest(AuditLog.Action.READ_RESIDENT, "search");
         }
         for (Rule rule : RULES) {
@@ -85,6 +91,14 @@ class AuditFilter implements WebFilter {
             }
         }
         return null;
+    }
+
+    /** Spring also binds parameters from a form in the body, and from headers, whose dashes it ignores. */
+    private static boolean mayHaveSearchText(ServerHttpRequest request) {
+        return request.getQueryParams().containsKey("text")
+                || request.getHeaders().containsHeader(HttpHeaders.CONTENT_TYPE)
+                || request.getHeaders().headerNames().stream()
+                        .anyMatch(name -> name.replace("-", "").equalsIgnoreCase("text"));
     }
 
     private static String decoded(String query) {

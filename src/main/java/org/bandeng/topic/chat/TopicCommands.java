@@ -7,6 +7,8 @@ import static org.bandeng.notification.ChatQuestion.Type.TEXT;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.Place;
 import org.bandeng.conversation.MessageContext;
@@ -35,6 +37,15 @@ class TopicCommands implements ChatFeature {
     static final String NOT_MEANT = "topic-not-meant";
 
     private static final int LISTED = 9;
+
+    private static final String VERBS = "同意|赞成|赞同|支持|附议|反对";
+    private static final Pattern NEGATION =
+            Pattern.compile("(?:[不没]|无法|难以|很难)(?:[太很大会能可想愿是有法人敢得再]|怎么|完全|理由|办法|愿意){0,3}");
+    private static final Pattern STANCE = Pattern.compile("((?:%s){0,2})(%s)".formatted(NEGATION, VERBS));
+    private static final Pattern QUESTION = Pattern.compile("(%1$s|[同赞支反])不(?=\\1)(?:%1$s)|(?:%1$s)吗".formatted(VERBS));
+
+    /** Matches the start of 不装 and 别拆, but not of words such as 不管 and 别人. */
+    private static final Pattern REFUSAL = Pattern.compile("不(?![错如管论过仅但妨知少]|清楚|好意思)|别(?![人的忘])");
 
     private final TopicService service;
     private final TopicRepository topics;
@@ -153,10 +164,20 @@ class TopicCommands implements ChatFeature {
     }
 
     static TopicEntry.Kind stance(String words) {
-        if (words.matches("(?s)[不别](?![错反如]).*|.*(?:(?<!不)反对|不太?(?:同意|赞成|支持)).*")) {
+        String said = QUESTION.matcher(words).replaceAll("");
+        List<Boolean> supports =
+                STANCE.matcher(said).results().map(TopicCommands::supports).toList();
+        if (supports.contains(false)
+                || REFUSAL.matcher(said).lookingAt() && !STANCE.matcher(said).lookingAt()) {
             return TopicEntry.Kind.AGAINST;
         }
-        return words.matches("(?s).*(?:同意|赞成|支持|附议|不反对).*") ? TopicEntry.Kind.FOR : TopicEntry.Kind.COMMENT;
+        return supports.isEmpty() ? TopicEntry.Kind.COMMENT : TopicEntry.Kind.FOR;
+    }
+
+    /** Each negation reverses the verb: 不能同意 opposes, and 不得不同意 supports. */
+    private static boolean supports(MatchResult stance) {
+        boolean negated = NEGATION.matcher(stance.group(1)).results().count() % 2 == 1;
+        return stance.group(2).equals("反对") == negated;
     }
 
     private Mono<Notice> rate(Arguments arguments, MessageContext context) {

@@ -68,11 +68,13 @@ public class PhoneContacts {
      */
     public record ContactDetails(String name, String phone) {
 
-        /** Masks the number for staff who do not need to call: 138****5678. */
+        /** Masks the number for staff who do not need to call: 138****5678. At least four digits are hidden. */
         public String masked() {
-            return phone.length() < 7
-                    ? phone
-                    : phone.substring(0, 3) + "*".repeat(phone.length() - 7) + phone.substring(phone.length() - 4);
+            int shown = Math.min(7, Math.max(0, phone.length() - 4));
+            int first = Math.min(3, shown);
+            return phone.substring(0, first)
+                    + "*".repeat(phone.length() - shown)
+                    + phone.substring(phone.length() - (shown - first));
         }
     }
 

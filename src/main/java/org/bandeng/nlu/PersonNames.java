@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Finds personal names next to cue words (我叫, 联系人, 师傅, 阿姨), and common names anywhere. */
 final class PersonNames {
@@ -23,7 +24,15 @@ final class PersonNames {
             "的了是在有没不要来去到说给和跟与我你他她它们这那都也就还又再很太吗呢吧啊呀哦个几号栋楼单元室层房家住户门车位区路街前后上下报修问想请让把被用会能可该找联系电话手机姓名主任书记师傅经理物业";
 
     private static final String GIVEN = "[\\p{IsHan}&&[^" + NOT_GIVEN + "]]";
-    private static final String FULL = SURNAME + GIVEN + "{1,2}";
+
+    /** Characters that are common in given names and seldom follow each other in other words. */
+    private static final String COMMON_GIVEN =
+            "伟芳娜秀英敏静丽强磊军洋勇艳杰娟涛明超霞平刚桂兰华建国志文玉萍红玲芬燕彬鹏辉斌宇浩凯俊婷雪琳晓春梅海凤珍云莉淑荣德永庆福祥林峰波宁龙琴慧颖倩丹欣怡佳涵轩梓博思雅琪嘉晨阳瑞鑫振忠良义民成生东卫宏爱美素惠翠菊莲香芝蓉琼瑶璐薇媛茜洁健毅亮飞兵立光金宝贵富小亚";
+
+    /** Some excluded characters do begin a given name, if a typical character follows: 家乐, 可欣. */
+    private static final String LONG_GIVEN = "(?:" + GIVEN + "{2}|[家可书][乐豪" + COMMON_GIVEN + "])";
+
+    private static final String FULL = SURNAME + "(?:" + LONG_GIVEN + "|" + GIVEN + ")";
 
     /** Names with a middle dot, as some ethnic groups have: 古丽·买买提. */
     private static final Pattern DOTTED =
@@ -76,16 +85,16 @@ final class PersonNames {
             "(?<!\\p{IsHan})(" + FULL + ")[\\s,，:：]{0,2}(?=1[3-9][0-9][-\\s]?[0-9]{4}[-\\s]?[0-9]{4}(?![0-9]))");
 
     private static final Pattern SAID_SURNAME = Pattern.compile("(?<=(?:我|他|她|免贵|家|人|主|本人)姓)" + SURNAME + "(?![么名氏])");
-    private static final Pattern LONG_NAME = Pattern.compile(SURNAME + GIVEN + "{2}");
+    private static final Pattern LONG_NAME = Pattern.compile(SURNAME + LONG_GIVEN);
     private static final Pattern SHORT_NAME = Pattern.compile(SURNAME + GIVEN);
-
-    /** Characters that are common in given names and seldom follow each other in other words. */
-    private static final String COMMON_GIVEN =
-            "伟芳娜秀英敏静丽强磊军洋勇艳杰娟涛明超霞平刚桂兰华建国志文玉萍红玲芬燕彬鹏辉斌宇浩凯俊婷雪琳晓春梅海凤珍云莉淑荣德永庆福祥林峰波宁龙琴慧颖倩丹欣怡佳涵轩梓博思雅琪嘉晨阳瑞鑫振忠良义民成生东卫宏爱美素惠翠菊莲香芝蓉琼瑶璐薇媛茜洁健毅亮飞兵立光金宝贵富小亚";
 
     /** Matches a name without a cue, such as 张建国: one of the hundred most common surnames and two common given-name characters. */
     private static final Pattern BARE = Pattern.compile("[" + SURNAMES.substring(0, 100)
             + "](?!成立|建立|建成|文明|卫生|光荣|强光|阳光|民生|美丽|明亮)[" + COMMON_GIVEN + "]{2}(?![路街区园苑村市县镇])");
+
+    /** Matches any given name between an introduction and the end of the clause: 我叫李想. */
+    private static final Pattern INTRODUCED = Pattern.compile("(?<=我叫|名叫|(?:姓名|名字)[是叫:\\s]{0,2})["
+            + SURNAMES.substring(0, 100) + "][\\p{IsHan}&&[^了的吗呢吧啊]]{1,2}?(?=[^\\p{IsHan}]|$|家?住|电话|手机)");
 
     private PersonNames() {}
 
@@ -99,10 +108,9 @@ final class PersonNames {
         titled(narrow, found);
         cued(narrow, found);
         beforeNumber(narrow, found);
-        BARE.matcher(narrow)
-                .results()
-                .filter(bare -> !NO_NAME.matcher(bare.group()).matches())
-                .forEach(bare -> found.add(name(bare.start(), bare.end())));
+        Stream.concat(BARE.matcher(narrow).results(), INTRODUCED.matcher(narrow).results())
+                .filter(each -> !NO_NAME.matcher(each.group()).matches())
+                .forEach(each -> found.add(name(each.start(), each.end())));
         return found;
     }
 

@@ -2,8 +2,8 @@ package org.bandeng.dialog.slot;
 
 import java.text.Normalizer;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.bandeng.dialog.Answer;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Input;
@@ -12,7 +12,13 @@ import org.bandeng.dialog.ValueType;
 /** A slot for a mainland China phone number: mobile, or landline with or without area code. The number is displayed masked. */
 record PhoneSlot() implements SlotType {
 
-    private static final Pattern SPOKEN = Pattern.compile("[零〇幺一二三四五六七八九]{7,12}");
+    private static final Pattern SPOKEN = Pattern.compile("(?:[零〇幺一二三四五六七八九] ?){7,}+");
+
+    /** A complete number in its usual groups. Other digits may stand beside it: 3栋501 138 1234 5678. */
+    private static final Pattern GROUPED = Pattern.compile(
+            "(?<![0-9])(?:(?:00)?86)?(1[3-9][0-9]%1$s[0-9]{4}%1$s[0-9]{4}|0[1-9][0-9]{1,2}%1$s[2-8][0-9]{2,3}%1$s[0-9]{4})(?![0-9])"
+                    .formatted("[\\s\\p{Pd}.)]{0,3}"));
+
     private static final Pattern NUMBER =
             Pattern.compile("(?<![0-9])(?:\\+?86)?(1[3-9][0-9]{9}|0[0-9]{2,3}[0-9]{7,8}|[2-8][0-9]{6,7})(?![0-9])");
     private static final String DIGITS = "零一二三四五六七八九";
@@ -58,20 +64,25 @@ record PhoneSlot() implements SlotType {
     public Optional<Answer> extractMentioned(Input.Words words) {
         String digits = SPOKEN.matcher(Normalizer.normalize(words.text(), Normalizer.Form.NFKC))
                 .replaceAll(spoken -> digits(spoken.group()));
-        Matcher number = NUMBER.matcher(digits.replaceAll("(?<=[0-9])[\\s-]+(?=[0-9])", ""));
-        return number.find() ? Optional.of(new Answer(number.group(1), masked(number.group(1)))) : Optional.empty();
+        String joined = digits.replaceAll("(?<=[0-9])[\\s\\p{Pd}]+(?=[0-9])", "");
+        return Stream.concat(
+                        GROUPED.matcher(digits).results(),
+                        NUMBER.matcher(joined).results())
+                .findFirst()
+                .map(found -> found.group(1).replaceAll("[^0-9]", ""))
+                .map(number -> new Answer(number, masked(number)));
     }
 
     private static String digits(String spoken) {
         StringBuilder digits = new StringBuilder();
         for (char sign : spoken.replace('幺', '一').replace('〇', '零').toCharArray()) {
-            digits.append(DIGITS.indexOf(sign));
+            digits.append(sign == ' ' ? sign : Character.forDigit(DIGITS.indexOf(sign), 10));
         }
         return digits.toString();
     }
 
     /** Masks a number so that its owner still recognises it: 138****5678. */
     static String masked(String number) {
-        return number.substring(0, 3) + "****" + number.substring(number.length() - (number.length() > 8 ? 4 : 2));
+        return number.substring(0, 3) + "****" + number.substring(Math.max(7, number.length() - 4));
     }
 }

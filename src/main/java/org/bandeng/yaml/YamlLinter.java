@@ -50,6 +50,11 @@ public final class YamlLinter {
                     "this counts as one word; write a list as [a, b] with English commas and brackets"),
             new Rule("^ ++(?=\\p{IsHan}[^:\\]\"]*+(?<!,)$)", DASH));
 
+    /** Matches a quoted text that continues on indented lines and is closed there. */
+    private static final Pattern MULTILINE_QUOTE = Pattern.compile(
+            "(?m)^(( *+)(?:- )?+(?:[a-z][a-z0-9 -]*+: ++)?)([\"'])%1$s(?:\\R++\\2 %1$s)++\\3(?= *+(?:#.*)?$)"
+                    .formatted("(?:\\\\.|''|(?!\\3).)*+"));
+
     private YamlLinter() {}
 
     /**
@@ -73,7 +78,7 @@ public final class YamlLinter {
         List<Problem> found = new ArrayList<>();
         int number = 0;
         int blockIndent = Integer.MAX_VALUE;
-        for (String line : text.lines().toList()) {
+        for (String line : withoutMultilineQuotes(text).lines().toList()) {
             number++;
             int indent = line.length() - line.replaceFirst("^[ -]++", "").length();
             if (line.matches(" *+(?:#.*)?") || indent > blockIndent) {
@@ -91,5 +96,12 @@ public final class YamlLinter {
             }
         }
         return found;
+    }
+
+    /** Empties such texts, because the rules see one line at a time. Line numbers stay the same. */
+    private static String withoutMultilineQuotes(String text) {
+        return MULTILINE_QUOTE
+                .matcher(text)
+                .replaceAll(quote -> "$1''" + quote.group().replaceAll(".", ""));
     }
 }

@@ -54,4 +54,29 @@ class YamlLinterTest {
                 .extracting(Problem::line)
                 .containsExactly(4);
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "say: \"您好，\n  请讲\"",
+                "say: \"您好，\r\n  wifi：免费\" # 问候",
+                "- say: \"请回复\\\"好\\\"\n    -1层也行\"",
+                "say: '您好，\n  wifi：免费'"
+            })
+    void aQuotedTextOfTwoLinesHidesNoProblem(String quoted) {
+        YamlFile file = new YamlFile("lighting.yaml");
+        String text = quoted + "\n]";
+        file.read(text);
+        assertThat(file.problems()).singleElement().asString().contains(":3:", "not readable as YAML");
+        assertThat(YamlLinter.warnings("lighting.yaml", text)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"say: \"您好\ntext: 再见\"", "- say: \"您好\n  text: \"再见\""})
+    void aLaterKeyClosesNoQuotationMark(String text) {
+        assertThat(YamlLinter.errors("lighting.yaml", text, List.of()))
+                .singleElement()
+                .asString()
+                .contains(":1:", "not closed");
+    }
 }

@@ -31,7 +31,8 @@ public final class Coverage {
             if (!steps.contains(script.name() + ":" + i)) {
                 missing.add("line %d: %s"
                         .formatted(line, step.getClass().getSimpleName().toLowerCase(Locale.ROOT)));
-            } else if (step instanceof Step.Branch branch) {
+            }
+            if (step instanceof Step.Branch branch) {
                 checkBranch(script, i, i + 1, "line %d: no story where it holds".formatted(line), missing);
                 checkBranch(
                         script,

@@ -44,4 +44,9 @@ class CoverageTest {
         coverage.recordSteps(List.of("noise:0", "noise:1", "noise:2"));
         assertThat(coverage.missing(LAMP)).contains("line 6: branch", "line 8: say", "line 9: say");
     }
+
+    @Test
+    void anUnreachedConditionCoversNeitherBranch() {
+        assertThat(coverage.summary(TinyScripts.scripts(LAMP))).isEqualTo("0 of 5 steps and branches");
+    }
 }

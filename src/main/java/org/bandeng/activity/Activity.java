@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the number that people see
  * @param placeId whose residents are told; null: the whole community
- * @param endsAt of a duty list only the time of day counts
+ * @param endsAt of a duty list only the time of day counts; a time before the start means the next day
  * @param slots what residents sign up for; of a duty list the weekdays
  * @param capacities of each slot; 0: no limit
  * @param topicId the topic that decided it, such as the upkeep rule of a duty list

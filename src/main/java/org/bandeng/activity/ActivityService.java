@@ -48,8 +48,10 @@ public class ActivityService implements JobHandler {
     @Transactional
     public Mono<Activity> announce(Activity draft) {
         require(
-                draft.endsAt().isAfter(draft.startsAt())
-                        && (draft.kind() == Activity.Kind.DUTY || draft.endsAt().isAfter(clock.instant())),
+                draft.kind() == Activity.Kind.DUTY
+                        ? !draft.endsAt().equals(draft.startsAt())
+                        : draft.endsAt().isAfter(draft.startsAt())
+                                && draft.endsAt().isAfter(clock.instant()),
                 "period",
                 "end");
         return activities.insert(draft, draft.startsAt(), draft.endsAt()).delayUntil(this::start);

@@ -44,10 +44,7 @@ public class DutyService implements JobHandler {
 
     /** Returns the shifts of the next four weeks that are not over. */
     public Flux<Shift> shifts(Activity duty) {
-        LocalDate today = LocalDate.now(clock);
-        LocalDate first = LocalTime.now(clock).isAfter(LocalTime.ofInstant(duty.endsAt(), clock.getZone()))
-                ? today.plusDays(1)
-                : today;
+        LocalDate first = firstDay(duty);
         return activities
                 .signUps(duty.id())
                 .filter(each -> each.waiting() == 0)
@@ -62,6 +59,15 @@ public class DutyService implements JobHandler {
                                 .map(day -> stored.getOrDefault(
                                         day, planned(duty, day, holders.get(ChineseDates.format(day.getDayOfWeek())))))
                                 .toList()));
+    }
+
+    /** Returns the first day whose shift is not over. A night shift belongs to the day on which it starts. */
+    public LocalDate firstDay(Activity duty) {
+        LocalTime start = LocalTime.ofInstant(duty.startsAt(), clock.getZone());
+        LocalTime end = LocalTime.ofInstant(duty.endsAt(), clock.getZone());
+        LocalDateTime now = LocalDateTime.now(clock);
+        LocalDate endsToday = now.toLocalDate().minusDays(end.isBefore(start) ? 1 : 0);
+        return now.toLocalTime().isAfter(end) ? endsToday.plusDays(1) : endsToday;
     }
 
     private static Shift planned(Activity duty, LocalDate day, @Nullable SignUp holder) {

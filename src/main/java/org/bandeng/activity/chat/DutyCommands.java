@@ -139,13 +139,12 @@ class DutyCommands implements ChatFeature {
 
     private Mono<Notice> about(
             Arguments arguments, MessageContext context, BiFunction<Activity, Shift, Mono<Notice>> action) {
-        return activities
-                .lockShift(arguments.number())
-                .filter(shift -> !shift.day().isBefore(LocalDate.now(clock)))
-                .flatMap(shift -> own(context)
-                        .filter(duty -> duty.id() == shift.activityId())
-                        .next()
-                        .flatMap(duty -> action.apply(duty, shift)));
+        return activities.lockShift(arguments.number()).flatMap(shift -> own(context)
+                .filter(duty -> duty.id() == shift.activityId())
+                .filter(duty -> !shift.day().isBefore(LocalDate.now(clock))
+                        || shift.day().equals(service.firstDay(duty)))
+                .next()
+                .flatMap(duty -> action.apply(duty, shift)));
     }
 
     private Mono<Notice> confirm(Activity duty, Shift shift, boolean comes, MessageContext context) {

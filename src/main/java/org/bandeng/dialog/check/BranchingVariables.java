@@ -22,6 +22,8 @@ import org.bandeng.dialog.Variable;
 final class BranchingVariables {
 
     private static final Pattern TEXT = Pattern.compile("\"([^\"\\\\]*)\"|'([^'\\\\]*)'");
+    private static final Pattern COMPARISON = Pattern.compile(
+            "(?:^|(?<=\\(|&& |\\|\\| ))([a-z][a-z0-9_.]*+) [=!]= \"([^\"\\\\]*+)\"(?=$|\\)| &&| \\|\\|)");
     private static final Pattern NUMBER = Pattern.compile("(?<![\\w.\"])([0-9]{1,9})(?![\\w.\"])");
 
     private final Map<String, Set<String>> literals = new HashMap<>();
@@ -54,7 +56,7 @@ final class BranchingVariables {
 
     private void collectLiterals(Expression expression) {
         Set<String> said = new LinkedHashSet<>();
-        Matcher text = TEXT.matcher(expression.source());
+        Matcher text = TEXT.matcher(withoutComparisons(expression));
         while (text.find()) {
             said.add(text.group(1) != null ? text.group(1) : text.group(2));
         }
@@ -67,6 +69,15 @@ final class BranchingVariables {
         }
         expression.names().forEach(name -> literals.computeIfAbsent(name, key -> new LinkedHashSet<>())
                 .addAll(said));
+    }
+
+    /** Gives the text of a plain comparison to its variable alone. Other variables would multiply the states with it. */
+    private String withoutComparisons(Expression expression) {
+        return COMPARISON.matcher(expression.source()).replaceAll(comparison -> {
+            literals.computeIfAbsent(comparison.group(1), key -> new LinkedHashSet<>())
+                    .add(comparison.group(2));
+            return "";
+        });
     }
 
     /** Whether any expression reads the variable. */

@@ -5,12 +5,14 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.bandeng.dialog.Answer;
 import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.DialogFrame;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
+import org.bandeng.dialog.Step;
 import org.bandeng.dialog.ValueType;
 import org.bandeng.dialog.Variable;
 
@@ -22,6 +24,9 @@ final class StateEquivalence {
 
     private final Scripts scripts;
     private final BranchingVariables branching;
+
+    /** The index of each script's last step that may branch on the opening message. */
+    private final Map<String, Integer> lastReaders = new HashMap<>();
 
     StateEquivalence(Scripts scripts, BranchingVariables branching) {
         this.scripts = scripts;
@@ -57,9 +62,35 @@ final class StateEquivalence {
         boolean placed = of.questions()
                 .filter(question -> question.kind().name().equals("place"))
                 .allMatch(question -> state.answers().containsKey(question.slot()));
+        String text = isRequestDone(state, of)
+                ? EnvironmentModel.fillerText(60)
+                : state.opening().text();
         return placed && !branching.affectsBranching("located")
-                ? Input.Words.of(state.opening().text())
-                : state.opening();
+                ? Input.Words.of(text)
+                : new Input.Words(
+                        text, state.opening().tapped(), state.opening().reading());
+    }
+
+    /** Whether only called scripts branch on the opening message, and all of these calls have already run. */
+    private boolean isRequestDone(DialogFrame state, Script of) {
+        return branching.affectsBranching("request")
+                && !branching.affectsBranching("vague")
+                && lastReaders.computeIfAbsent(of.name(), name -> lastReaderOfRequest(of)) < state.at() - 1;
+    }
+
+    private int lastReaderOfRequest(Script script) {
+        if (new BranchingVariables(List.of(script)).affectsBranching("request")) {
+            return script.steps().size();
+        }
+        return IntStream.range(0, script.steps().size())
+                .filter(i -> script.steps().get(i) instanceof Step.GoTo
+                        || script.steps().get(i) instanceof Step.Call call
+                                && scripts.named(call.dialog())
+                                        .filter(called ->
+                                                new BranchingVariables(called, scripts).affectsBranching("request"))
+                                        .isPresent())
+                .max()
+                .orElse(-1);
     }
 
     private Answer normalize(String name, Answer answer, Script of) {

@@ -245,7 +245,8 @@ final class StateExplorer {
                             .formatted(bytes, room),
                     run);
         }
-        if (run.said().isEmpty() && !(run.first() instanceof Input.Silence)) {
+        // A called script may be silent. Its callers are checked with it.
+        if (run.said().isEmpty() && !(run.first() instanceof Input.Silence) && !script.isSubDialog()) {
             problem(last(run), "the resident gets no answer here; say something before the script ends", run);
         }
     }

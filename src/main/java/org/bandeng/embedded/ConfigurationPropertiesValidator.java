@@ -56,7 +56,8 @@ final class ConfigurationPropertiesValidator {
 
     private static void reportUnknown(String name, String meant, boolean inEnvironment) {
         String problem = "There is no setting \"%s\".".formatted(name);
-        String remedy = "Did you mean \"%s\"? docs/operations.md lists them all.".formatted(meant);
+        String remedy = "Did you mean \"%s\"? docs/operations.md lists them all."
+                .formatted(inEnvironment ? meant.replaceAll("[.-]", "_").toUpperCase(Locale.ROOT) : meant);
         if (!inEnvironment) {
             throw new CannotStartException(problem, remedy);
         }

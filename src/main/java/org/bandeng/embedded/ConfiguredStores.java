@@ -97,7 +97,8 @@ final class ConfiguredStores {
                     if (cause instanceof RedisCommandExecutionException
                             && (message.contains("WRONGPASS") || message.contains("AUTH"))) {
                         throw new CannotStartException(
-                                "Redis at %s refuses the connection: %s.".formatted(place, message),
+                                "Redis at %s refuses the connection: %s."
+                                        .formatted(place, message.replaceFirst("\\.$", "")),
                                 "Correct spring.data.redis.password, or the password in spring.data.redis.url.",
                                 e);
                     }

@@ -115,6 +115,7 @@ final class EmbeddedPostgreSql implements AutoCloseable {
                     StandardCopyOption.ATOMIC_MOVE);
         }
         startServer(found);
+        log.info("PostgreSQL is running. Loading the application takes some more seconds");
         ChildProcess.keepRunning(data.resolve("postmaster.pid"), PROGRAM, this::restart);
     }
 

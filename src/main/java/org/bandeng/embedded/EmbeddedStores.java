@@ -75,6 +75,12 @@ final class EmbeddedStores implements ApplicationContextInitializer<Configurable
                 && isUnset(environment, "spring.data.redis.host")
                 && isUnset(environment, "spring.data.redis.cluster.nodes")
                 && isUnset(environment, "spring.data.redis.sentinel.nodes");
+        if (ownPostgreSql) {
+            requireNoLogin(environment, "spring.r2dbc.password", "spring.r2dbc.url");
+        }
+        if (ownRedis) {
+            requireNoLogin(environment, "spring.data.redis.password", "spring.data.redis.url");
+        }
         ConfiguredStores configured = new ConfiguredStores(environment);
         if (!ownPostgreSql) {
             properties.putAll(FlywayAddress.from(environment));
@@ -159,6 +165,15 @@ final class EmbeddedStores implements ApplicationContextInitializer<Configurable
         }
         if (ownRedis) {
             properties.putAll(EmbeddedRedis.propertiesOfRunning(path.resolve("redis")));
+        }
+    }
+
+    /** A password without an address shows a misspelt or forgotten address. The data must not go to an embedded store then. */
+    private static void requireNoLogin(ConfigurableEnvironment environment, String password, String address) {
+        if (!isUnset(environment, password)) {
+            throw new CannotStartException(
+                    "%s is set, but %s is not.".formatted(password, address),
+                    "Set the address too, or remove the password to use the embedded store.");
         }
     }
 

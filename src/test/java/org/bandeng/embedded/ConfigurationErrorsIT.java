@@ -91,6 +91,16 @@ class ConfigurationErrorsIT {
     }
 
     @Test
+    void aPasswordWithAMisspeltAddress(CapturedOutput output) {
+        refuses(
+                output,
+                WRONG_CONFIGURATION,
+                "spring.r2dbc.password is set, but spring.r2dbc.url is not.",
+                "--spring.r2dbc.ulr=r2dbc:postgresql://localhost/bandeng",
+                "--spring.r2dbc.password=secret");
+    }
+
+    @Test
     void aValueThatCannotBeRead() {
         PackagedProgram program =
                 PackagedProgram.launch(TestEnvironment.temporary(), "--bandeng.wechat.call-timeout=soon");

@@ -29,11 +29,10 @@ import org.bandeng.dialog.check.ScriptChecker;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.ProblemsException;
-import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
-import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
@@ -75,25 +74,35 @@ public class DialogPublisher {
         this.clock = clock;
     }
 
-    /** Stores the published versions and loads the older ones that open conversations may still use. */
+    /**
+     * Stores the published versions and loads the older ones that open conversations may still use. Blocks the startup thread, so
+     * that a stop right after the banner finds no statement running.
+     */
+    @Order(0)
     @EventListener(ApplicationReadyEvent.class)
     void initialize() {
         DialogFiles.misnamed(dialogs.folder()).forEach(problem -> log.warn("{}", problem));
         Map<String, FileTime> stamps = modificationTimes();
         seen = folderIsPublished() ? stamps : Map.of();
-        versions.storeIfChanged(dialogs.release().texts(), null, "")
-                .flatMap(kept -> versions.activeSince(Instant.now(clock).minus(VERSION_LOOKBACK))
-                        .publishOn(Schedulers.boundedElastic())
-                        .flatMap(version -> Mono.justOrEmpty(script(version)))
-                        .collectList()
-                        .publishOn(Schedulers.boundedElastic())
-                        .doOnNext(dialogs::addOlderRevisions)
-                        .thenReturn(kept))
-                // Previously published versions were checked at that time.
-                .filter(kept -> kept > 0
-                        && !ShippedDialogs.areUnmodified(dialogs.release().texts()))
-                .flatMap(kept -> Mono.fromRunnable(this::checkPublished).subscribeOn(Schedulers.boundedElastic()))
-                .subscribe(done -> {}, problem -> log.error("The versions of the dialogs could not be kept", problem));
+        long stored = versions.storeIfChanged(dialogs.release().texts(), null, "")
+                .delayUntil(count -> loadOlderRevisions())
+                .doOnError(problem -> log.error("The versions of the dialogs could not be kept", problem))
+                .onErrorReturn(0L)
+                .blockOptional()
+                .orElse(0L);
+        // Previously published versions were checked at that time.
+        if (stored > 0 && !ShippedDialogs.areUnmodified(dialogs.release().texts())) {
+            Schedulers.boundedElastic().schedule(this::checkPublished);
+        }
+    }
+
+    private Mono<List<Script>> loadOlderRevisions() {
+        return versions.activeSince(Instant.now(clock).minus(VERSION_LOOKBACK))
+                .publishOn(Schedulers.boundedElastic())
+                .flatMap(version -> Mono.justOrEmpty(script(version)))
+                .collectList()
+                .publishOn(Schedulers.boundedElastic())
+                .doOnNext(dialogs::addOlderRevisions);
     }
 
     private boolean folderIsPublished() {

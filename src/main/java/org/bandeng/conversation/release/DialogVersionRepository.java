@@ -1,15 +1,14 @@
 package org.bandeng.conversation.release;
 
-import org.bandeng.dialog.yaml.DialogFiles;
-import java.util.TreeMap;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Map;
+import java.util.TreeMap;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.Sql;
-import org.bandeng.data.SqlParameters;
+import org.bandeng.dialog.yaml.DialogFiles;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.stereotype.Repository;

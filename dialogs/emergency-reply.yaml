@@ -9,12 +9,24 @@ steps:
     then:
       - ticket: urge
         note: "{request}"
-      - say: 已经替您催了{ticket.office}。等不及就再打一次 119、110 或 120，说清楼号单元，他们来得最快。
-      - end:
-  - ticket: add
-    note: "{request}"
-  - when: wants == "advice"
-    then:
-      - call: first-aid
     otherwise:
+      - ticket: add
+        note: "{request}"
+  # 先说了楼号，又补上单元。
+  - when: located
+    then:
+      - hear: place
+        accept: place
+        home: false
+      - ticket: locate
+      - say: 好的，{place}，记到编号 {ticket.number} 上了。
+  - when: request.matches("帮我们?(报警|打1|打电话|叫.{0,3}车)|不会打电话|不敢出声|不敢打电话|我不能说话") && !request.matches("已经.{0,3}帮我")
+    then:
+      - say: 我没法替您打电话，您的话{ticket.office}看得到。请马上叫家人或邻居替您打 110、119 或 120，发微信给他们也行。很多地方还能发短信到 12110 报警，写清地址。
+  - call: first-aid
+  - when: wants == "hurry"
+    then:
+      - say: 已经替您催了{ticket.office}。等不及就再打一次 119、110 或 120，说清楼号单元，他们来得最快。
+  - when: wants == "more" && !located
+    then:
       - say: 记下了，{ticket.office}马上看得到。先顾好自己和身边的人，有人不舒服马上打 120，有变化接着告诉我。

@@ -20,6 +20,7 @@ resumed: 好的，接着说{title}。
 nothing-to-resume: 没有说到一半的事。哪里不方便，直接跟我说就行。
 reminder: 您刚才说的{title}还差一点就登记好了：
 home-used: 地点按您住的{place}登记。要是不对，直接告诉我在哪里。
+detail-noted: 记下了。
 picture-added: 照片收到了。
 forgotten: 抱歉，刚才那件事我没接上，麻烦您再说一遍。
 again: [麻烦您用文字说一下。, 打几个字就行。, 抱歉，我还是没看懂。]

@@ -18,12 +18,14 @@ import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.CorrectionParser;
 import org.bandeng.dialog.DialogEngine;
+import org.bandeng.dialog.DialogFrame;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.MessageAnalysis;
 import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.TimeMatch;
 import org.bandeng.nlu.Analysis;
+import org.bandeng.nlu.FollowUpIntent;
 import org.bandeng.nlu.Intent;
 import org.bandeng.nlu.Prediction;
 import org.bandeng.nlu.place.PlaceReading;
@@ -67,10 +69,12 @@ public record InputInterpreter(
     private static final Pattern ADDRESS =
             Pattern.compile("[0-9一二三四五六七八九十]{1,3}(?:号楼|栋|幢)(?: ?[0-9一二三四五六七八九十]{1,2}单元)?(?:[0-9]{3,4})?");
 
-    private static final Pattern ROOM = Pattern.compile("(?:(?<!不)是|改[成为])([0-9]{1,2}0[1-9])室?(?![\\p{L}\\p{N}])");
+    private static final Pattern ROOM =
+            Pattern.compile("(?:(?<!不)是|改[成为]|错了[，,\\s]?)([0-9]{1,2}0[1-9])室?(?=不是|[啊呀]|[^\\p{L}\\p{N}]|$)");
 
     private static final double PROBABLE = 0.5;
     private static final double SURE = 0.9;
+    private static final int SHORTEST_DETAIL = 4;
 
     /** The probability assigned to a fallback result. It is trusted, but less than a clear local result. */
     private static final double FALLBACK_PROBABILITY = 0.7;
@@ -152,7 +156,7 @@ public record InputInterpreter(
         if (analysis.alarm().isEmpty() && analysis.requests().size() > 1) {
             return interpretRequests(text, tapped, talk, analysis);
         }
-        MessageAnalysis reading = toMessageAnalysis(text, analysis, talk.top() != null);
+        MessageAnalysis reading = keepInOpenReport(text, toMessageAnalysis(text, analysis, talk.top() != null), talk);
         // The correction may not be about the place, so search the whole text for it.
         boolean elsewhere = right.isPresent() && !reading.place().named() && talk.top() == null;
         return new Input.Words(
@@ -162,6 +166,47 @@ public record InputInterpreter(
                         ? reading.withPlace(
                                 HomeAddress.match(text, release.understanding().place(text, directory), home))
                         : reading);
+    }
+
+    /** Keeps a detail with the report that is being taken, although it names another subject: C区电梯口那里, after a puddle. */
+    private MessageAnalysis keepInOpenReport(String text, MessageAnalysis reading, ConversationState talk) {
+        DialogFrame top = talk.top();
+        if (top == null || top.opening().text().isEmpty()) {
+            return reading;
+        }
+        return release.scripts()
+                .named(top.dialog())
+                .filter(open -> isReport(open.name()) && !open.head().interrupts())
+                .filter(open -> isReport(reading.matter())
+                        ? !new SubjectChangeDetector(release)
+                                .isAnotherProblem(text, top.opening().text(), open.title())
+                        : reading.matter().isEmpty() ? isUnclassifiedDetail(text) : isForAssignee(text, reading))
+                .map(open -> reading.withMatter(open.name()))
+                .orElse(reading);
+    }
+
+    private boolean isUnclassifiedDetail(String text) {
+        Intent kind = intent(text, true).kind();
+        return text.length() >= SHORTEST_DETAIL && (kind == Intent.ADD || kind == Intent.REPORT);
+    }
+
+    /** 是停水了吗 belongs on the ticket that is being opened. So does a detail that resembles a known question. */
+    private boolean isForAssignee(String text, MessageAnalysis reading) {
+        FollowUpIntent kind = release.understanding().followUp(text).kind();
+        return release.scripts()
+                        .named(reading.matter())
+                        .filter(Script::answersQuestions)
+                        .isPresent()
+                && (kind == FollowUpIntent.JOB_QUESTION
+                                && release.understanding().findFaqEntry(text).isEmpty()
+                        || kind == FollowUpIntent.DETAIL && isUnclassifiedDetail(text));
+    }
+
+    private boolean isReport(String script) {
+        return release.scripts()
+                .named(script)
+                .filter(each -> each.isMatter() && !each.answersQuestions())
+                .isPresent();
     }
 
     /**

@@ -3,10 +3,13 @@ package org.bandeng.conversation;
 import java.text.Normalizer;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bandeng.data.Coded;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.RatingParser;
+import org.bandeng.nlu.FollowUpIntent;
 import org.bandeng.nlu.Intent;
 import org.bandeng.nlu.Prediction;
 
@@ -40,6 +43,7 @@ public enum ReplyIntent implements Coded {
     WORDS;
 
     private static final double PROBABLE = 0.5;
+    private static final double CLEAR = 0.75;
 
     /**
      * The threshold is high because nobody comes after a mistaken withdrawal. Less certain texts are noted on the ticket for
@@ -104,9 +108,13 @@ public enum ReplyIntent implements Coded {
     /** Matches closing phrases that clearly withdraw a report, whatever reason precedes them. */
     private static final Pattern NEVER_MIND = Pattern.compile("(?:当我?没[说报]过?|不麻烦你?您?们?了|不报了)[吧哈啊。！!]{0,3}$");
 
+    /** Matches a withdrawal that names its ticket. The name misleads the classifier: 电梯那个取消. */
+    private static final Pattern THAT_ONE = Pattern.compile(
+            "把?([\\p{IsHan}&&[^把别不没谁你我怎咋为啥]]{1,3}?)的?那[个件单条]事?[，,\\s]?(?:[帮给]我|就|先)?(?:取消|撤[回销了掉])[了掉]?[吧啊。！!]{0,2}");
+
     /** Matches texts that show the work is still wanted: 先别取消, 别来太早, 明天再来, 再不修我不报了. */
     private static final Pattern STILL_WANTED = Pattern.compile(
-            "(?:谁[让叫说]|为什么|为啥|凭什么|怎么给).{0,3}(?:取消|撤)|(?:以后|再也|下次)我?不报|^(?!.*[好通亮]了).*(?:[明后]天[先就]?(?:别|不用)来|来之?前)|(?:别|不[要用能想]?|甭)(?:给我|急着|先)?(?:取消|撤)|别来(?:太|得)|没(?:说|有|想|让)要?(?:取消|撤)|不是要?(?:取消|撤)|说.{0,3}报过了$|^(?!.*(?:取消|撤|不用?[弄修报]|[好通亮]了)).*(?:不在家|家里没人|先别|尽快)|等[明后]天|(?:今天|[上中下]午|晚上)[先就]?(?:别|不用)来|再不|的话|(?:明天|后天|改天|下午|晚点|周.)再?来");
+            "(?:别|不要|怎么|咋|谁)把.{0,8}(?:取消|撤)|(?:谁[让叫说]|为什么|为啥|凭什么|怎么给).{0,3}(?:取消|撤)|(?:以后|再也|下次)我?不报|^(?!.*[好通亮]了).*(?:[明后]天[先就]?(?:别|不用)来|来之?前)|(?:别|不[要用能想]?|甭)(?:给我|急着|先)?(?:取消|撤)|别来(?:太|得)|没(?:说|有|想|让)要?(?:取消|撤)|不是要?(?:取消|撤)|说.{0,3}报过了$|^(?!.*(?:取消|撤|不用?[弄修报]|[好通亮]了)).*(?:不在家|家里没人|先别|尽快)|等[明后]天|(?:今天|[上中下]午|晚上)[先就]?(?:别|不用)来|再不|的话|(?:明天|后天|改天|下午|晚点|周.)再?来");
 
     /** Returns whether a text says that the problem is not fixed, even if it also contains a rating. */
     public static boolean isUndone(String words) {
@@ -150,18 +158,28 @@ public enum ReplyIntent implements Coded {
     static boolean callsOff(String words, Prediction<Intent> intent) {
         boolean ends = intent.kind() == Intent.CANCEL || intent.kind() == Intent.DONE;
         return !isStillWanted(words)
-                && (NEVER_MIND.matcher(words).find()
+                && (THAT_ONE.matcher(words).matches()
+                        || NEVER_MIND.matcher(words).find()
                                 && (ends
                                         || intent.probability() < WITHDRAWAL_THRESHOLD && words.matches(".*当我?没[说报].*"))
                         || ends && (intent.probability() >= PROBABLE || words.contains("不用来了")) && isCalledOff(words));
     }
 
+    /** Returns the name in a withdrawal such as 电梯那个取消; empty if the text names nothing or only points back. */
+    public static Optional<String> withdrawnName(String words) {
+        Matcher withdrawal = THAT_ONE.matcher(words);
+        return withdrawal.matches()
+                ? Optional.of(withdrawal.group(1)).filter(name -> !name.matches("刚.*|[前上后]面|之前|最[早后]"))
+                : Optional.empty();
+    }
+
     /** Tells apart the comments on a ticket that need their own answer. All others are {@link #WORDS}. */
-    public static ReplyIntent ofComment(String words) {
+    public static ReplyIntent ofComment(String words, Prediction<FollowUpIntent> followUp) {
         if (NOT_TO_BE_NAMED.matcher(words).find()) {
             return ANONYMOUS;
         }
-        return ASKS.matcher(words).find() ? QUESTION : WORDS;
+        boolean asks = followUp.kind() == FollowUpIntent.JOB_QUESTION && followUp.probability() >= CLEAR;
+        return asks || ASKS.matcher(words).find() ? QUESTION : WORDS;
     }
 
     /** Returns whether the text says that help has arrived. The classifiers confuse it with the question whether it has. */

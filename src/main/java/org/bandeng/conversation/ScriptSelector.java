@@ -28,7 +28,10 @@ public record ScriptSelector(DialogRelease release, String opinion) {
 
     /** Matches an address and its usual filler words. Any further text indicates a report. */
     private static final Pattern ADDRESS_FILLERS = Pattern.compile(
-            "(?:[0-9一二三四五六七八九十]{1,3}+(?:号楼|栋|幢|座|单元|门|室|号)?+)++|以前|现在|刚刚|刚|地址|住址|门牌|登记|新家|家里|搬家|搬|到|去|来|住|在|我们|我|你们|你|她|他|的|了|啦|换|改|成|为|把|帮|给|是|记|一下|下|家|从|要|不|再|以后|麻烦|请|啊|哈|跟|说|声");
+            "(?:[0-9零〇幺一二三四五六七八九十]{1,3}+(?:号楼|栋|幢|座|单元|门|室|号)?+)++|以前|现在|刚刚|刚|地址|住址|门牌|登记|新家|家里|搬家|搬|到|去|来|住|在|我们|我|你们|你|她|他|的|了|啦|换|改|成|为|把|帮|给|是|记|一下|下|家|从|要|不|再|以后|麻烦|请|啊|哈|跟|说|声");
+
+    /** Matches a number that is no part of an address: 家里才15度. */
+    private static final Pattern MEASUREMENT = Pattern.compile("[0-9一二两三四五六七八九十](?:[多几]?度|℃|天|个?小时|分贝)");
 
     /** Matches texts that only announce a question, such as 想问下充电的事. */
     private static final Pattern SUBJECT_ALONE = Pattern.compile(
@@ -54,6 +57,9 @@ public record ScriptSelector(DialogRelease release, String opinion) {
 
     /** Matches questions that really request action: 不是规定周末不能施工吗, 猫的问题归你们不. */
     private static final Pattern RHETORICAL = Pattern.compile("(?<!是)不是.{2,20}[吗嘛么]|难道|凭什么|归不?归?你们|管不管|没人管");
+
+    /** Matches a complaint about a report that the bot has not seen: 上周报的漏水怎么还没人来. */
+    private static final Pattern NOBODY_CAME = Pattern.compile("[怎咋]么?还(?:没|不)有?人?[来修管]");
 
     /** Matches questions about the bot's own question. They are no requests to the office. */
     private static final Pattern ABOUT_OUR_QUESTION = Pattern.compile(
@@ -100,6 +106,7 @@ public record ScriptSelector(DialogRelease release, String opinion) {
         }
         boolean asks = intent.kind() == Intent.QUESTION
                 && !SUBJECT_ALONE.matcher(words.strip()).matches()
+                && !(matter && NOBODY_CAME.matcher(words).find())
                 && ((!matter || words.contains("电话") && !AnswerPatterns.describesProblem(words))
                                 && !RHETORICAL.matcher(words).find()
                         || intent.probability() >= CLEAR)
@@ -229,6 +236,9 @@ public record ScriptSelector(DialogRelease release, String opinion) {
     public boolean isJustAddress(String words) {
         String letters = AnswerPatterns.normalize(words).replaceAll("[^\\p{L}\\p{N}]", "");
         String rest = ADDRESS_FILLERS.matcher(letters).replaceAll("");
+        if (MEASUREMENT.matcher(letters).find()) {
+            return false;
+        }
         return rest.length() < MIN_CONTENT_LETTERS
                 || rest.length() < MORE
                         && !isCertainReport(words)
@@ -245,6 +255,7 @@ public record ScriptSelector(DialogRelease release, String opinion) {
     /** 老房子卖了 gives the reason for a new address; 马桶堵了 beside an address is a report. */
     private boolean reportsNothing(String words) {
         return !AnswerPatterns.describesProblem(words)
+                && !MEASUREMENT.matcher(words).find()
                 && CLAUSE.splitAsStream(words).noneMatch(this::reports);
     }
 
@@ -275,6 +286,8 @@ public record ScriptSelector(DialogRelease release, String opinion) {
                 .filter(guess -> guess.probability() >= POSSIBLE)
                 .flatMap(guess -> release.scripts().named(guess.category()).stream())
                 .filter(script -> script.isMatter() && !script.head().about().isEmpty())
+                .filter(script ->
+                        !script.head().inPassing() || analysis.guesses().get(0).probability() >= PROBABLE)
                 .findFirst()
                 .or(() -> release.scripts().matters().stream()
                         .filter(script -> everythingElse

@@ -153,7 +153,7 @@ public final class AnswerPatterns {
     }
 
     /** Whether an answer has details that the name of its place lacks, such as 入口 in 地库入口那儿. */
-    static boolean saysMoreThan(String words, String place) {
+    public static boolean saysMoreThan(String words, String place) {
         // A correction would put the wrong address into the ticket.
         return !words.matches(".*(?:不[对是不]|错了).*")
                 && words.codePoints()

@@ -257,9 +257,18 @@ final class DialogStackRunner {
         };
         switch (DigressionPolicy.decide(fit, holds)) {
             case ANSWER -> {
-                if (script.isMatter() && addsToReport(words, script, top)) {
+                boolean detail = isDetail(words, script, top, fit);
+                if (script.isMatter()
+                        && !top.opening().text().contains(words.text())
+                        && (detail || addsToReport(words, script, top))) {
                     replaceTop(
                             top.withOpening(top.opening().withText(top.opening().text() + "，" + words.text())));
+                    if (detail) {
+                        // A detail is no failed attempt to answer.
+                        say(phrase("detail-noted", Map.of()));
+                        run(null);
+                        return;
+                    }
                 }
                 run(words);
             }
@@ -282,11 +291,20 @@ final class DialogStackRunner {
         }
     }
 
+    /** Whether the message goes on describing the problem instead of answering the question: 邻居家有电. */
+    private static boolean isDetail(Input.Words words, Script script, DialogFrame state, Fit fit) {
+        return !state.opening().text().isEmpty()
+                && (asksForPlace(script, state)
+                        ? fit != Fit.STRONG && PlaceSlot.isRemark(words.text())
+                        : fit == Fit.NONE)
+                && words.reading().matter().equals(script.name())
+                && !words.reading().place().named();
+    }
+
     /** Whether the answer about the place says more than the place: 12号楼旁边化粪池冒了. */
     private static boolean addsToReport(Input.Words words, Script script, DialogFrame state) {
         return asksForPlace(script, state)
                 && !state.opening().text().isEmpty()
-                && !state.opening().text().contains(words.text())
                 && (words.reading().place().isOne()
                         ? AnswerPatterns.saysMoreThan(
                                 words.text(), words.reading().place().one().name())

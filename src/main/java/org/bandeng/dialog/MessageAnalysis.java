@@ -15,7 +15,11 @@ import org.jspecify.annotations.Nullable;
  * @param further other requests in the same message, to be handled in order
  */
 public record MessageAnalysis(
-        @With PlaceMatch place, @Nullable TimeMatch time, String matter, String alarm, List<Input.Words> further) {
+        @With PlaceMatch place,
+        @Nullable TimeMatch time,
+        @With String matter,
+        String alarm,
+        List<Input.Words> further) {
 
     /** The analysis in which nothing was recognised. */
     public static final MessageAnalysis NOTHING = new MessageAnalysis(PlaceMatch.NOWHERE, null, "", "");

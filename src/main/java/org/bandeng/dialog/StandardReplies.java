@@ -32,6 +32,7 @@ public final class StandardReplies {
             "nothing-to-resume",
             "reminder",
             "home-used",
+            "detail-noted",
             "picture-added",
             "forgotten",
             "again",

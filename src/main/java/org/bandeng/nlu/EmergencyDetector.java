@@ -62,6 +62,12 @@ final class EmergencyDetector {
     private static final Pattern SENTENCE_PART = Pattern.compile("[，,。！!？?；;\\s]+");
     private static final Pattern NOT_NOW = Pattern.compile("上次|上回|昨|去年|那天|后来|原来|结果|以为|万一|要是|如果|演[习练]|新闻|电视|没事|出来了|灭了");
 
+    /** The 过 puts it in the past, but a window of the sentence does not see it: 上个月我被困在电梯里过. */
+    private static final Pattern ONCE_TRAPPED =
+            Pattern.compile("(?:上个?(?:月|星期|礼拜)|上[周回次]|去年|以前|前阵子)[^，,。\\s]{0,6}[困关]在?电梯[里内]?面?过(?![了夜来去])");
+
+    private static final Pattern AGAIN = Pattern.compile("又|再次|现在|这[次回会]|今[天晚]|刚|救");
+
     private static final int LONGEST_PIECE = 60;
 
     private static final int CACHE_SIZE = 2_000;
@@ -146,7 +152,10 @@ final class EmergencyDetector {
         return recent.get(words, this::detectInMessage);
     }
 
-    private Danger detectInMessage(String words) {
+    private Danger detectInMessage(String message) {
+        String words = AGAIN.matcher(message).find()
+                ? message
+                : ONCE_TRAPPED.matcher(message).replaceAll("");
         Danger whole = detectInText(words);
         String rest = COURTESY.matcher(
                         FORMALITIES.matcher(PersonalData.remove(words)).replaceAll(""))

@@ -149,6 +149,11 @@ public final class ExampleUnderstanding implements Understanding {
     }
 
     @Override
+    public Prediction<FollowUpIntent> followUp(String words, Set<FollowUpIntent> possible) {
+        return MessageClassifier.followUps().predict(classifierInput(words), possible);
+    }
+
+    @Override
     public Prediction<EmergencyReply> emergencyReply(String words) {
         return MessageClassifier.emergencyReplies()
                 .predict(classifierInput(words), EnumSet.allOf(EmergencyReply.class));
@@ -231,6 +236,7 @@ public final class ExampleUnderstanding implements Understanding {
     public static void loadShippedModels() {
         EmergencyDetector.shipped();
         MessageClassifier.intents();
+        MessageClassifier.followUps();
         MessageClassifier.emergencyReplies();
     }
 }

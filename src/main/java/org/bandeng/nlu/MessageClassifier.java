@@ -16,6 +16,7 @@ final class MessageClassifier<K extends Enum<K>> {
 
     static final String INTENTS = "understanding/intents.tsv";
     static final String EMERGENCY_REPLIES = "understanding/emergency-replies.tsv";
+    static final String FOLLOW_UPS = "understanding/follow-ups.tsv";
 
     /** Results are cached because several components classify the same message. */
     private static final int CACHE_SIZE = 1_000;
@@ -39,7 +40,13 @@ final class MessageClassifier<K extends Enum<K>> {
         return Shipped.EMERGENCY_REPLIES;
     }
 
+    static MessageClassifier<FollowUpIntent> followUps() {
+        return Shipped.FOLLOW_UPS;
+    }
+
     private static final class Shipped {
+        static final MessageClassifier<FollowUpIntent> FOLLOW_UPS =
+                new MessageClassifier<>(FollowUpIntent.class, MessageClassifier.FOLLOW_UPS);
         static final MessageClassifier<Intent> INTENTS =
                 new MessageClassifier<>(Intent.class, MessageClassifier.INTENTS);
         static final MessageClassifier<EmergencyReply> EMERGENCY_REPLIES =

@@ -2,6 +2,7 @@ package org.bandeng.nlu;
 
 import java.nio.file.Path;
 import java.time.LocalDateTime;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -36,6 +37,14 @@ public interface Understanding {
      * @param possible the intents that apply; for example, a resident without tickets cannot ask for their status
      */
     Prediction<Intent> intent(String words, Set<Intent> possible);
+
+    /** Predicts the intent of a message that follows a report. It knows no corrections, withdrawals or thanks. */
+    default Prediction<FollowUpIntent> followUp(String words) {
+        return followUp(words, EnumSet.allOf(FollowUpIntent.class));
+    }
+
+    /** Like {@link #followUp(String)}, among the given intents. */
+    Prediction<FollowUpIntent> followUp(String words, Set<FollowUpIntent> possible);
 
     /** Predicts the intent of a message that follows an emergency report. */
     Prediction<EmergencyReply> emergencyReply(String words);

@@ -31,6 +31,9 @@ class ConversationRepairIT {
         "不用给我回电话 扫了就行, true",
         "照片就算了 我不会拍, true",
         "先别取消, true",
+        "别把垃圾那个取消了, true",
+        "你怎么把我那单撤了, true",
+        "电梯那个取消, true",
         "算了，我等明天吧, true",
         "不麻烦的话今天来一下, true",
         "今天别来了 明天再来, true",
@@ -74,6 +77,119 @@ class ConversationRepairIT {
     }
 
     @Test
+    void anAddressInPiecesReachesTheEmergencyTicket() {
+        auntLi.says("着火了快来人");
+        auntLi.says("3号楼");
+
+        assertThat(auntLi.says("二单元一零二")).contains("3号楼2单元102");
+
+        assertThat(herTickets("place_text")).containsExactly("幸福里3号楼2单元102");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2单元没有烟", "我们跑到2单元门口了"})
+    void aMentionedUnitDoesNotMoveTheFire(String words) {
+        auntLi.says("8号楼着火了");
+
+        auntLi.says(words);
+
+        assertThat(herTickets("place_text")).containsExactly("幸福里8号楼");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"电梯坏了赶紧派人来", "门禁坏了什么时候来修"})
+    void anImpatientReportOfAnotherFaultIsNoReminder(String words) {
+        auntLi.reports("12号楼2单元1901厨房水管漏水");
+
+        assertThat(auntLi.says(words)).doesNotContain("催", "记到");
+    }
+
+    @Test
+    void aLostChildsDescriptionReachesTheTicket() {
+        auntLi.says("孩子不见了");
+
+        auntLi.says("4岁男孩 蓝色羽绒服 刚才在中心广场");
+
+        assertThat(herTickets("summary")).singleElement().asString().contains("蓝色羽绒服");
+    }
+
+    @Test
+    void aWithdrawalByNameLeavesTheOpenReportAlone() {
+        auntLi.reports("我家厨房下水堵了 12号楼3单元1805");
+        auntLi.says("另外有盏路灯不亮");
+
+        assertThat(auntLi.says("下水那个不用了 灯还得修")).contains("撤回了", "几号楼");
+
+        assertThat(herTickets("open")).containsExactly(false);
+    }
+
+    @Test
+    void aLandmarkDuringAFireOpensNoSecondTicket() {
+        auntLi.says("地下车库着火了");
+
+        assertThat(auntLi.says("A区 靠近3号楼电梯口")).contains("记下了");
+
+        assertThat(herTickets("place_text")).containsExactly("幸福里地下车库");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "油锅起火了, 别泼水, 弯腰",
+        "楼道里全是烟 我在6楼, 别硬冲, 先离开",
+        "宝宝吃果冻卡住了 脸都紫了, 拍背, 按压胸口正中",
+        "有个小孩爬到窗户外面了 挂在防盗网上, 119, 12356",
+        "9号楼楼顶边上坐着个女的 看着要跳, 110, 12356",
+        "我在楼顶坐着 不想活了, 12356, 别围观",
+        "不想活了 在天台坐着, 12356, 别围观",
+        "楼顶有人要跳楼 我在楼下, 别围观, 12356",
+        "着火了 孩子爬到窗台上了 屋里全是烟, 湿毛巾, 敲这家的门",
+        "我家着火了 楼道里没有浓烟, 先离开, 别硬冲",
+        "地库进水了 水涨得很快 都到小腿了, 别下去, 总阀"
+    })
+    void firstAidFitsTheSituation(String words, String advice, String wrongAdvice) {
+        assertThat(auntLi.says(words)).contains(advice).doesNotContain(wrongAdvice);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"是停水了吗", "洗衣机洗到一半就停了"})
+    void wordsBeforeTheAddressStayWithTheReport(String words) {
+        auntLi.says("家里没水了");
+        auntLi.says(words);
+
+        auntLi.reports("12号楼3单元1703");
+
+        assertThat(herTickets("summary")).singleElement().asString().contains(words);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"明天上午来吧 今天家里没人", "能一起修吗", "收到没", "我下个月搬到7号楼1单元 先说一声"})
+    void wordsThatUrgeNobodyLeaveTheTicketAsItIs(String words) {
+        auntLi.reports("12号楼2单元1601厨房下水道堵了");
+
+        assertThat(auntLi.says(words)).doesNotContain("催");
+
+        assertThat(herTickets("place_text")).containsExactly("幸福里12号楼2单元1601");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"两个都不用了, false, false", "电梯那个取消, false, true"})
+    void aWithdrawalEndsTheTicketsThatItNames(String words, boolean lift, boolean window) {
+        auntLi.reports("12号楼1单元电梯按钮按不动");
+        auntLi.reports("11号楼1单元楼道窗户玻璃碎了");
+
+        auntLi.says(words);
+
+        assertThat(herTickets("open")).containsExactly(lift, window);
+    }
+
+    @Test
+    void aTemperatureIsNoPartOfAnAddress() {
+        auntLi.reports("12号楼4单元1001家里才15度");
+
+        assertThat(herTickets("summary")).singleElement().asString().contains("15度");
+    }
+
+    @Test
     void aRecurringEmergencyReusesItsTicket() {
         auntLi.says("9号楼3单元有人晕倒了");
         assertThat(auntLi.says("没事了 虚惊一场")).contains("再跟您确认");
@@ -105,6 +221,7 @@ class ConversationRepairIT {
     @ParameterizedTest
     @CsvSource({
         "我住10号楼2单元 不过堵的是11号楼3单元门口的下水道, 幸福里11号楼3单元",
+        "我妈家厕所灯坏了 我住2号楼 她住9号楼4单元103, 幸福里9号楼4单元103",
         "我住3号楼2单元，家里着火了，就在5号楼对面, 幸福里3号楼2单元",
         "我现在住5号楼2单元301，屋里有蟑螂, 幸福里5号楼2单元301",
         "11号楼4单元那盏路灯不亮 遛狗都看不清路, 幸福里11号楼4单元",
@@ -346,8 +463,9 @@ class ConversationRepairIT {
 
     private List<Object> herTickets(String column) {
         return program
-                .rows("select %s as value from ticket t join resident r on r.id = t.resident_id where open_id = '%s'"
-                        .formatted(column, auntLi.openId()))
+                .rows(
+                        "select %s as value from ticket t join resident r on r.id = t.resident_id where open_id = '%s' order by t.id"
+                                .formatted(column, auntLi.openId()))
                 .stream()
                 .map(row -> row.get("value"))
                 .toList();

@@ -102,6 +102,7 @@ final class ModelTrainer {
                     new TrainingData(categories(), false),
                     new TrainingData(EmergencyDetector.kinds(emergencies), true),
                     new TrainingData(LabelledSentences.read(MessageClassifier.INTENTS), false),
+                    new TrainingData(LabelledSentences.read(MessageClassifier.FOLLOW_UPS), false),
                     new TrainingData(LabelledSentences.read(MessageClassifier.EMERGENCY_REPLIES), false));
         }
 

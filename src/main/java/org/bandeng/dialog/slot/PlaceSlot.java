@@ -31,6 +31,9 @@ public record PlaceSlot(boolean home) implements SlotType {
     private static final Pattern WITHOUT_BUILDING =
             Pattern.compile("[就在是]{0,2}(?:[0-9一二三四五六七八九十]{1,2}[楼层]|[我咱俺]们?[家楼])");
 
+    /** Matches a cause that only sounds like a place: 应该是楼上漏的. */
+    private static final Pattern CAUSE = Pattern.compile("(?:楼[上下]|隔壁|对门).{0,6}[漏渗流滴扔传弄][下过]?来?的$");
+
     /** The words around a repeated place: 就是15号楼啊. */
     private static final Pattern FILLERS = Pattern.compile("^(?:[我都]说了|就[是在]){1,2}(?=..)|(?<=..)[啊呀嘛！!。]{1,3}$");
 
@@ -41,6 +44,7 @@ public record PlaceSlot(boolean home) implements SlotType {
 
     private static final Pattern PREDICATE = Pattern.compile("[了不没太很得都乱漏堵]|差点|有人|老[是有]|天天|一股|全是");
 
+    private static final Pattern REMARK = Pattern.compile("^(?!.*(?:说[过了]|就[是在])).*(?:[了不没太很得都有吗]|怎么)");
     private static final Pattern POINTS =
             Pattern.compile("^(?:[就在是]|好像|大概|应该)|(?:那[个盏根棵块家户儿里边]?|旁边|对面|附近|边上|地方)$|不知道[几哪]|不远");
 
@@ -120,9 +124,10 @@ public record PlaceSlot(boolean home) implements SlotType {
         }
         if (!coarse
                 && moment.tries() == 0
-                && WITHOUT_BUILDING
-                        .matcher(AnswerPatterns.normalize(words.text()))
-                        .lookingAt()
+                && (WITHOUT_BUILDING
+                                .matcher(AnswerPatterns.normalize(words.text()))
+                                .lookingAt()
+                        || CAUSE.matcher(words.text()).find())
                 && !words.reading().place().named()) {
             return SlotMatch.NONE;
         }
@@ -164,6 +169,16 @@ public record PlaceSlot(boolean home) implements SlotType {
     /** Whether the text says that something happens. 3号楼垃圾桶旁边那个 only points at something. */
     public static boolean isStatement(String words) {
         return PREDICATE.matcher(words).find() && !POINTS.matcher(words).find();
+    }
+
+    /** Whether the text describes or asks something, and can be no place: 邻居家有电, 怎么换电池. */
+    public static boolean isRemark(String words) {
+        return !AnswerPatterns.isUnknown(words)
+                && !AnswerPatterns.isRefusal(words)
+                && (isDetail(words)
+                        || CAUSE.matcher(words).find()
+                        || REMARK.matcher(words).find()
+                                && !SOMEWHERE.matcher(words).find());
     }
 
     private static boolean postponesAnswer(String words) {

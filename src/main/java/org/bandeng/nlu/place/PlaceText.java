@@ -62,8 +62,8 @@ final class PlaceText {
     private static final Pattern HOUSE = Pattern.compile("[0-9a-z]\\s*(?:号楼|栋|幢|座|#)");
 
     /** An address to ignore: one that nobody should go to, or the resident's home if the problem is in another building. */
-    private static final Pattern ELSEWHERE =
-            Pattern.compile("(?:别|不用|不要)去%1$s|我们?家?住在?%1$s(?=[,。\\s]*+(?:(?:不过|但是?|可是).?.?|.{1,3}的)[是在][0-9])"
+    private static final Pattern ELSEWHERE = Pattern.compile(
+            "(?:别|不用|不要)去%1$s|我们?家?住在?%1$s(?=[,。\\s]*+(?:(?:不过|但是?|可是).?.?|.{1,3}的)[是在][0-9]|[,。\\s]*+(?:[他她]们?|我[妈爸])家?[住在]{1,2}[0-9])"
                     .formatted("[0-9]{1,3}(?:号楼|栋|幢)(?:[0-9]{1,2}单元)?+[0-9]{0,4}+[室了的]?"));
 
     private PlaceText() {}

@@ -18,7 +18,6 @@ import org.bandeng.community.StaffId;
 import org.bandeng.conversation.release.DialogPublisher;
 import org.bandeng.conversation.release.DialogVersionRepository;
 import org.bandeng.conversation.release.PublishedDialogs;
-import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.inbox.CannedAnswerRepository;
 import org.bandeng.inbox.StaffReplyService;
 import org.bandeng.yaml.ClosestName;

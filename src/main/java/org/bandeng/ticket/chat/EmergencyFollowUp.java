@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.community.Place;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.ReplyIntent;
 import org.bandeng.conversation.ScriptSelector;
@@ -18,8 +19,11 @@ import org.bandeng.conversation.StoredConversation;
 import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.dialog.DialogEngine;
 import org.bandeng.dialog.Input;
+import org.bandeng.dialog.MessageAnalysis;
+import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.dialog.Script;
 import org.bandeng.nlu.EmergencyReply;
+import org.bandeng.nlu.FollowUpIntent;
 import org.bandeng.nlu.Intent;
 import org.bandeng.nlu.Prediction;
 import org.bandeng.ticket.Ticket;
@@ -40,8 +44,12 @@ class EmergencyFollowUp {
 
     private static final Pattern RESCUERS = Pattern.compile("消防[车员队]|救护车|急救|救援|警车|警察|(?<![0-9])1(?:19|20|10)(?![0-9])");
 
+    /** Matches a text that only says which unit. 2单元没有烟 and 我们跑到2单元了 do not say where the danger is. */
+    private static final Pattern JUST_UNIT = Pattern.compile(
+            "(?:问到了|对了|哦|就|是|在|[，,\\s]){0,6}[0-9一二两三四五六七八九十号楼栋幢\\s]{1,8}单元[0-9零〇幺一二三四五六七八九十楼层室，,。！!啊的\\s]{0,10}");
+
     private static final String LIFT = "lift";
-    private static final Pattern TRAPPED = Pattern.compile("(?<!没人|没有人)被困|困在|[出下]不[来去]");
+    private static final Pattern TRAPPED = Pattern.compile("(?<!没人|没有人)被困|困在|[出下]不[来去]|(?:里面|屋里|车里|下面).{0,3}还有.{0,2}人");
 
     /** The alarm type of an unspecific call for help. */
     private static final String GENERIC_ALARM = "help";
@@ -116,6 +124,7 @@ class EmergencyFollowUp {
         // 南门的杆子快抬起来让消防车进 names another place but is part of the rescue.
         boolean reports = alarm.isEmpty()
                 && !RESCUERS.matcher(words.text()).find()
+                && release.understanding().followUp(words.text()).kind() != FollowUpIntent.DETAIL
                 && new FollowUpClassifier(release, words, intent, null, Set.of()).isNewReport();
         return actions.findReportedOrFollowed(emergency.ticket(), context)
                 .filter(ticket -> ticket.status().isOpen() && !(reports && isElsewhere(words, ticket)))
@@ -135,8 +144,26 @@ class EmergencyFollowUp {
                                         ? "advice"
                                         : asksForNothing ? MORE : wants(reply.kind()));
                     }
-                    return new Input.Event(over ? OVER : REPLY, words, known, List.of());
+                    MessageAnalysis located = words.reading().withPlace(narrowerPlace(context, words.text(), ticket));
+                    return new Input.Event(
+                            over ? OVER : REPLY,
+                            new Input.Words(words.text(), words.tapped(), located),
+                            known,
+                            List.of());
                 });
+    }
+
+    /** Returns the unit that a text adds to the ticket's building. Frightened people give their address in pieces. */
+    private static PlaceMatch narrowerPlace(MessageContext context, String text, Ticket ticket) {
+        Place building = Optional.ofNullable(ticket.place())
+                .flatMap(context.directory()::place)
+                .filter(place -> place.kind() == Place.Kind.BUILDING)
+                .orElse(null);
+        if (building == null || !JUST_UNIT.matcher(text).matches()) {
+            return PlaceMatch.NOWHERE;
+        }
+        PlaceMatch unit = context.interpreter().placeNear(text, building);
+        return unit.isClear() && unit.one().name().startsWith(building.fullName()) ? unit : PlaceMatch.NOWHERE;
     }
 
     /**

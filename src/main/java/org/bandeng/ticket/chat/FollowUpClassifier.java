@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.bandeng.conversation.ReplyIntent;
 import org.bandeng.conversation.ScriptSelector;
+import org.bandeng.conversation.SubjectChangeDetector;
 import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.CorrectionParser;
@@ -16,6 +16,7 @@ import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.slot.PlaceSlot;
 import org.bandeng.nlu.Analysis;
+import org.bandeng.nlu.FollowUpIntent;
 import org.bandeng.nlu.Intent;
 import org.bandeng.nlu.Prediction;
 import org.jspecify.annotations.Nullable;
@@ -40,26 +41,15 @@ record FollowUpClassifier(
     private static final Set<Intent> FOLLOW_UP_INTENTS =
             EnumSet.of(Intent.ADD, Intent.UNDONE, Intent.DONE, Intent.PROGRESS);
 
-    private static final Pattern ANOTHER = Pattern.compile("^(?:还有(?!没)|另外|再报|再说一|对了|顺便|顺带)");
-
     /** Matches descriptions of a location: 在水表井后头 is not about water. */
     private static final Pattern LOCATES = Pattern.compile("^(?:就|是|位置)?(?:在|靠|挨着)|可以[停走从]");
-
-    /** Matches questions that only the ticket's assignee can answer: 师傅电话多少, 这个收费吗. */
-    private static final Pattern ABOUT_THE_JOB =
-            Pattern.compile("师傅|阀门?在哪|能调解|谁来|留人|在家等|^(?:那|这个?|维?修|上门)*+(?:需?要不?)*+(?:收不?收?费|[收花给]?钱|多少钱|免费)");
 
     /** Matches a subject with nothing but its place: 灯是3单元的. */
     private static final Pattern IS_AT = Pattern.compile(".{1,4}是[^，,\\s]{1,8}(?:单元|号楼|栋|门)的");
 
-    /** Matches a text that is only a landmark: 垃圾桶上面那个 is not about rubbish. */
-    private static final Pattern LANDMARK =
-            Pattern.compile("就?在[^，,\\s]{2,10}(?:[上下前后旁对][面边头]|边上)|[^，,\\s]{2,8}[上下前后旁对][面边头]的?那[个盏根棵块扇]");
-
     private static final Pattern SLIP = Pattern.compile("(?:上一?条|刚才|刚刚)(?:手滑|手误|[打写说]错)");
 
     private static final double LIKELY = 0.48;
-    private static final double PROBABLE = 0.6;
     private static final double CLEAR = 0.75;
 
     /** The probability at which the category is certain: 停水了 is about water, whatever the intent seems to be. */
@@ -71,41 +61,78 @@ record FollowUpClassifier(
                 .named(input.reading().matter())
                 .filter(Script::isMatter)
                 .orElse(null);
-        if (matter == null || latest != null && LANDMARK.matcher(input.text()).matches()) {
+        if (matter == null) {
+            return false;
+        }
+        if (latest != null && reportsOtherFault()) {
+            return true;
+        }
+        if (latest != null && matchesPlace(latest)) {
+            return isNewReportAtSamePlace(matter, latest);
+        }
+        if (latest != null
+                && !PlaceSlot.isStatement(input.text())
+                && followUp().kind() == FollowUpIntent.DETAIL
+                && (isSurely(FollowUpIntent.DETAIL) || latest.placeId() == null)) {
+            // The other place is a landmark: 靠近3号楼电梯口.
             return false;
         }
         boolean other = isCertainly(matter)
                 && (intent.kind() == Intent.UNDONE ? isNotReported(matter) : intent.probability() < CLEAR);
-        boolean another = ANOTHER.matcher(input.text()).find();
-        if (latest == null || !matchesPlace(latest)) {
-            boolean remark = intent.kind() == Intent.ADD
-                    || !input.reading().place().named() && FOLLOW_UP_INTENTS.contains(intent.kind());
-            return other || !remark || isOtherSubjectElsewhere();
+        boolean remark = intent.kind() == Intent.ADD
+                || !input.reading().place().named() && FOLLOW_UP_INTENTS.contains(intent.kind());
+        return other || !remark || isOtherSubjectElsewhere();
+    }
+
+    private boolean isNewReportAtSamePlace(Script matter, RecentTicket ticket) {
+        FollowUpIntent kind = followUp().kind();
+        if (matter.answersQuestions()) {
+            return kind == FollowUpIntent.QUESTION
+                    || kind == FollowUpIntent.REPORT
+                    || intent.kind() == Intent.QUESTION
+                            && (kind == FollowUpIntent.DETAIL && intent.probability() >= CLEAR
+                                    || release.understanding()
+                                            .findFaqEntry(input.text())
+                                            .isPresent());
         }
-        if (matter.title().equals(latest.title())
-                || intent.kind() == Intent.ADD && LOCATES.matcher(input.text()).find()) {
+        if (matter.title().equals(ticket.title()) && intent.kind() == Intent.UNDONE) {
             return false;
         }
-        return switch (intent.kind()) {
-            // A follow-up does not repeat the address.
-            case REPORT ->
-                other
-                        || another
-                        || input.reading().place().named()
-                        || intent.probability() >= PROBABLE
-                        || namesOtherSubject(latest);
-            case QUESTION ->
-                intent.probability() >= CLEAR
-                                && !ABOUT_THE_JOB.matcher(input.text()).find()
-                        || release.understanding().findFaqEntry(input.text()).isPresent();
-            default ->
-                other
-                        || another
-                        || intent.probability() < CLEAR
-                                && isNotReported(matter)
-                                && namesOtherSubject(latest)
-                                && FollowUpPhrase.of(input.text()) != FollowUpPhrase.ALSO_THERE;
-        };
+        // A detail does not repeat the address. A resident who was misunderstood is asked to give it.
+        boolean repeatsAddress = input.reading().place().named()
+                && intent.kind() == Intent.REPORT
+                && !matter.title().equals(ticket.title())
+                && (PlaceSlot.isStatement(input.text()) || !isSurely(FollowUpIntent.DETAIL));
+        return kind == FollowUpIntent.QUESTION
+                || repeatsAddress
+                || !isSurely(FollowUpIntent.JOB_QUESTION) && !isSurely(FollowUpIntent.URGE) && isAnotherProblem(ticket);
+    }
+
+    /** 电梯坏了赶紧派人来, after a leak, is a report although it urges. */
+    private boolean reportsOtherFault() {
+        return followUp().kind() != FollowUpIntent.DETAIL
+                && AnswerPatterns.describesProblem(input.text())
+                && release.scripts()
+                        .named(input.reading().matter())
+                        .filter(matter -> matter.asksForPlace() && !matter.answersQuestions())
+                        .filter(matter -> (isCertainly(matter)
+                                        || intent.kind() == Intent.REPORT
+                                                && isSurely(FollowUpIntent.URGE)
+                                                && input.text().contains("坏了"))
+                                && !reported.contains(matter.title()))
+                        .isPresent();
+    }
+
+    private boolean isAnotherProblem(RecentTicket ticket) {
+        return new SubjectChangeDetector(release).isAnotherProblem(input.text(), ticket.words(), ticket.title());
+    }
+
+    private Prediction<FollowUpIntent> followUp() {
+        return release.understanding().followUp(input.text());
+    }
+
+    private boolean isSurely(FollowUpIntent kind) {
+        return followUp().kind() == kind && followUp().probability() >= CLEAR;
     }
 
     /** Returns the phrase that relates the message to the ticket just reported, or else {@link FollowUpPhrase#NONE}. */
@@ -128,6 +155,7 @@ record FollowUpClassifier(
                                 && !AnswerPatterns.describesProblem(text)
                                 && !hasCertainCategory()
                                 && !(text.startsWith("我") && intent.kind() == Intent.REPORT);
+                    case FUTURE_HOME -> !AnswerPatterns.describesProblem(text) && !hasCertainCategory();
                     default -> true;
                 };
         return holds ? phrase : FollowUpPhrase.NONE;
@@ -159,11 +187,6 @@ record FollowUpClassifier(
                         .isPresent();
     }
 
-    /** Returns whether a clause of the text introduces another subject. */
-    static boolean announcesAnother(String words) {
-        return Stream.of(words.split("[，,。！!\\s]")).anyMatch(ANOTHER.asPredicate());
-    }
-
     /** Returns the intent of the message when read as a reply. */
     ReplyIntent replyIntent() {
         ReplyIntent kind = ReplyIntent.of(input.text(), intent);
@@ -176,6 +199,22 @@ record FollowUpClassifier(
                 && isOtherSubjectElsewhere()
                 && (kind != ReplyIntent.CORRECT || hasCertainCategory())) {
             return ReplyIntent.WORDS;
+        }
+        if (latest != null && (kind == ReplyIntent.URGE || kind == ReplyIntent.WORDS) && reportsOtherFault()) {
+            return ReplyIntent.WORDS;
+        }
+        if (latest != null && (kind == ReplyIntent.URGE || kind == ReplyIntent.UNDONE)) {
+            // 明天上午来吧 and 今天又叫了 urge nobody.
+            if (followUp().kind() != FollowUpIntent.URGE && !isSurelyAboutProgress(kind)) {
+                return ReplyIntent.WORDS;
+            }
+        }
+        if (latest != null
+                && kind == ReplyIntent.WORDS
+                && isSurely(FollowUpIntent.URGE)
+                && !AnswerPatterns.isRefusal(input.text())
+                && !AnswerPatterns.isNo(input.text())) {
+            return ReplyIntent.URGE;
         }
         boolean certain = hasCertainCategory();
         if (kind == ReplyIntent.UNDONE && certain && isNewReport()) {
@@ -192,10 +231,21 @@ record FollowUpClassifier(
         boolean moved = kind == ReplyIntent.WORDS
                 && (!certain || IS_AT.matcher(input.text()).matches())
                 && input.reading().place().named()
-                && (intent.kind() == Intent.CORRECT
+                && (intent.kind() == Intent.CORRECT && !isSurely(FollowUpIntent.REPORT)
                         || SLIP.matcher(input.text()).find()
+                        || latest != null
+                                && latest.placeId() == null
+                                && input.reading().place().isOne()
+                                && !isNewReport()
                         || new ScriptSelector(release, "").isJustAddress(input.text()));
         return moved ? ReplyIntent.CORRECT : kind;
+    }
+
+    /** The patterns and the intent classifier agree, and the words do not clearly say something else. */
+    private boolean isSurelyAboutProgress(ReplyIntent kind) {
+        return ReplyIntent.of(input.text()) == kind
+                && intent.probability() >= CERTAIN
+                && followUp().probability() < CERTAIN;
     }
 
     /** Returns the category that replaces the ticket's, if the message denies the ticket's subject and names another. */

@@ -8,6 +8,8 @@ import java.util.stream.Stream;
  * the same correction as 是4单元. The first constant that matches counts.
  */
 enum FollowUpPhrase {
+    /** The resident will move later, so the problem stays where it is. */
+    FUTURE_HOME("(?:下个?[月周]|过[几两]天|月底|年后|准备|打算|马上|快?要)就?搬[到去]"),
     /** The resident says that something was wrong, so a place in the text replaces the ticket's place. */
     CORRECTION("(?<!不)错|不对|(?<!是)不是|不在(?!家)|记混|记岔|说反|手滑|手误|更正|改[成为到]|应该是|其实|搬[到去家]"),
 
@@ -16,7 +18,7 @@ enum FollowUpPhrase {
 
     /** The text asks for a fact of the ticket and urges nobody: 谁负责. */
     STATUS(
-            "^(?:那|请问|我的|这事?)?(?:(?:编号|工?单号)是?(?:多少|几号?|啥)(?:来着)?|是?谁在?(?:负责|管|办|处理)|归谁管|找谁|(?:大概|一般|大约)要?(?:多久|多长时间|什么时候|几点)能?(?:来|到|修好?)?)[啊呀呢？?。]{0,2}$"),
+            "^(?:那|请问|我的|这事?)?(?:(?:编号|工?单号)是?(?:多少|几号?|啥)(?:来着)?|是?谁在?(?:负责|管|办|处理)|归谁管|找谁|(?:刚才说?的.{0,4}|[两三][个件]都)?(?:收到|登?记[上下好]|报上|改好|改过来)了?(?:没有?|吗|吧)|(?:大概|一般|大约)要?(?:多久|多长时间|什么时候|几点)能?(?:来|到|修好?)?)[啊呀呢？?。]{0,2}$"),
 
     /** A place in the text is not where the problem is. It is a landmark, the resident's own place, a guess, a past case or one that is fine. */
     OTHER_PLACE(

@@ -50,6 +50,7 @@ public final class ReplyMatcher {
     private static final Pattern NUMBER = Pattern.compile("(?<![0-9])([0-9]{4,9})(?![0-9])");
     private static final Pattern ORDINAL = Pattern.compile("第?([一二三四五六七八九1-9])(?:个|项|条|件|单).*");
     private static final Pattern PLACE = Pattern.compile("([0-9]{1,3}|[一二三四五六七八九十]{1,3})\\s*(?:号楼|栋|幢)");
+    private static final Pattern THAT_ONE = Pattern.compile("((?!单元|号楼)\\p{IsHan}{2})的?那[个件]");
     private static final String NUMERALS = "一二三四五六七八九";
 
     /** Matches selections that one keyword cannot resolve: 除了电梯其他的取消, 两个都取消, 最早那个. */
@@ -288,7 +289,13 @@ public final class ReplyMatcher {
                 situation.matters().stream()
                         .filter(ticket -> ticket.isOpen() && ticket.own())
                         .toList());
-        if (own.size() > 1 && SEVERAL.matcher(words).find()) {
+        boolean namesAnother = ReplyIntent.withdrawnName(words)
+                .filter(name -> own.stream()
+                        .noneMatch(ticket ->
+                                mentions(words, ticket) || ticket.words().contains(name)))
+                .isPresent();
+        if (!own.isEmpty() && namesAnother
+                || own.size() > 1 && SEVERAL.matcher(words).find()) {
             return which(kind, own);
         }
         Decision decision = matchWithin(kind, situation.withTickets(own), REPLY_WINDOW, ticket -> true);
@@ -342,9 +349,11 @@ public final class ReplyMatcher {
         return words.strip().matches("(?:查一下|查询|查)?(?:编号|工单号|工单|单号)?[:：\\s]*[0-9]{2,9}(?:号)?[。？?]?");
     }
 
-    /** Returns whether the text mentions the ticket's category or building. */
+    /** Returns whether the text mentions the ticket's category, building or spot. */
     private static boolean mentions(String words, RecentTicket ticket) {
         return ticket.about().stream().anyMatch(words::contains)
+                || THAT_ONE.matcher(words).results().anyMatch(name -> ticket.place()
+                        .contains(name.group(1)))
                 || buildingsIn(ticket.place()).stream().anyMatch(buildingsIn(words)::contains);
     }
 

@@ -11,8 +11,10 @@ import org.bandeng.community.PlaceId;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.DialogActionExecutor;
+import org.bandeng.conversation.InboundMessage;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.Transcript;
+import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.Input;
@@ -100,7 +102,9 @@ class TicketActionExecutor implements DialogActionExecutor {
             return applyWithNote(add.ticket(), TicketAction.ADD, add.note(), context);
         }
         if (dialogAction instanceof DialogAction.LocateTicket locate) {
-            return locate(locate, context).thenReturn(Map.of());
+            return locate(locate, context)
+                    .flatMap(ticket -> keepRestOfAnswer(ticket, context))
+                    .thenReturn(Map.of());
         }
         if (dialogAction instanceof DialogAction.Urge urge) {
             return applyWithNote(urge.ticket(), TicketAction.URGE, urge.note(), context);
@@ -257,6 +261,16 @@ class TicketActionExecutor implements DialogActionExecutor {
         return findReportedOrFollowed(locate.ticket(), context)
                 .flatMap(ticket -> ticketService.locate(
                         ticket.number(), place.map(Place::id).orElse(null), locate.placeText()));
+    }
+
+    /** Passes on what the answer about an emergency's place says besides: 4岁男孩 蓝色羽绒服 刚才在中心广场. */
+    private Mono<Map<String, String>> keepRestOfAnswer(Ticket ticket, MessageContext context) {
+        return ticket.urgent()
+                        && context.isInDialog()
+                        && context.content() instanceof InboundMessage.Content.Text answer
+                        && AnswerPatterns.saysMoreThan(answer.text(), ticket.placeText())
+                ? applyWithNote(ticket.number().toString(), TicketAction.ADD, answer.text(), context)
+                : Mono.empty();
     }
 
     private static TicketCommand command(Ticket ticket, TicketAction action, String note, MessageContext context) {

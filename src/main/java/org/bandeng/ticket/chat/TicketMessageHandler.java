@@ -21,6 +21,7 @@ import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.ReplyIntent;
 import org.bandeng.conversation.RequestHandler;
 import org.bandeng.conversation.StaffHandover;
+import org.bandeng.conversation.SubjectChangeDetector;
 import org.bandeng.conversation.TurnResult;
 import org.bandeng.dialog.Answer;
 import org.bandeng.dialog.Candidate;
@@ -35,6 +36,7 @@ import org.bandeng.dialog.RatingParser;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
 import org.bandeng.dialog.slot.PlaceSlot;
+import org.bandeng.nlu.FollowUpIntent;
 import org.bandeng.nlu.Intent;
 import org.bandeng.nlu.Prediction;
 import org.bandeng.ticket.TicketNumber;
@@ -62,11 +64,7 @@ class TicketMessageHandler implements RequestHandler {
 
     /** Matches 不等了 还是让机器人来吧, but not 别让机器人回我. */
     private static final Pattern BACK_TO_BOT = Pattern.compile(
-            "^(?:不等了|算了|太慢了)?[，,。\\s]*(?:那|我|就|还是|先){0,3}(?:(?:让|用|找|跟|和|叫|[换转切]回?|回到?)(?:机器人|小板凳)[来说办弄登记聊吧好就行了]{0,5}|不[用要等找]转?人工了)[。！!]?$");
-
-    /** Matches a message that only takes back a withdrawal. Further words may be about something else. */
-    private static final Pattern WANTED_AFTER_ALL = Pattern.compile(
-            "(?:等等|等一?下|不对|不行|别别别?|算了|不好意思|刚才|那个|[那先我哎呀啊，,。！!\\s]){0,9}+(?:(?:(?:别|不[要用]?|没(?:说要?|让你?)|谁让你)(?:取消|撤)的?|恢复一下|还?要修的?|(?:取消|撤回?)错|还是[得要]?(?:派人|让师傅|请你们)?来?(?:修|来|处理)(?:一下|一趟)?)[了吧啊，,。！!\\s]{0,3}){1,3}");
+            "^(?:(?:不等了|算了|太慢了|没人理我?|没人回)[，,。\\s]*){0,3}(?:那|我|就|还是|先){0,3}(?:(?:让|用|找|跟|和|叫|[换转切]回?|回到?)?(?:机器人|小板凳|(?<=还是)你)[来说办弄登记聊吧好就行了]{0,5}|不[用要等找]转?人工了)[。！!]?$");
 
     /** Matches an answer that refers to the place of the latest ticket. */
     private static final Pattern SAME_PLACE =
@@ -181,6 +179,18 @@ class TicketMessageHandler implements RequestHandler {
                 return dialogs.runEvent("#" + bot.get().name(), messageContext);
             }
         }
+        List<String> chosen = WithdrawalParser.several(words, offeredForWithdrawal(messageContext));
+        if (!chosen.isEmpty()) {
+            return withdrawAll(messageContext.with(messageContext.before().withoutTop()), input, chosen);
+        }
+        Optional<RecentTicket> named = withdrawnDuringDialog(messageContext, words, all);
+        if (named.isPresent()) {
+            return followUp(
+                    messageContext,
+                    input,
+                    ReplyIntent.CANCEL,
+                    named.get().number().toString());
+        }
         Optional<Script> command = messageContext.release().scripts().startedBy(words);
         boolean takesBack = !messageContext.isInDialog()
                 && kind(
@@ -270,7 +280,7 @@ class TicketMessageHandler implements RequestHandler {
             // 灯又不亮了 must not end as the comment on a good rating, but 又快又好 is one.
             return matchReply(messageContext.with(messageContext.before().withoutTop()), input, command, all);
         }
-        if (!messageContext.isInDialog() && takesBackWithdrawal(input, all)) {
+        if (!messageContext.isInDialog() && takesBackWithdrawal(messageContext, input, all)) {
             return reportAgain(messageContext, all.get(0));
         }
         Optional<Mono<TurnResult>> byPhrase = Optional.ofNullable(following.latest())
@@ -306,7 +316,7 @@ class TicketMessageHandler implements RequestHandler {
             case NEXT_REPORT -> dialogs.runEvent("not-understood", context);
             case STATUS ->
                 followUp(context, input, ReplyIntent.CHOICE, latest.number().toString());
-            case OTHER_PLACE ->
+            case OTHER_PLACE, FUTURE_HOME ->
                 followUp(context, input, ReplyIntent.WORDS, latest.number().toString());
             case ALSO_THERE -> reportAlsoThere(context, input, latest);
             case CORRECTION, NONE -> null;
@@ -349,13 +359,60 @@ class TicketMessageHandler implements RequestHandler {
                 && top.answers().getOrDefault("low", Answer.NOTHING).value().equals("false");
     }
 
-    private boolean takesBackWithdrawal(Input.Words input, List<RecentTicket> all) {
+    private boolean takesBackWithdrawal(MessageContext context, Input.Words input, List<RecentTicket> all) {
         return all.stream()
                 .limit(1)
                 .anyMatch(latest -> latest.own()
                         && latest.status() == TicketStatus.WITHDRAWN
                         && latest.toldAt().isAfter(clock.instant().minus(ReplyMatcher.REPLY_WINDOW))
-                        && WANTED_AFTER_ALL.matcher(input.text()).matches());
+                        && WithdrawalParser.takesBack(
+                                input.text(),
+                                rest -> input.reading().place().named()
+                                        || context.release()
+                                                                .understanding()
+                                                                .followUp(rest)
+                                                                .kind()
+                                                        == FollowUpIntent.REPORT
+                                                && new SubjectChangeDetector(context.release())
+                                                        .isAnotherProblem(rest, latest.words(), latest.title())));
+    }
+
+    /** 下水那个不用了 ends the drain's ticket, and not the report of a lamp that is being taken. */
+    private static Optional<RecentTicket> withdrawnDuringDialog(
+            MessageContext context, String words, List<RecentTicket> all) {
+        DialogFrame top = context.talk().top();
+        List<RecentTicket> named = WithdrawalParser.leadingName(words)
+                .filter(name -> top != null
+                        && !top.opening().text().isEmpty()
+                        && !top.opening().text().contains(name))
+                .stream()
+                .flatMap(name -> all.stream()
+                        .filter(each ->
+                                each.own() && each.isOpen() && each.words().contains(name)))
+                .toList();
+        return named.size() == 1 ? Optional.of(named.get(0)) : Optional.empty();
+    }
+
+    /** Withdraws the tickets one after the other, and names each in the reply. */
+    private Mono<TurnResult> withdrawAll(MessageContext context, Input.Words input, List<String> numbers) {
+        Mono<TurnResult> first = followUp(context, input, ReplyIntent.CANCEL, numbers.get(0));
+        return numbers.size() == 1
+                ? first
+                : first.flatMap(
+                        done -> withdrawAll(context.with(done.after()), input, numbers.subList(1, numbers.size()))
+                                .map(rest -> rest.precededBy(done.reply())));
+    }
+
+    /** Returns the tickets among which the resident was asked to choose one to withdraw. */
+    private static List<String> offeredForWithdrawal(MessageContext context) {
+        DialogFrame top = context.talk().top();
+        return top != null
+                        && top.answers()
+                                .getOrDefault("reply", Answer.NOTHING)
+                                .value()
+                                .equals(ReplyIntent.CANCEL.code())
+                ? top.offered().stream().map(Candidate::value).toList()
+                : List.of();
     }
 
     /** Registers the words of a withdrawn ticket again, at its place. A withdrawn ticket cannot be reopened. */
@@ -385,6 +442,12 @@ class TicketMessageHandler implements RequestHandler {
                     : followUp(messageContext, input, to.kind(), number);
         }
         if (decision instanceof ReplyMatcher.Decision.Ambiguous which) {
+            List<String> numbers = which.matters().stream()
+                    .map(each -> each.number().toString())
+                    .toList();
+            if (which.kind() == ReplyIntent.CANCEL && WithdrawalParser.countsAll(input.text(), numbers.size())) {
+                return withdrawAll(messageContext, input, numbers);
+            }
             return dialogs.runTurn(
                     messageContext,
                     new Input.Event(
@@ -447,7 +510,7 @@ class TicketMessageHandler implements RequestHandler {
         Mono<TurnResult> rated = startSurvey(context, ticket, words);
         // After a low rating, 还有垃圾没清走 gives the reason.
         return RatingParser.parse(words).orElseThrow() > SurveyService.LOW
-                        && FollowUpClassifier.announcesAnother(rest.text())
+                        && SubjectChangeDetector.hasConnective(rest.text())
                         && context.release()
                                 .scripts()
                                 .named(rest.reading().matter())
@@ -483,12 +546,18 @@ class TicketMessageHandler implements RequestHandler {
         return actions.findReportedOrFollowed(number, messageContext)
                 .map(ticket -> {
                     Map<String, String> known = new HashMap<>(actions.scriptVariables(ticket, messageContext));
-                    known.put("reply", (kind == ReplyIntent.WORDS ? ReplyIntent.ofComment(input.text()) : kind).code());
+                    known.put(
+                            "reply",
+                            (kind == ReplyIntent.WORDS ? commentKind(messageContext, input.text()) : kind).code());
                     return known;
                 })
                 .flatMap(
                         known -> dialogs.runTurn(messageContext, new Input.Event("follow-up", input, known, List.of())))
                 .switchIfEmpty(Mono.defer(() -> dialogs.runTurn(messageContext, input)));
+    }
+
+    private static ReplyIntent commentKind(MessageContext context, String words) {
+        return ReplyIntent.ofComment(words, context.release().understanding().followUp(words));
     }
 
     private Mono<TurnResult> startSurvey(MessageContext messageContext, String ticket, String mark) {

@@ -9,11 +9,11 @@ steps:
     then:
       - say: 请马上打 119！别大喊，轻声让孩子抓紧、别动。请人去敲这家的门，楼下铺上被子和垫子；别自己往外爬。
       - end:
-  - when: alarm == "suicide" && request.matches("(楼顶|天台|窗台).{0,6}([坐站]着一?个|有个?人)|(有个?人|有个[男女]的|邻居).{0,8}[要想]跳|看着要跳|上去[劝拉]") && !request.matches("不想活|我也?[要想]跳")
+  - when: alarm == "suicide" && request.matches("(楼顶|天台|窗台).{0,6}([坐站]着一?个|有个?人)|(有个?人|有个[男女]的|邻居).{0,8}[要想]跳|看着要跳|上去[劝拉]") && !request.matches("不想活|没有?人|我.{0,4}[要想]跳|我[现正就]{0,2}在?[坐站]?在.{0,8}(楼顶|天台|窗台)")
     then:
       - say: 请马上打 110 和 119！别围观、别喊话刺激，也别自己冲上去拉。请楼下的人先躲开。
       - end:
-  - when: (alarm == "injury" || wants != "") && request.matches("没有?呼吸|没气了|不喘气|没有?心跳") && !request.matches("呼吸困难|不是没")
+  - when: (alarm == "injury" || wants != "") && request.matches("没有?呼吸($|[^困])|[人他她爸妈子伴].{0,4}没气了|不喘气|没有?心跳") && !request.matches("不是没")
     then:
       - when: alarm == "electric" || alarm == "gas" || alarm == "fire" || alarm == "water" || alarm == "manhole" || alarm == "collapse"
         then:
@@ -27,7 +27,7 @@ steps:
     then:
       - say: 请马上打 119，说清楼层和门牌！路上没有浓烟就马上走楼梯出去，别坐电梯，别再回来。楼道有浓烟就别硬冲：关好门，湿毛巾堵门缝，到窗口呼救。
       - end:
-  - when: alarm == "fire" && request.matches("油锅|锅里|炒菜")
+  - when: alarm == "fire" && request.matches("油锅|锅里?.{0,3}[着起]火|炒菜.{0,4}[着起]火")
     then:
       - say: 油锅着火别泼水、别端锅！先关火，盖上锅盖闷住。火已经窜开就关门出去，马上打 119。
       - end:
@@ -35,7 +35,7 @@ steps:
     then:
       - say: 油、电器和电动车着火，都别泼水。人先离开，马上打 119，灭火交给消防员。
       - end:
-  - when: (alarm == "injury" || alarm == "help") && request.matches("噎|卡在?(喉咙?|嗓子?|气管)|(吃|吞|果冻|花生).{0,5}卡住") && !request.matches("鱼刺|昏迷|叫不醒")
+  - when: (alarm == "injury" || alarm == "help") && request.matches("噎|卡在?(喉咙?|嗓子?|气管)|(吃|吞|果冻|花生).{0,5}卡住") && !request.matches("鱼刺|昏迷|叫不醒|没反应|胸口?[疼痛闷]|像噎")
     then:
       - say: 请马上打 120！还能咳就让他用力咳，别用手抠。咳不出声：从背后抱住，拳头放在肚脐上方，快速向里向上冲击。一岁以内的：脸朝下、头放低拍背 5 下，再翻过来按胸口 5 下，反复做。人没反应了就躺平按压胸口。
       - end:

@@ -178,8 +178,11 @@ public record InputInterpreter(
                 .named(top.dialog())
                 .filter(open -> isReport(open.name()) && !open.head().interrupts())
                 .filter(open -> isReport(reading.matter())
-                        ? !new SubjectChangeDetector(release)
-                                .isAnotherProblem(text, top.opening().text(), open.title())
+                        ? !(text.contains("也")
+                                        && AnswerPatterns.describesProblem(text)
+                                        && release.soundsLikeReport(text))
+                                && !new SubjectChangeDetector(release)
+                                        .isAnotherProblem(text, top.opening().text(), open.title())
                         : reading.matter().isEmpty() ? isUnclassifiedDetail(text) : isForAssignee(text, reading))
                 .map(open -> reading.withMatter(open.name()))
                 .orElse(reading);
@@ -197,7 +200,8 @@ public record InputInterpreter(
                         .named(reading.matter())
                         .filter(Script::answersQuestions)
                         .isPresent()
-                && (kind == FollowUpIntent.JOB_QUESTION
+                && (kind != FollowUpIntent.QUESTION
+                                && kind != FollowUpIntent.REPORT
                                 && release.understanding().findFaqEntry(text).isEmpty()
                         || kind == FollowUpIntent.DETAIL && isUnclassifiedDetail(text));
     }

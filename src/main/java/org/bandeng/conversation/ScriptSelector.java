@@ -219,7 +219,15 @@ public record ScriptSelector(DialogRelease release, String opinion) {
                     case PROGRESS -> "progress";
                     // 就我们家上头 answers the open question.
                     case ADDRESS -> inDialog && !MOVED.matcher(words).find() ? null : "address";
-                    case CANCEL -> ReplyIntent.isStillWanted(words) ? null : "cancel";
+                    // Somebody who cannot name the place still wants the repair.
+                    case CANCEL ->
+                        ReplyIntent.isStillWanted(words)
+                                        || inDialog
+                                                && AnswerPatterns.isUnknown(words)
+                                                && !ReplyIntent.callsOff(words, intent)
+                                                && !words.contains("算了")
+                                ? null
+                                : "cancel";
                     case THANKS -> inDialog || !isJustThanks(words) ? null : "thanks";
                     // A problem that is fixed before it is registered needs no ticket.
                     case DONE ->

@@ -31,6 +31,9 @@ final class DialogStackRunner {
 
     private static final int MAX_DEPTH = 6;
 
+    /** Once a report has so many clauses, further details count as failed answers. The question then comes to an end. */
+    private static final int MAX_DETAILS = 4;
+
     private static final Pattern BY_THE_WAY =
             Pattern.compile("对了|还有(?!没)|另外|顺便|顺带|再(?:报|说|反映|问)一|还要(?:报|反映|说)|还想(?:报|反映|问)|也(?:被|坏|不|没|在|漏|堵|停|掉|断)");
 
@@ -294,8 +297,11 @@ final class DialogStackRunner {
     /** Whether the message goes on describing the problem instead of answering the question: 邻居家有电. */
     private static boolean isDetail(Input.Words words, Script script, DialogFrame state, Fit fit) {
         return !state.opening().text().isEmpty()
+                && state.opening().text().chars().filter(sign -> sign == '，').count() < MAX_DETAILS
                 && (asksForPlace(script, state)
-                        ? fit != Fit.STRONG && PlaceSlot.isRemark(words.text())
+                        ? fit != Fit.STRONG
+                                && !state.answers().containsKey(ScriptRunner.partialKey(script.nameOf(state.at())))
+                                && PlaceSlot.isRemark(words.text())
                         : fit == Fit.NONE)
                 && words.reading().matter().equals(script.name())
                 && !words.reading().place().named();

@@ -66,6 +66,9 @@ final class EmergencyDetector {
     private static final Pattern ONCE_TRAPPED =
             Pattern.compile("(?:上个?(?:月|星期|礼拜)|上[周回次]|去年|以前|前阵子)[^，,。\\s]{0,6}[困关]在?电梯[里内]?面?过(?![了夜来去])");
 
+    /** A wish that nobody gets hurt: 老人多 别摔着了. */
+    private static final Pattern WARNING = Pattern.compile("(?<![特分区])别再?(?:把人)?给?[摔绊碰]着[了人]?");
+
     private static final Pattern AGAIN = Pattern.compile("又|再次|现在|这[次回会]|今[天晚]|刚|救");
 
     private static final int LONGEST_PIECE = 60;
@@ -153,9 +156,10 @@ final class EmergencyDetector {
     }
 
     private Danger detectInMessage(String message) {
-        String words = AGAIN.matcher(message).find()
+        String present = AGAIN.matcher(message).find()
                 ? message
                 : ONCE_TRAPPED.matcher(message).replaceAll("");
+        String words = WARNING.matcher(present).replaceAll("");
         Danger whole = detectInText(words);
         String rest = COURTESY.matcher(
                         FORMALITIES.matcher(PersonalData.remove(words)).replaceAll(""))

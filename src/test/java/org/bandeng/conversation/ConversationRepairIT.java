@@ -124,6 +124,33 @@ class ConversationRepairIT {
     }
 
     @Test
+    void aSecondQuestionJoinsTheForwardedOne() {
+        auntLi.says("想问下车位还有租的吗");
+
+        auntLi.says("一个月多少");
+
+        assertThat(herTickets("summary")).singleElement().asString().contains("车位", "一个月多少");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"他在2单元门口", "2单元门口", "是2单元的5楼 火很大"})
+    void aUnitWithMoreWordsNarrowsTheEmergency(String words) {
+        auntLi.says("11号楼着火了");
+
+        auntLi.says(words);
+
+        assertThat(herTickets("place_text")).singleElement().asString().startsWith("幸福里11号楼2单元");
+    }
+
+    @Test
+    void aResidentWhoCannotNameThePlaceStillGetsATicket() {
+        auntLi.says("路灯坏了");
+        auntLi.says("我也说不上来");
+
+        assertThat(auntLi.says("我真说不上来")).contains("登记好了");
+    }
+
+    @Test
     void aLandmarkDuringAFireOpensNoSecondTicket() {
         auntLi.says("地下车库着火了");
 
@@ -141,6 +168,10 @@ class ConversationRepairIT {
         "9号楼楼顶边上坐着个女的 看着要跳, 110, 12356",
         "我在楼顶坐着 不想活了, 12356, 别围观",
         "不想活了 在天台坐着, 12356, 别围观",
+        "我在10号楼天台 没有人在乎我 想跳下去, 12356, 别围观",
+        "我在11号楼楼顶 有人逼我 我真的想跳下去, 12356, 别围观",
+        "9号楼1单元老人吃饭噎住了 没反应了, 按压胸口, 肚脐",
+        "楼道电动车着火了 我家锅里还炖着汤, 先离开, 锅盖",
         "楼顶有人要跳楼 我在楼下, 别围观, 12356",
         "着火了 孩子爬到窗台上了 屋里全是烟, 湿毛巾, 敲这家的门",
         "我家着火了 楼道里没有浓烟, 先离开, 别硬冲",
@@ -162,7 +193,7 @@ class ConversationRepairIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"明天上午来吧 今天家里没人", "能一起修吗", "收到没", "我下个月搬到7号楼1单元 先说一声"})
+    @ValueSource(strings = {"明天上午来吧 今天家里没人", "能一起修吗", "收到没", "地址是12号楼吧 别跑错了", "老人多 别摔着了", "我下个月搬到7号楼1单元 先说一声"})
     void wordsThatUrgeNobodyLeaveTheTicketAsItIs(String words) {
         auntLi.reports("12号楼2单元1601厨房下水道堵了");
 

@@ -44,9 +44,9 @@ class EmergencyFollowUp {
 
     private static final Pattern RESCUERS = Pattern.compile("消防[车员队]|救护车|急救|救援|警车|警察|(?<![0-9])1(?:19|20|10)(?![0-9])");
 
-    /** Matches a text that only says which unit. 2单元没有烟 and 我们跑到2单元了 do not say where the danger is. */
-    private static final Pattern JUST_UNIT = Pattern.compile(
-            "(?:问到了|对了|哦|就|是|在|[，,\\s]){0,6}[0-9一二两三四五六七八九十号楼栋幢\\s]{1,8}单元[0-9零〇幺一二三四五六七八九十楼层室，,。！!啊的\\s]{0,10}");
+    /** Matches a text that begins with the unit. 2单元没有烟 and 我们跑到2单元了 do not say where the danger is. */
+    private static final Pattern JUST_UNIT =
+            Pattern.compile("(?:问到了|对了|哦|就|是|在|[他她人]|[，,\\s]){0,6}[0-9一二两三四五六七八九十号楼栋幢\\s]{1,8}单元[^没不跑到也那进]{0,16}");
 
     private static final String LIFT = "lift";
     private static final Pattern TRAPPED = Pattern.compile("(?<!没人|没有人)被困|困在|[出下]不[来去]|(?:里面|屋里|车里|下面).{0,3}还有.{0,2}人");
@@ -179,6 +179,7 @@ class EmergencyFollowUp {
     /** Returns whether the message names a different place, such as 3号楼的灯坏了 an hour after a fire in 5号楼. */
     private static boolean isElsewhere(Input.Words words, Ticket ticket) {
         return words.reading().place().named()
+                && !isUnitAlone(words)
                 && ticket.place() != null
                 && words.reading().place().places().stream().noneMatch(place -> place.value()
                         .equals(String.valueOf(ticket.place().value())));
@@ -187,9 +188,16 @@ class EmergencyFollowUp {
     /** Returns whether the message corrects the place. The ticket must then be updated at once. */
     private static boolean correctsPlace(MessageContext context, Input.Words words) {
         return words.reading().place().named()
+                && !(isUnitAlone(words) && !words.reading().alarm().isEmpty())
                 && (context.interpreter().intent(words.text(), false).kind() == Intent.CORRECT
                         || words.text().startsWith("是")
                                 && new ScriptSelector(context.release(), "").isJustAddress(words.text()));
+    }
+
+    /** A unit without a building is in the building of the emergency. */
+    private static boolean isUnitAlone(Input.Words words) {
+        return words.reading().place().places().isEmpty()
+                && JUST_UNIT.matcher(words.text()).matches();
     }
 
     private static String wants(EmergencyReply reply) {

@@ -47,6 +47,9 @@ record FollowUpClassifier(
     /** Matches a subject with nothing but its place: 灯是3单元的. */
     private static final Pattern IS_AT = Pattern.compile(".{1,4}是[^，,\\s]{1,8}(?:单元|号楼|栋|门)的");
 
+    /** Matches a text that says no more than where the problem also is: 电梯里也有 is not about the lift. */
+    private static final Pattern THERE_TOO = Pattern.compile("[^，,\\s]{1,6}[里上边口]也(?:是|有|一样)[啊呢。]?");
+
     private static final Pattern SLIP = Pattern.compile("(?:上一?条|刚才|刚刚)(?:手滑|手误|[打写说]错)");
 
     private static final double LIKELY = 0.48;
@@ -86,6 +89,13 @@ record FollowUpClassifier(
 
     private boolean isNewReportAtSamePlace(Script matter, RecentTicket ticket) {
         FollowUpIntent kind = followUp().kind();
+        if (THERE_TOO.matcher(input.text()).matches()) {
+            return false;
+        }
+        if (matter.answersQuestions() && matter.title().equals(ticket.title())) {
+            // The same people answer both questions, and they need the first one to understand the second.
+            return release.understanding().findFaqEntry(input.text()).isPresent();
+        }
         if (matter.answersQuestions()) {
             return kind == FollowUpIntent.QUESTION
                     || kind == FollowUpIntent.REPORT

@@ -11,7 +11,7 @@ enum FollowUpPhrase {
     /** The resident will move later, so the problem stays where it is. */
     FUTURE_HOME("(?:下个?[月周]|过[几两]天|月底|年后|准备|打算|马上|快?要)就?搬[到去]"),
     /** The resident says that something was wrong, so a place in the text replaces the ticket's place. */
-    CORRECTION("(?<!不)错|不对|(?<!是)不是|不在(?!家)|记混|记岔|说反|手滑|手误|更正|改[成为到]|应该是|其实|搬[到去家]"),
+    CORRECTION("(?<![不没]|别[跑走找弄搞])错|不对|(?<!是)不是|不在(?!家)|记混|记岔|说反|手滑|手误|更正|改[成为到]|应该是|其实|搬[到去家]"),
 
     /** The text announces another report without making it: 还有个事. */
     NEXT_REPORT("^(?:对了|哦)?[，,\\s]?我?(?:还有|还?[要想]?再?(?:报修?|反映|投诉)|再说)(?:一?[个件]|点)?(?:别的)?(?:事情?|问题|情况)?儿?[啊哈。！!]?$"),

@@ -183,7 +183,7 @@ class TicketMessageHandler implements RequestHandler {
         if (!chosen.isEmpty()) {
             return withdrawAll(messageContext.with(messageContext.before().withoutTop()), input, chosen);
         }
-        Optional<RecentTicket> named = withdrawnDuringDialog(messageContext, words, all);
+        Optional<RecentTicket> named = withdrawnByName(messageContext, words, all);
         if (named.isPresent()) {
             return followUp(
                     messageContext,
@@ -378,13 +378,13 @@ class TicketMessageHandler implements RequestHandler {
     }
 
     /** 下水那个不用了 ends the drain's ticket, and not the report of a lamp that is being taken. */
-    private static Optional<RecentTicket> withdrawnDuringDialog(
+    private static Optional<RecentTicket> withdrawnByName(
             MessageContext context, String words, List<RecentTicket> all) {
         DialogFrame top = context.talk().top();
-        List<RecentTicket> named = WithdrawalParser.leadingName(words)
-                .filter(name -> top != null
-                        && !top.opening().text().isEmpty()
-                        && !top.opening().text().contains(name))
+        List<RecentTicket> named = WithdrawalParser.withdrawnName(words)
+                .filter(name -> top == null
+                        || !top.opening().text().isEmpty()
+                                && !top.opening().text().contains(name))
                 .stream()
                 .flatMap(name -> all.stream()
                         .filter(each ->
@@ -482,6 +482,13 @@ class TicketMessageHandler implements RequestHandler {
     private Mono<TurnResult> correct(MessageContext context, String words, RecentTicket ticket) {
 
         Input.Words input = context.interpreter().correction(words, placeOf(ticket, context));
+        PlaceMatch place = input.reading().place();
+        if (place.isOne()
+                && ticket.place().startsWith(place.one().name())
+                && FollowUpPhrase.of(words) != FollowUpPhrase.CORRECTION) {
+            // A resident who only repeats the building must not lose the flat.
+            return followUp(context, input, ReplyIntent.WORDS, ticket.number().toString());
+        }
         return Mono.justOrEmpty(FollowUpClassifier.correctedCategory(words, ticket, context.release()))
                 .flatMap(script -> context.requireTransaction(
                         () -> ticketService.recategorizeByReporter(ticket.number(), script.name(), script.title())))

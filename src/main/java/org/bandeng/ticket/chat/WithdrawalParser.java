@@ -15,7 +15,7 @@ final class WithdrawalParser {
     private static final Pattern WANTED_AFTER_ALL = Pattern.compile(
             "(?:等等|等一?下|不对|不行|别别别?|算了|不好意思|刚才|那个|[那先我哎呀啊]){0,9}+(?:(?:(?:别|不[要用]?|没(?:说要?|让你?)|谁让你)(?:取消|撤)的?|恢复一下|还?要修的?|(?:取消|撤回?)错|还是[得要]?(?:派个?人|让师傅|请你们|麻烦你们)?过?来?(?:修|来|看看?|处理)(?:一?下|一趟)?)[了吧啊]{0,3}){1,3}");
 
-    private static final Pattern SETTLED = Pattern.compile("不过|但是|[修弄]好了|不用|自己找");
+    private static final Pattern SETTLED = Pattern.compile("(?<!没|以为)[修弄]好了|不用(?:来|修|了)|自己找(?!不)");
     private static final Pattern CLAUSE = Pattern.compile("[，,。！!\\s]+");
 
     /** Matches a count of all tickets. A bare 都 is not enough: 我都不想报了 is about one. */
@@ -24,8 +24,8 @@ final class WithdrawalParser {
 
     private static final Pattern ALL = Pattern.compile("(?:全?都是?|全部?)(?:(?:取消|撤[销回掉]?)[了吧]{0,2}|不[要用]了)?");
     private static final Pattern EXCEPTION = Pattern.compile("除了|留|别[取撤]|不[要用]?[取撤]|都不是|都要修");
-    private static final Pattern NAMED =
-            Pattern.compile("(\\p{IsHan}{1,3}?)的?那[个件单条](?:不用[修管来]?了|取消[了吧]?|撤了吧?)(?=$|[，,。！!\\s])");
+    private static final Pattern NAMED = Pattern.compile(
+            "(\\p{IsHan}{1,3}?)的?那[个件单条](?:不用[修管来]?了|取消[了吧]?|撤了吧?)(?:[，,。\\s]\\p{IsHan}{1,4}?还?[得要]修的?)?[。！!]?");
     private static final Pattern POSITIONS = Pattern.compile("[1-9](?:[和跟与、，,\\s]{1,2}[1-9])+");
 
     private WithdrawalParser() {}
@@ -42,10 +42,10 @@ final class WithdrawalParser {
                 && (rest.isBlank() || !SETTLED.matcher(rest).find() && !isNewReport.test(rest));
     }
 
-    /** Returns the name of what the text's first clause withdraws: 下水 in 下水那个不用了 灯还得修. */
-    static Optional<String> leadingName(String words) {
+    /** Returns the name of what a text withdraws: 下水 in 下水那个不用了 灯还得修. Returns empty if the text says anything more. */
+    static Optional<String> withdrawnName(String words) {
         Matcher named = NAMED.matcher(words);
-        return named.lookingAt() ? Optional.of(named.group(1)) : Optional.empty();
+        return named.matches() ? Optional.of(named.group(1)) : Optional.empty();
     }
 
     /** Returns whether the text counts all of so many tickets, without an exception: 两个都不用了. */

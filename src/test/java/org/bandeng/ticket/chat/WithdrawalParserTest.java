@@ -18,6 +18,9 @@ class WithdrawalParserTest {
         "还是麻烦你们来一趟吧, true",
         "还是来修吧 电梯也坏了, false",
         "要修的 不过我自己找人修了, false",
+        "别取消 不过我下午不在家, true",
+        "还是要修 我自己找不到人, true",
+        "等等别取消 我以为修好了, true",
         "还是别来了, false",
         "还是算了, false",
         "好的谢谢, false"
@@ -25,6 +28,12 @@ class WithdrawalParserTest {
     void recognisesThatTheJobIsWantedAfterAll(String words, boolean wanted) {
         assertThat(WithdrawalParser.takesBack(words, rest -> rest.contains("电梯")))
                 .isEqualTo(wanted);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"下水那个不用了 灯还得修, 下水", "灯那个取消吧, 灯", "灯那个不用管了 屋里全是煤气味, ''", "水管那个不用了 另外门禁也坏了, ''", "灯那个取消了 是谁取消的, ''"})
+    void readsANameOnlyIfNothingElseIsSaid(String words, String name) {
+        assertThat(WithdrawalParser.withdrawnName(words).orElse("")).isEqualTo(name);
     }
 
     @ParameterizedTest

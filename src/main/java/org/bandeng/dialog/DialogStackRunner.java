@@ -227,7 +227,10 @@ final class DialogStackRunner {
         Optional<String> right = CorrectionParser.parse(words.text());
         SlotMatch match = matchAt(top, words);
         boolean strong = match instanceof SlotMatch.Filled filled && !isWeak(filled);
-        boolean clear = right.isPresent() && namesOptionOfAnsweredChoice(script, top, right.get());
+        boolean clear = right.isPresent()
+                && (namesOptionOfAnsweredChoice(script, top, right.get())
+                        // 不对 是西门 does not only say no to a neighbour's ticket.
+                        || words.reading().place().isClear() && !asksForPlace(script, top) && script.isMatter());
         if (right.isPresent() && (clear || !strong) && match != null) {
             if (handleCorrection(words, right.get(), script, top)) {
                 return;

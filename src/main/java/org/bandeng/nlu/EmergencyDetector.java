@@ -64,7 +64,12 @@ final class EmergencyDetector {
 
     /** The 过 puts it in the past, but a window of the sentence does not see it: 上个月我被困在电梯里过. */
     private static final Pattern ONCE_TRAPPED =
-            Pattern.compile("(?:上个?(?:月|星期|礼拜)|上[周回次]|去年|以前|前阵子)[^，,。\\s]{0,6}[困关]在?电梯[里内]?面?过(?![了夜来去])");
+            Pattern.compile("(?:上个?(?:月|星期|礼拜)|上[周回次]|去年|以前|前阵子)[^，,。\\s]{0,6}[困关]在?电梯[里内]?面?过(?![了夜来去])"
+                    + "|(?:上个?(?:月|星期|礼拜)|上周|去年|前阵子)[^，,。\\s]{0,14}困了?[0-9几十半一二两三四五个多]{1,4}(?:分钟|小时)");
+
+    /** Matches a message that only says that a sign of danger is absent. */
+    private static final Pattern DENIAL =
+            Pattern.compile("[也倒但是我]{0,2}没有?(?:闻[到见着]|看[到见])?(?:[煤燃]气味|天然气味|[焦糊烟]味|冒烟|明火|着火|漏气)儿?[啊呀的。！!]{0,2}");
 
     /** A wish that nobody gets hurt: 老人多 别摔着了. */
     private static final Pattern WARNING = Pattern.compile("(?<![特分区])别再?(?:把人)?给?[摔绊碰]着[了人]?");
@@ -156,6 +161,9 @@ final class EmergencyDetector {
     }
 
     private Danger detectInMessage(String message) {
+        if (DENIAL.matcher(message).matches()) {
+            return Danger.NONE;
+        }
         String present = AGAIN.matcher(message).find()
                 ? message
                 : ONCE_TRAPPED.matcher(message).replaceAll("");

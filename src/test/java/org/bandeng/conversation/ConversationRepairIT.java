@@ -151,6 +151,16 @@ class ConversationRepairIT {
     }
 
     @Test
+    void aPlaceCanBeCorrectedAtTheNeighboursTicket() {
+        TestResident.of(program).reports("西门的垃圾桶倒了");
+        assertThat(auntLi.says("西门的垃圾桶倒了")).contains("已经报过了");
+
+        auntLi.reports("不对 是南门");
+
+        assertThat(herTickets("place_text")).containsExactly("幸福里南门");
+    }
+
+    @Test
     void aLandmarkDuringAFireOpensNoSecondTicket() {
         auntLi.says("地下车库着火了");
 
@@ -171,6 +181,8 @@ class ConversationRepairIT {
         "我在10号楼天台 没有人在乎我 想跳下去, 12356, 别围观",
         "我在11号楼楼顶 有人逼我 我真的想跳下去, 12356, 别围观",
         "9号楼1单元老人吃饭噎住了 没反应了, 按压胸口, 肚脐",
+        "9号楼着火了 我在12楼 能坐电梯下去吗, 别硬冲, 先离开",
+        "上礼拜我在1号楼1单元电梯被困了十分钟 想问问修好没有, 编号, 别扒门",
         "楼道电动车着火了 我家锅里还炖着汤, 先离开, 锅盖",
         "楼顶有人要跳楼 我在楼下, 别围观, 12356",
         "着火了 孩子爬到窗台上了 屋里全是烟, 湿毛巾, 敲这家的门",
@@ -193,7 +205,17 @@ class ConversationRepairIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"明天上午来吧 今天家里没人", "能一起修吗", "收到没", "地址是12号楼吧 别跑错了", "老人多 别摔着了", "我下个月搬到7号楼1单元 先说一声"})
+    @ValueSource(
+            strings = {
+                "明天上午来吧 今天家里没人",
+                "能一起修吗",
+                "收到没",
+                "地址是12号楼吧 别跑错了",
+                "老人多 别摔着了",
+                "没有煤气味",
+                "现在登记的是哪个地址",
+                "我下个月搬到7号楼1单元 先说一声"
+            })
     void wordsThatUrgeNobodyLeaveTheTicketAsItIs(String words) {
         auntLi.reports("12号楼2单元1601厨房下水道堵了");
 

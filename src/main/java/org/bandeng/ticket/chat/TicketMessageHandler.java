@@ -67,8 +67,8 @@ class TicketMessageHandler implements RequestHandler {
             "^(?:(?:不等了|算了|太慢了|没人理我?|没人回)[，,。\\s]*){0,3}(?:那|我|就|还是|先){0,3}(?:(?:让|用|找|跟|和|叫|[换转切]回?|回到?)?(?:机器人|小板凳|(?<=还是)你)[来说办弄登记聊吧好就行了]{0,5}|不[用要等找]转?人工了)[。！!]?$");
 
     /** Matches an answer that refers to the place of the latest ticket. */
-    private static final Pattern SAME_PLACE =
-            Pattern.compile("[就还也是在]{0,3}(?:(?:刚才|刚刚)说?的?那?个?|同一个?|这个|老)(?:单元|地方|位置|地址)[啊呀。]?|同上");
+    private static final Pattern SAME_PLACE = Pattern.compile(
+            "[就还也是在]{0,3}(?:(?:刚才|刚刚)说?的?那?个?|同一个?|这个|老)(?:单元|地方|位置|地址)(?:楼下|门口)?[啊呀。]?|就是?(?:刚才|刚刚)说?的?那个[啊呀。]?|同上");
 
     private static final int SHOWN_WORDS = 16;
 

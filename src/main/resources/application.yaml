@@ -12,6 +12,9 @@ spring:
   main:
     banner-mode: "off"
     lazy-initialization: false
+  persistence:
+    # DatabaseClient translates exceptions itself, so repositories need no proxy for it.
+    exceptiontranslation.enabled: false
   r2dbc:
     pool:
       initial-size: 2

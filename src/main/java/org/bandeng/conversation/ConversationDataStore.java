@@ -32,7 +32,7 @@ class ConversationDataStore implements PersonalDataStore {
         return sql.executeEach(
                 ids,
                 "delete from conversation_wait where message_id = any($1)",
-                "delete from dialog_turn where message_id = any($1)",
+                "delete from dialog_turn where (resident_id, message_id) in (select resident_id, id from message where id = any($1))",
                 "delete from unreadable where message_id = any($1)",
                 "update message set reply_to = null where reply_to = any($1)",
                 "delete from message where id = any($1)");

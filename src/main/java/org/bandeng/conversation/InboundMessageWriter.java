@@ -24,7 +24,7 @@ class InboundMessageWriter {
     static final String SUBJECTS = """
             exists (select 1 from ticket where resident_id = sender.id)
                 or exists (select 1 from ticket_follower where resident_id = sender.id) as tickets,
-            (select coalesce(max(question_until), 'epoch') from message where resident_id = sender.id and question_until is not null) as question_until""";
+            (select max(question_until) from message where resident_id = sender.id and question_until is not null) as question_until""";
 
     private static final String INSERT_MESSAGE = """
             with sender as (%s returning *),
@@ -34,7 +34,7 @@ class InboundMessageWriter {
             written as (
                 insert into message (resident_id, direction, author, kind, content, media_id, dedup_key, created_at)
                 select id, 'in', 'resident', :kind, :content, (select id from medium), :key, :now from sender
-                on conflict (dedup_key) do nothing returning id),
+                on conflict (dedup_key) where dedup_key is not null do nothing returning id),
             opened as (%s)
             select %s, (select id from written) as message_id, (select id from medium) as media,
                 exists (select 1 from delivery where resident_id = sender.id and %s) as held, %s
@@ -67,12 +67,17 @@ class InboundMessageWriter {
      * The earlier subjects that a resident's message may refer to.
      *
      * @param tickets whether the resident has reported or follows any ticket
-     * @param questionUntil the deadline for answering a feature's question
+     * @param questionUntil the deadline for answering a feature's question; null if none was asked
      */
-    public record Subjects(boolean tickets, Instant questionUntil) {
+    public record Subjects(boolean tickets, @Nullable Instant questionUntil) {
 
         /** No tickets and no questions. */
-        static final Subjects NONE = new Subjects(false, Instant.MIN);
+        static final Subjects NONE = new Subjects(false, null);
+
+        /** Returns whether a feature's question can still be answered. */
+        public boolean hasOpenQuestion(Instant now) {
+            return questionUntil != null && questionUntil.isAfter(now);
+        }
     }
 
     /**

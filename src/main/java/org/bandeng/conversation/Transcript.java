@@ -60,8 +60,8 @@ public class Transcript {
         return sql.query(Line.class, """
                         select * from (
                             select m.id, m.direction = 'in' as inbound, m.author, m.staff_id, m.kind, m.content as text, m.media_id, m.created_at as at,
-                                   coalesce(e.status, '') as media_status, coalesce(d.status, '') as delivery,
-                                   coalesce(d.channel, '') as channel, coalesce(d.problem, '') as problem
+                                   coalesce(e.status, '') as media_status, coalesce(d.status, case when m.reply_to is null then '' else 'sent' end) as delivery,
+                                   coalesce(d.channel, case when m.reply_to is not null and d.status is null then 'passive' else '' end) as channel, coalesce(d.problem, '') as problem
                             from message m left join delivery d on d.message_id = m.id left join media e on e.id = m.media_id
                             where m.resident_id = $1 and m.kind <> 'report' and ($2 or m.notice not like 'work-%')
                               and m.kind <> 'sealed'

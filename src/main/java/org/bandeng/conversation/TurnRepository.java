@@ -35,8 +35,8 @@ class TurnRepository {
             with turn as (
                 select * from json_to_recordset($1::json) as t(
                     message bigint, resident bigint, at timestamptz, reply text, kind text, choices text,
-                    first boolean, inputs jsonb, dialog text, revision text, step text, dialog_before text, step_before text,
-                    ending text, deeds text[], trace jsonb, state jsonb,
+                    first boolean, inputs text, dialog text, revision text, step text, dialog_before text, step_before text,
+                    ending text, deeds text[], trace json, state text,
                     asked_in bigint, due_at timestamptz, reminded boolean, answered boolean,
                     fence bigint, account text, words text, key text, interaction text, until timestamptz, remaining int)),
             """;
@@ -88,7 +88,7 @@ class TurnRepository {
     /** Selects the senders and reserves an id for each message. The subquery hides the size of the batch, so PostgreSQL can reuse its plan. */
     private static final String LOOK_UP =
             """
-            select %s, nextval(pg_get_serial_sequence('message', 'id')) as message_id, null::bigint as media, %s
+            select %s, nextval('message_id_seq') as message_id, null::bigint as media, %s
             from resident sender
             where open_id = any(array(select unnest($1::text[]))) and erased_at is null and with_staff_since is null
               and not exists (select 1 from delivery where resident_id = sender.id and %s)""".formatted(ResidentRepository.COLUMNS, InboundMessageWriter.SUBJECTS, Outbox.HELD);

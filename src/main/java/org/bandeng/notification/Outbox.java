@@ -38,17 +38,14 @@ public class Outbox {
 
     /**
      * Inserts the bot's replies to running webhook calls. Format it with a source of rows that have {@code resident}, {@code
-     * message} (the one answered), {@code reply}, {@code kind}, {@code choices} and {@code at}. If the call has timed out,
-     * {@link #pushNow} sends the reply.
+     * message} (the one answered), {@code reply}, {@code kind}, {@code choices} and {@code at}. Such a reply gets a
+     * delivery only if the call times out and {@link #pushNow} sends it.
      */
     public static final String PASSIVE_REPLIES = """
             replied as (
                 insert into message (resident_id, direction, author, kind, content, choices, reply_to, created_at)
                 select resident, 'out', 'bot', kind, reply, choices, message, at from %s where reply is not null
-                returning id, resident_id, reply_to, created_at),
-            delivered as (
-                insert into delivery (message_id, resident_id, status, due_at, channel, sent_at)
-                select id, resident_id, 'sent', created_at, 'passive', created_at from replied)""";
+                returning id, reply_to)""";
 
     private final Sql sql;
     private final JsonMapper json;
@@ -149,17 +146,22 @@ public class Outbox {
 
     private Mono<Map<Long, Boolean>> takeAsPassiveReplies(List<Long> messages) {
         return sql.query(Long.class, """
-                        update delivery set status = 'sent', channel = 'passive', sent_at = $1
-                        where message_id = any($2) and (status = 'pending' and channel is null or channel = 'passive')
-                        returning message_id""", clock.instant(), messages.toArray(Long[]::new))
+                        with taken as (
+                            update delivery set status = 'sent', channel = 'passive', sent_at = $1
+                            where message_id = any($2) and (status = 'pending' and channel is null or channel = 'passive')
+                            returning message_id)
+                        select message_id from taken
+                        union all select id from message where id = any($2) and not exists (select 1 from delivery where message_id = id)""", clock.instant(), messages.toArray(Long[]::new))
                 .collectMap(id -> id, id -> true);
     }
 
     /** Pushes a reply whose webhook call has timed out. */
     public Mono<Void> pushNow(long messageId) {
         return sql.update("""
-                        update delivery set status = 'pending', channel = null, sent_at = null, due_at = $1
-                        where message_id = $2 and (status = 'pending' and channel is null or channel = 'passive')""", clock.instant(), messageId)
+                        insert into delivery as d (message_id, resident_id, status, due_at)
+                        select id, resident_id, 'pending', $1 from message where id = $2
+                        on conflict (message_id) do update set status = 'pending', channel = null, sent_at = null, due_at = $1
+                        where d.status = 'pending' and d.channel is null or d.channel = 'passive'""", clock.instant(), messageId)
                 .filter(rows -> rows > 0)
                 .flatMap(rows -> wakeRelay());
     }

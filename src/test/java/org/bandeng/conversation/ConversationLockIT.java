@@ -9,8 +9,8 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.bandeng.community.ResidentId;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
@@ -129,9 +129,13 @@ class ConversationLockIT {
     void aPassiveAnswerIsNotPushedAsWell() {
         auntLi.says("你好");
 
-        assertThat(program.rows("select d.status, d.channel from delivery d join resident r on r.id = d.resident_id"
-                        + " where r.open_id = '%s'".formatted(auntLi.openId())))
-                .containsExactly(Map.of("status", "sent", "channel", "passive"));
+        ResidentId resident = new ResidentId(
+                (Long) program.value("select id from resident where open_id = '%s'".formatted(auntLi.openId())));
+        assertThat(program.bean(Transcript.class)
+                        .latestMessages(resident, false, 2)
+                        .toIterable())
+                .map(line -> line.delivery() + " " + line.channel())
+                .containsExactly(" ", "sent passive");
         assertThat(weChat.pushesTo(auntLi.openId())).isEmpty();
     }
 

@@ -30,7 +30,7 @@ class ChatQuestionRepository {
     private record Row(long id, String question, Instant at, boolean adjacent) {}
     /** Returns the open questions, latest first. */
     Flux<AskedQuestion> findOpen(MessageContext context) {
-        if (!context.subjects().questionUntil().isAfter(clock.instant())) {
+        if (!context.subjects().hasOpenQuestion(clock.instant())) {
             return Flux.empty();
         }
         return sql.query(Row.class, """

@@ -120,7 +120,7 @@ public class DialogHistory {
                     select resident_id, dialog, step, 'asked' as what from dialog_turn where at >= $1
                     union all select resident_id, dialog_before, step_before, ending from dialog_turn where at >= $1 and ending in ('person', 'cancelled', 'put-by')
                     union all select resident_id, dialog_before, slot, case why when $2 then 'corrected' else 'answered' end
-                        from dialog_turn, jsonb_to_recordset(trace) note (what text, why text), split_part(what, ' = ', 1) slot
+                        from dialog_turn, json_to_recordset(trace) note (what text, why text), split_part(what, ' = ', 1) slot
                         where at >= $1 and (why = $2 or slot = step_before and why <> $3 and what not like '%∅')
                     union all select w.resident_id, t.dialog, t.step, 'waiting' from conversation_wait w,
                         lateral (select dialog, step from dialog_turn where resident_id = w.resident_id order by id desc limit 1) t) events
@@ -135,7 +135,7 @@ public class DialogHistory {
         return sql.query(Miss.class, """
                 select dialog_before as dialog, step_before as step, m.content as words, count(*) as times from dialog_turn t join message m on m.id = t.message_id
                 where t.at >= $1 and m.kind in ('text', 'voice') and length(m.content) between 2 and 100 and (t.first and t.dialog = any($2)
-                    or exists (select from jsonb_to_recordset(trace) note (what text, why text) where why = $3 or t.first and substr(what, 3) = any($2)))
+                    or exists (select from json_to_recordset(trace) note (what text, why text) where why = $3 or t.first and substr(what, 3) = any($2)))
                 group by 1, 2, 3 order by times desc, max(t.id) desc limit 500""", since, catchAll, EngineResult.Note.MISSED);
     }
 

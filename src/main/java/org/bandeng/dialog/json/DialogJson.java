@@ -6,13 +6,17 @@ import java.util.List;
 import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Variables;
+import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /** States and inputs of conversations as JSON. */
 public final class DialogJson {
 
-    private static final JsonMapper MAPPER =
-            JsonMapper.builder().addMixIn(Input.class, ByKind.class).build();
+    private static final JsonMapper MAPPER = JsonMapper.builder()
+            .addMixIn(Input.class, ByKind.class)
+            // Methods such as isEmpty() only repeat what the components say.
+            .enable(MapperFeature.INFER_RECORD_GETTERS_FROM_COMPONENTS_ONLY)
+            .build();
 
     private DialogJson() {}
 

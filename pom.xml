@@ -181,6 +181,12 @@
       <artifactId>fastexcel-reader</artifactId>
       <version>${fastexcel.version}</version>
     </dependency>
+    <!-- Parses WeChat's XML. The spreadsheet reader uses it, too. -->
+    <dependency>
+      <groupId>com.fasterxml</groupId>
+      <artifactId>aalto-xml</artifactId>
+      <version>1.4.0</version>
+    </dependency>
     <!-- The second factor of staff accounts (RFC 6238). -->
     <dependency>
       <groupId>com.eatthepath</groupId>

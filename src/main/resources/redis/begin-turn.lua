@@ -1,9 +1,9 @@
 -- Acquires the resident's lock for one message, unless the message is already handled or must wait.
--- KEYS: 1 cached reply, 2 lock, 3 queue, 4 heartbeats, 5 state, 6 fencing token, 7 rate counter (all of one resident)
+-- KEYS: 1 cached reply, 2 lock, 3 queue, 4 heartbeats, 5 state, 6 last turn (all of one resident)
 -- ARGV: 1 message key, 2 lease id, 3 lease in ms, 4 timeout in ms for a waiter that stops polling,
 --       5 rate window in ms
 -- Returns: {'done', reply} | {'wait'} | {'begun', fencing token, state, number of turns in the rate window}
-local reply = redis.call('GET', KEYS[1])
+local reply, holder, state, last = unpack(redis.call('MGET', KEYS[1], KEYS[2], KEYS[5], KEYS[6]))
 if reply then
   redis.call('ZREM', KEYS[3], ARGV[1])
   redis.call('HDEL', KEYS[4], ARGV[1])
@@ -14,7 +14,6 @@ local time = redis.call('TIME')
 local micros = time[1] * 1000000 + time[2]
 local millis = math.floor(micros / 1000)
 
-local holder = redis.call('GET', KEYS[2])
 if holder and string.sub(holder, string.find(holder, '|', 1, true) + 1) == ARGV[1] then
   return {'wait'} -- another delivery of this message is being processed
 end
@@ -45,11 +44,13 @@ if holder or redis.call('EXISTS', KEYS[3]) == 1 then
 end
 
 redis.call('SET', KEYS[2], ARGV[2] .. '|' .. ARGV[1], 'PX', ARGV[3])
-local last = tonumber(redis.call('GET', KEYS[6]) or '0')
-local fence = string.format('%.0f', math.max(last + 1, micros))
-redis.call('SET', KEYS[6], fence, 'PX', 86400000)
-local pace = redis.call('INCR', KEYS[7])
-if pace == 1 then
-  redis.call('PEXPIRE', KEYS[7], ARGV[5])
+
+-- The last turn is stored as: fencing token, end of the rate window in ms, turns in that window.
+local fence, window, pace = string.match(last or '0 0 0', '(%d+) (%d+) (%d+)')
+fence = string.format('%d', math.max(fence + 1, micros))
+if millis >= tonumber(window) then
+  window, pace = string.format('%d', millis + ARGV[5]), 0
 end
-return {'begun', fence, redis.call('GET', KEYS[5]) or '', tostring(pace)}
+pace = string.format('%d', pace + 1)
+redis.call('SET', KEYS[6], fence .. ' ' .. window .. ' ' .. pace, 'PX', '86400000')
+return {'begun', fence, state or '', pace}

@@ -5,19 +5,19 @@
 if ARGV[7] ~= '' then
   redis.call('PUBLISH', ARGV[6], ARGV[7])
 end
-local ours = redis.call('GET', KEYS[2]) == ARGV[1]
-if ARGV[4] ~= '' then
+local answered = ARGV[4] ~= ''
+if answered then
   redis.call('SET', KEYS[1], ARGV[4], 'EX', ARGV[5])
-  if ours then
-    if ARGV[2] == '' then
-      redis.call('DEL', KEYS[3])
-    else
-      redis.call('SET', KEYS[3], ARGV[2], 'EX', ARGV[3])
-    end
-  end
 end
-if ours then
-  redis.call('DEL', KEYS[2])
+if redis.call('GET', KEYS[2]) ~= ARGV[1] then
+  return 0
+end
+if answered and ARGV[2] == '' then
+  redis.call('DEL', KEYS[2], KEYS[3])
   return 1
 end
-return 0
+if answered then
+  redis.call('SET', KEYS[3], ARGV[2], 'EX', ARGV[3])
+end
+redis.call('DEL', KEYS[2])
+return 1

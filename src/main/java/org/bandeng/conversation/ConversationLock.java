@@ -1,5 +1,6 @@
 package org.bandeng.conversation;
 
+import java.time.Duration;
 import org.bandeng.community.OpenId;
 import org.bandeng.community.ResidentId;
 import reactor.core.publisher.Mono;
@@ -11,7 +12,7 @@ import reactor.core.publisher.Mono;
 public interface ConversationLock {
 
     /**
-     * Waits for the message's turn.
+     * Waits for the message's turn. The result arrives on an I/O thread, so the caller must move long work to another thread.
      *
      * @return an {@link Acquired} turn, or the {@link AlreadyHandled} one of an earlier delivery of the same message
      */
@@ -20,8 +21,8 @@ public interface ConversationLock {
     /** Reads a conversation without locking it. During a turn, returns the state from before that turn. */
     Mono<StoredConversation> peek(OpenId openId);
 
-    /** Renews the lease during a long turn. Completes when the lease is lost. */
-    Mono<Void> renew(Acquired turn);
+    /** Renews the lease during a long turn. Completes after {@code limit}. */
+    Mono<Void> renew(Acquired turn, Duration limit);
 
     /** Ends the turn: stores the state and the reply, releases the lock and notifies open staff pages. */
     Mono<Void> commit(Acquired turn, ResidentId resident, StoredConversation state, Reply reply);

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
@@ -25,6 +26,7 @@ import org.springframework.data.redis.RedisSystemException;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /** Processes and answers residents' messages, once each and in order. */
 @Service
@@ -184,13 +186,14 @@ public class ConversationService {
     }
 
     private Mono<Reply> process(InboundMessage inboundMessage, ConversationLock.Acquired turn) {
-        Mono<Processed> work = places.directory()
-                .flatMap(directory -> recognize(inboundMessage, turn, directory)
-                        .flatMap(recognized -> processWithoutTransaction(recognized, turn, directory)
-                                .switchIfEmpty(Mono.defer(() -> transaction.transactional(
-                                        processInTransaction(recognized, turn.fence(), turn.state(), directory))))))
-                .timeout(TURN_TIMEOUT);
-        return Mono.firstWithSignal(work, conversationLock.renew(turn).then(Mono.never()))
+        Mono<Processed> work = places.directory().flatMap(directory -> recognize(inboundMessage, turn, directory)
+                .flatMap(recognized -> processWithoutTransaction(recognized, turn, directory)
+                        .switchIfEmpty(Mono.defer(() -> transaction.transactional(
+                                processInTransaction(recognized, turn.fence(), turn.state(), directory))))));
+        Mono<Processed> timeout = conversationLock
+                .renew(turn, TURN_TIMEOUT)
+                .then(Mono.error(() -> new TimeoutException("The turn took longer than " + TURN_TIMEOUT)));
+        return Mono.firstWithSignal(work, timeout)
                 .flatMap(taken -> conversationLock
                         .commit(turn, taken.resident.id(), taken.after, taken.reply)
                         .onErrorResume(ConversationService::isRedisDown, away -> Mono.empty())
@@ -203,12 +206,17 @@ public class ConversationService {
 
     private Mono<Recognized> recognize(
             InboundMessage inboundMessage, ConversationLock.Acquired turn, PlaceDirectory directory) {
-        return isRateLimited(inboundMessage, turn)
-                ? Mono.just(new Recognized(
-                        inboundMessage, FallbackClassifier.Opinion.NONE, turn.pace() - properties.mostAtOnce()))
-                : recognize(inboundMessage).flatMap(each -> fallbackClassification
-                        .classify(each.with(each.content().forAnalysis()), turn.state(), directory)
+        Mono<Recognized> classified = Mono.defer(() -> recognize(inboundMessage))
+                .flatMap(each -> fallbackClassification
+                        .classify(each, turn.state(), directory)
                         .map(opinion -> new Recognized(each, opinion, 0)));
+        int tooMany = turn.pace() - properties.mostAtOnce();
+        return tooMany <= 0
+                ? classified
+                : Mono.defer(() -> isRateLimited(inboundMessage, turn)
+                                ? Mono.just(new Recognized(inboundMessage, FallbackClassifier.Opinion.NONE, tooMany))
+                                : classified)
+                        .subscribeOn(Schedulers.parallel());
     }
 
     /** Transcribes a voice message if WeChat sent no text and speech-to-text is available. */
@@ -231,12 +239,11 @@ public class ConversationService {
      */
     private record Recognized(InboundMessage incoming, FallbackClassifier.Opinion opinion, int tooMany) {}
 
-    /** Returns whether the resident exceeds the rate limit. Emergencies are exempt. */
+    /** Returns whether the rate limit applies to a message. Emergencies are exempt. */
     private boolean isRateLimited(InboundMessage inboundMessage, ConversationLock.Acquired turn) {
         String words =
                 inboundMessage.content().forAnalysis() instanceof InboundMessage.Content.Text text ? text.text() : "";
-        return turn.pace() > properties.mostAtOnce()
-                && opensMessagingWindow(inboundMessage)
+        return opensMessagingWindow(inboundMessage)
                 && turn.state().talk().stack().stream()
                         .noneMatch(state -> state.answers().containsKey("alarm"))
                 && dialogs.release().understanding().detectEmergency(words, 0).isEmpty();

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /** Asks the fallback classifier, if one is configured, when the local classifier is unsure about a message. */
 @Component
@@ -45,8 +46,15 @@ class FallbackClassification {
     /** Classifies a message. Returns {@link Opinion#NONE} if the fallback classifier was not asked or had no answer. */
     Mono<Opinion> classify(InboundMessage message, StoredConversation before, PlaceDirectory directory) {
         FallbackClassifier asked = classifier;
-        String words = words(message.content());
-        if (asked == null || words.length() < MIN_LENGTH || !isUnclear(words, before.talk(), directory)) {
+        return asked == null
+                ? Mono.just(Opinion.NONE)
+                : Mono.defer(() -> classify(asked, message, before, directory)).subscribeOn(Schedulers.parallel());
+    }
+
+    private Mono<Opinion> classify(
+            FallbackClassifier asked, InboundMessage message, StoredConversation before, PlaceDirectory directory) {
+        String words = words(message.content().forAnalysis());
+        if (words.length() < MIN_LENGTH || !isUnclear(words, before.talk(), directory)) {
             return Mono.just(Opinion.NONE);
         }
         DialogRelease release = dialogs.release();

@@ -2,11 +2,13 @@ package org.bandeng.data;
 
 import io.lettuce.core.RedisNoScriptException;
 import io.lettuce.core.ScriptOutputType;
-import io.lettuce.core.api.async.RedisScriptingAsyncCommands;
+import io.lettuce.core.SetArgs;
+import io.lettuce.core.cluster.api.async.RedisClusterAsyncCommands;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -29,7 +31,7 @@ public class RedisScripts {
     /** Reactor sets no timer for this value. */
     private static final Duration FOR_EVER = Duration.ofMillis(Long.MAX_VALUE);
 
-    private final Mono<RedisScriptingAsyncCommands<byte[], byte[]>> commands;
+    private final Mono<RedisClusterAsyncCommands<byte[], byte[]>> commands;
 
     RedisScripts(RedisConnectionFactory connections) {
         this.commands = Mono.fromCallable(() -> sharedConnection(connections))
@@ -70,6 +72,16 @@ public class RedisScripts {
         return run(script, ScriptOutputType.BOOLEAN, keys, arguments);
     }
 
+    /** Stores a value unless the key has one. Returns whether the key now holds this value. */
+    public Mono<Boolean> claim(String key, byte[] value, Duration timeToLive) {
+        byte[] name = key.getBytes(StandardCharsets.UTF_8);
+        return commands.flatMap(redis -> Mono.fromCompletionStage(
+                redis.set(name, value, SetArgs.Builder.nx().px(timeToLive))
+                        .thenCompose(stored -> stored != null
+                                ? CompletableFuture.completedStage(true)
+                                : redis.get(name).thenApply(earlier -> Arrays.equals(earlier, value)))));
+    }
+
     private <T> Mono<T> run(RedisScript<?> script, ScriptOutputType type, List<String> keys, List<String> arguments) {
         return commands.flatMap(redis ->
                         Mono.<T>fromCompletionStage(evaluate(redis, script, type, bytes(keys), bytes(arguments))))
@@ -78,7 +90,7 @@ public class RedisScripts {
 
     /** Redis forgets its scripts at a restart. */
     private static <T> CompletionStage<T> evaluate(
-            RedisScriptingAsyncCommands<byte[], byte[]> redis,
+            RedisClusterAsyncCommands<byte[], byte[]> redis,
             RedisScript<?> script,
             ScriptOutputType type,
             byte[][] keys,
@@ -97,9 +109,9 @@ public class RedisScripts {
 
     /** The factory owns the native connection and keeps it open. */
     @SuppressWarnings("unchecked")
-    private static RedisScriptingAsyncCommands<byte[], byte[]> sharedConnection(RedisConnectionFactory connections) {
+    private static RedisClusterAsyncCommands<byte[], byte[]> sharedConnection(RedisConnectionFactory connections) {
         try (RedisConnection connection = connections.getConnection()) {
-            return (RedisScriptingAsyncCommands<byte[], byte[]>) connection.getNativeConnection();
+            return (RedisClusterAsyncCommands<byte[], byte[]>) connection.getNativeConnection();
         }
     }
 }

@@ -156,6 +156,8 @@ final class EmbeddedRedis implements AutoCloseable {
                 "loglevel warning",
                 "appendonly yes",
                 "appendfsync everysec",
+                // The log has everything, so snapshots would only cost time.
+                "save \"\"",
                 // When memory is short, rejecting writes is better than evicting important state.
                 "maxmemory-policy noeviction",
                 "");

@@ -1,5 +1,6 @@
 package org.bandeng.wechat;
 
+import com.fasterxml.aalto.stax.InputFactoryImpl;
 import java.io.StringReader;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
+import org.codehaus.stax2.XMLInputFactory2;
 
 /** Reads and writes WeChat's flat XML. Rejects document types and custom entities, and escapes all written text. */
 public final class MessageXml {
@@ -35,7 +37,9 @@ public final class MessageXml {
     private MessageXml() {}
 
     private static XMLInputFactory factory() {
-        XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
+        // The JDK's parser needs longer to set itself up than Aalto needs for a whole message.
+        XMLInputFactory factory = new InputFactoryImpl();
+        factory.setProperty(XMLInputFactory2.P_LAZY_PARSING, false);
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
         factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
         factory.setProperty(XMLInputFactory.IS_REPLACING_ENTITY_REFERENCES, false);
@@ -52,8 +56,11 @@ public final class MessageXml {
         String clean = withoutForbidden(body).strip();
         MessageXml xml = new MessageXml();
         try {
-            xml.read(FACTORY.createXMLStreamReader(
-                    new StringReader(clean.startsWith("\uFEFF") ? clean.substring(1) : clean)));
+            XMLStreamReader reader = FACTORY.createXMLStreamReader(
+                    new StringReader(clean.startsWith("\uFEFF") ? clean.substring(1) : clean));
+            xml.read(reader);
+            // Closing returns the reader's buffers for the next message.
+            reader.close();
         } catch (XMLStreamException e) {
             throw new UnreadableException("not well-formed at line %d, column %d"
                     .formatted(

@@ -4,14 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
-import java.util.HexFormat;
-import java.util.List;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.data.RedisScripts;
-import org.springframework.data.redis.core.script.RedisScript;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 
 /**
  * Prevents the reuse of signatures from unencrypted calls. The signature does not cover the body, so an eavesdropper could use
@@ -24,8 +20,6 @@ class ReplayGuard {
     /** WeChat waits five seconds for the whole answer. */
     private static final Duration TIMEOUT = Duration.ofMillis(500);
 
-    private static final RedisScript<?> REMEMBER = RedisScripts.read("remember-call");
-
     private final RedisScripts scripts;
     private final Duration remembered;
 
@@ -35,10 +29,9 @@ class ReplayGuard {
         this.remembered = properties.maxClockSkew().multipliedBy(2).plusMinutes(1);
     }
 
-    private static String digest(String body) {
+    private static byte[] digest(String body) {
         try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(body.getBytes(StandardCharsets.UTF_8)));
+            return MessageDigest.getInstance("SHA-256").digest(body.getBytes(StandardCharsets.UTF_8));
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("Every Java has SHA-256", e);
         }
@@ -46,12 +39,8 @@ class ReplayGuard {
 
     /** Returns whether the signature has not been used with another body. Accepts every call while Redis is down. */
     Mono<Boolean> claimSignature(String signature, String body) {
-        return scripts.runForBoolean(
-                        REMEMBER,
-                        List.of("bandeng:call:" + signature),
-                        List.of(digest(body), String.valueOf(remembered.toMillis())))
+        return scripts.claim("bandeng:call:" + signature, digest(body), remembered)
                 .timeout(TIMEOUT)
-                .publishOn(Schedulers.parallel())
                 .onErrorResume(problem -> {
                     log.warn("It is not known whether a call came before", problem);
                     return Mono.just(true);

@@ -18,7 +18,6 @@ import org.springframework.data.redis.core.script.RedisScript;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -34,12 +33,13 @@ import tools.jackson.databind.json.JsonMapper;
 class RedisConversationLock implements ConversationLock {
 
     private static final Duration LEASE = Duration.ofSeconds(15);
+    private static final Duration RENEW_INTERVAL = LEASE.dividedBy(3);
     private static final Duration WAITER_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration RATE_WINDOW = Duration.ofSeconds(20);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(25);
 
-    /** WeChat redelivers within 15 s ("接收普通消息", reported practice). Caching replies for hours costs little. */
-    private static final Duration REPLY_TTL = Duration.ofHours(6);
+    /** WeChat redelivers within 15 s ("接收普通消息", reported practice). PostgreSQL recognizes later duplicates. */
+    private static final Duration REPLY_TTL = Duration.ofMinutes(1);
 
     private static final RedisScript<?> BEGIN = RedisScripts.read("begin-turn");
     private static final RedisScript<?> END = RedisScripts.read("end-turn");
@@ -65,14 +65,8 @@ class RedisConversationLock implements ConversationLock {
     public Mono<Turn> acquire(OpenId openId, String messageKey) {
         Keys keys = new Keys(openId);
         String lease = UUID.randomUUID().toString();
-        List<String> names = List.of(
-                keys.reply(messageKey),
-                keys.lock(),
-                keys.queue(),
-                keys.beats(),
-                keys.state(),
-                keys.fence(),
-                keys.pace());
+        List<String> names =
+                List.of(keys.reply(messageKey), keys.lock(), keys.queue(), keys.beats(), keys.state(), keys.lastTurn());
         List<String> arguments = List.of(
                 messageKey,
                 lease,
@@ -80,7 +74,6 @@ class RedisConversationLock implements ConversationLock {
                 String.valueOf(WAITER_TIMEOUT.toMillis()),
                 String.valueOf(RATE_WINDOW.toMillis()));
         return retryUntilAcquired(scripts.runForStrings(BEGIN, names, arguments)
-                .publishOn(Schedulers.parallel())
                 .mapNotNull(answer -> turn(answer, openId, messageKey, lease)));
     }
 
@@ -130,13 +123,13 @@ class RedisConversationLock implements ConversationLock {
     }
 
     @Override
-    public Mono<Void> renew(Acquired turn) {
-        return Flux.interval(LEASE.dividedBy(3))
+    public Mono<Void> renew(Acquired turn, Duration limit) {
+        return Flux.interval(RENEW_INTERVAL)
+                .take(limit.dividedBy(RENEW_INTERVAL))
                 .concatMap(tick -> scripts.runForBoolean(
                         RENEW,
                         List.of(new Keys(turn.openId()).lock()),
                         List.of(turn.lease(), String.valueOf(LEASE.toMillis()))))
-                .takeUntil(kept -> !kept)
                 .then();
     }
 
@@ -188,12 +181,8 @@ class RedisConversationLock implements ConversationLock {
             return name("state");
         }
 
-        String fence() {
-            return name("fence");
-        }
-
-        String pace() {
-            return name("pace");
+        String lastTurn() {
+            return name("last-turn");
         }
 
         private String name(String what) {

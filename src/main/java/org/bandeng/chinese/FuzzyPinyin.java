@@ -4,6 +4,7 @@ import com.github.houbb.pinyin.api.IPinyinContext;
 import com.github.houbb.pinyin.api.impl.PinyinContext;
 import com.github.houbb.pinyin.support.style.PinyinToneStyles;
 import com.github.houbb.pinyin.support.tone.PinyinTones;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -61,7 +62,7 @@ public final class FuzzyPinyin {
 
     /** Whether two characters can sound alike. */
     public static boolean areAlike(char a, char b) {
-        return a == b || of(a).stream().anyMatch(of(b)::contains);
+        return a == b || !Collections.disjoint(of(a), of(b));
     }
 
     private static String mergeSimilarSounds(String sound) {

@@ -12,6 +12,9 @@ final class Emoticons {
 
     /** Replaces thumb codes with thumb emojis, which count as ratings, and other emoticons with a neutral symbol. */
     static String decode(String text) {
+        if (!text.contains("/:")) {
+            return text;
+        }
         return CODE.matcher(text).replaceAll(code -> switch (code.group()) {
             case "/:strong" -> "👍";
             case "/:weak", "/:MMWeak" -> "👎";

@@ -65,6 +65,7 @@ public record ScriptSelector(DialogRelease release, String opinion) {
     private static final Pattern ABOUT_OUR_QUESTION = Pattern.compile(
             "你?们?(?:[问要]这[个些]?(?:干|做|有)(?:嘛|吗|啥|什么)用?|(?:为什么|为啥|干嘛)要?(?:问.{0,4}|地址|知道.{0,4})|这?是?(?:什么|啥)意思|怎么[填说写选])[啊呀呢？?。]{0,3}");
 
+    private static final Pattern NO_LETTER = Pattern.compile("[^\\p{L}\\p{N}]");
     private static final Pattern MOVED = Pattern.compile("搬|住|地址|门牌|新家");
     private static final Pattern CLAUSE = Pattern.compile("[，,。！!？?；;\\s]+");
 
@@ -242,7 +243,7 @@ public record ScriptSelector(DialogRelease release, String opinion) {
 
     /** Returns whether a text only gives an address. 漏水 我住5号楼 also reports a leak. */
     public boolean isJustAddress(String words) {
-        String letters = AnswerPatterns.normalize(words).replaceAll("[^\\p{L}\\p{N}]", "");
+        String letters = NO_LETTER.matcher(AnswerPatterns.normalize(words)).replaceAll("");
         String rest = ADDRESS_FILLERS.matcher(letters).replaceAll("");
         if (MEASUREMENT.matcher(letters).find()) {
             return false;
@@ -275,7 +276,7 @@ public record ScriptSelector(DialogRelease release, String opinion) {
 
     /** Returns whether a text says what is wrong. */
     private static boolean describesProblem(String words) {
-        String letters = AnswerPatterns.normalize(words).replaceAll("[^\\p{L}\\p{N}]", "");
+        String letters = NO_LETTER.matcher(AnswerPatterns.normalize(words)).replaceAll("");
         return letters.length() < MORE || !REPORT_FILLERS.matcher(letters).matches();
     }
 

@@ -146,7 +146,12 @@ public record Script(Head head, List<Step> steps, List<Line> lines) {
 
     /** Whether the text contains an {@code about} keyword that is long enough to be unambiguous: 晾衣架, but not 灯. */
     public boolean isNamedIn(String words) {
-        return head.about().stream().anyMatch(about -> about.length() >= 3 && words.contains(about));
+        for (String about : head.about()) {
+            if (about.length() >= 3 && words.contains(about)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**

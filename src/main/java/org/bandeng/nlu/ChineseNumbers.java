@@ -14,6 +14,9 @@ public final class ChineseNumbers {
     private static final Pattern TIME =
             Pattern.compile("[零〇一二两三四五六七八九十]++(?=点|月|日|号|天|周|个?小时|分钟|分)|(?<=点)[零〇一二两三四五六七八九十]+|(?<=周|星期|礼拜)[一二三四五六]");
 
+    private static final Pattern AFTER_WEEKDAY =
+            Pattern.compile("(?<=(?:周|星期|礼拜)[一二三四五六])(?=[0-9一二两三四五六七八九十]{1,2}[点:])");
+
     private ChineseNumbers() {}
 
     /** Converts the text to half-width lower case and its address numerals to digits. */
@@ -25,8 +28,9 @@ public final class ChineseNumbers {
     /** Converts the text to half-width and its date and time numerals to digits. */
     public static String timesInDigits(String text) {
         // 周五十点 has no fifty.
-        String narrow = Normalizer.normalize(text, Normalizer.Form.NFKC)
-                .replaceAll("(?<=(?:周|星期|礼拜)[一二三四五六])(?=[0-9一二两三四五六七八九十]{1,2}[点:])", "的");
+        String narrow = AFTER_WEEKDAY
+                .matcher(Normalizer.normalize(text, Normalizer.Form.NFKC))
+                .replaceAll("的");
         return TIME.matcher(narrow).replaceAll(numeral -> String.valueOf(ChineseNumerals.value(numeral.group())));
     }
 

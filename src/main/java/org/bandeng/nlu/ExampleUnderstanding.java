@@ -226,7 +226,7 @@ public final class ExampleUnderstanding implements Understanding {
                 guesses.guesses(),
                 guesses.stage(),
                 new PlaceReader(withAliases(directory)).read(head, within),
-                new TimeReader(now, head).read().orElse(null),
+                TimeReader.read(now, head).orElse(null),
                 danger.kind(),
                 danger.probability(),
                 guesses.requests());

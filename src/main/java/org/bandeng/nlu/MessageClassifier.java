@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.LoadingCache;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -55,11 +56,15 @@ final class MessageClassifier<K extends Enum<K>> {
 
     /** The most probable kind among those that are possible. */
     Prediction<K> predict(String words, Set<K> possible) {
-        List<Prediction<K>> left = recent.get(words).stream()
-                .filter(each -> possible.contains(each.kind()))
-                .toList();
-        double all = left.stream().mapToDouble(Prediction::probability).sum();
-        return new Prediction<>(left.get(0).kind(), all == 0 ? 0 : left.get(0).probability() / all);
+        Prediction<K> best = null;
+        double all = 0;
+        for (Prediction<K> each : recent.get(words)) {
+            if (possible.contains(each.kind())) {
+                best = best == null ? each : best;
+                all += each.probability();
+            }
+        }
+        return new Prediction<>(Objects.requireNonNull(best).kind(), all == 0 ? 0 : best.probability() / all);
     }
 
     private List<Prediction<K>> read(String words) {

@@ -52,6 +52,9 @@ record PlaceParts(String building, String unit, String floor, String room, Strin
             .toList();
 
     static PlaceParts parse(String text) {
+        if (text.chars().noneMatch(each -> each < 0x80 && Character.isLetterOrDigit(each))) {
+            return new PlaceParts("", "", "", "", "");
+        }
         Matcher three = THREE.matcher(text);
         if (three.find()) {
             return new PlaceParts(three.group(1), three.group(2), floor(text), upper(three.group(3)), bay(text));

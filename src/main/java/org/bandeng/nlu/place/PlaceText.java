@@ -15,6 +15,9 @@ final class PlaceText {
 
     private static final Pattern DIGIT = Pattern.compile(NUMBER);
 
+    /** Each correction needs one of these characters. Most short replies have none. */
+    private static final Pattern NUMBERED = Pattern.compile(NUMBER + "|[而儿耳伞散栋幢\\s]");
+
     private static final Pattern DASHES = Pattern.compile("(?<=" + NUMBER + ")\\s*[—–－─~杠]+\\s*(?=" + NUMBER + ")");
 
     private static final Pattern SEPARATED =
@@ -84,6 +87,9 @@ final class PlaceText {
 
     private static String normalize(String words) {
         String text = PlainText.toHalfWidth(words).toLowerCase(Locale.ROOT);
+        if (!NUMBERED.matcher(simplify(text)).find()) {
+            return ChineseNumbers.toDigits(simplify(text));
+        }
         text = PersonalData.PLATE.matcher(text).replaceAll(" ");
         text = SPACES.matcher(simplify(text)).replaceAll("");
         text = QUANTITY.matcher(DATE.matcher(text).replaceAll("")).replaceAll("");

@@ -51,17 +51,19 @@ public final class TimeReader {
     private static final Pattern NO_CLOCK = Pattern.compile(
             "(?<![午晨上夜里晚早0-9零〇一二两三四五六七八九十])[一1]点(?!钟|半|[0-9零〇一二三四五六七八九十]|多|左右|到|至|前后|过)|[0-9一二两三四五六七八九十几]+点(?=建议|意见|要求|问题|想法|看法|原因|理由|小?事|诉求|说明|疑问)|半点(?=用|都|也)|[晓网景]点");
 
+    /** Every time expression has one of these characters. Looking for them first saves all other patterns. */
+    private static final Pattern TIME_CHARACTER = Pattern.compile("[\\p{N}零一二两三四五六七八九十半天日早晚睌晩夜午晨周期拜月刚现会刻]");
+
     private final LocalDateTime now;
     private final String text;
     private final DayResolver words;
 
-    public TimeReader(LocalDateTime now, String message) {
+    private TimeReader(LocalDateTime now, String message) {
         this.now = now.withSecond(0).withNano(0);
         String plain = NO_CLOCK.matcher(
                         message.replace("昨睌", "昨晚").replace('晩', '晚').replace('號', '号'))
                 .replaceAll("些");
-        this.text =
-                ChineseNumbers.timesInDigits(plain).replaceAll("[一1]刻", "1刻").replace("三刻", "3刻");
+        this.text = ChineseNumbers.timesInDigits(plain).replace("一刻", "1刻").replace("三刻", "3刻");
         this.words = new DayResolver(now, text);
     }
 
@@ -75,8 +77,12 @@ public final class TimeReader {
         }
     }
 
-    /** The first time in the message; empty if there is none. */
-    public Optional<TimeReading> read() {
+    /** Returns the first time in a message; empty if there is none. */
+    public static Optional<TimeReading> read(LocalDateTime now, String message) {
+        return TIME_CHARACTER.matcher(message).find() ? new TimeReader(now, message).read() : Optional.empty();
+    }
+
+    private Optional<TimeReading> read() {
         Matcher ago = AGO.matcher(text);
         if (ago.find()) {
             return Optional.of(reading(at(ago), Set.of()));

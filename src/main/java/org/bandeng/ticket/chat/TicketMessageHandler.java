@@ -192,19 +192,10 @@ class TicketMessageHandler implements RequestHandler {
                     named.get().number().toString());
         }
         Optional<Script> command = messageContext.release().scripts().startedBy(words);
-        boolean takesBack = !messageContext.isInDialog()
-                && kind(
-                                input,
-                                command,
-                                classifier(
-                                        messageContext,
-                                        input,
-                                        messageContext.interpreter().intent(input.text(), false),
-                                        all))
-                        == ReplyIntent.CANCEL;
+        boolean interrupts =
+                command.filter(script -> script.head().interrupts()).isPresent();
         boolean first = !input.reading().alarm().isEmpty()
-                || command.filter(script -> script.head().interrupts() && !takesBack)
-                        .isPresent()
+                || interrupts && !withdraws(messageContext, input, command, all)
                 || choice.startsWith("answer:");
         if (first) {
             return dialogs.runTurn(messageContext, withLatestTicketPlace(messageContext, input, all));
@@ -214,9 +205,31 @@ class TicketMessageHandler implements RequestHandler {
                     !all.isEmpty() && SAME_PLACE.matcher(words).matches() ? atPlaceOf(all.get(0), input) : input;
             return handover.unlessTakenOver(messageContext, () -> matchReply(messageContext, answer, command, all));
         }
-        return RatingParser.parse(words).isPresent() || takesBack
+        if (all.isEmpty()) {
+            return handover.unlessStaff(
+                    messageContext,
+                    () -> command.isPresent()
+                            ? dialogs.runTurn(messageContext, input)
+                            : handleUnmatched(messageContext, input));
+        }
+        // Ratings and withdrawals count even while staff answer.
+        boolean forBot = !messageContext.resident().isWithStaff()
+                || RatingParser.parse(words).isPresent()
+                || withdraws(messageContext, input, command, all);
+        return forBot
                 ? matchReply(messageContext, input, command, all)
                 : handover.unlessStaff(messageContext, () -> matchReply(messageContext, input, command, all));
+    }
+
+    /** Returns whether a text outside a dialog withdraws a report. */
+    private boolean withdraws(
+            MessageContext context, Input.Words input, Optional<Script> command, List<RecentTicket> all) {
+        return !context.isInDialog()
+                && kind(
+                                input,
+                                command,
+                                classifier(context, input, context.interpreter().intent(input.text(), false), all))
+                        == ReplyIntent.CANCEL;
     }
 
     /** Gives an emergency without a place the place of the ticket just reported: 电梯坏了, then 里面有人. */

@@ -29,7 +29,7 @@ class TimeReaderTest {
                 "每周六上午钻墙|2026-11-28T08:00/2026-11-28T12:00;BYDAY=SA|每周六上午|true",
             })
     void parsesAndFormatsColloquialTimes(String said, String value, String text, boolean past) {
-        TimeReading time = new TimeReader(NOW, said).read().orElseThrow();
+        TimeReading time = TimeReader.read(NOW, said).orElseThrow();
 
         assertThat(time.value()).isEqualTo(value);
         assertThat(time.text()).isEqualTo(text);
@@ -65,7 +65,7 @@ class TimeReaderTest {
                 "每月15号收费|",
             })
     void resolvesAmbiguousTimesAndIgnoresOtherNumbers(String said, @Nullable String value) {
-        assertThat(new TimeReader(NOW, said).read().map(TimeReading::value).orElse(null))
+        assertThat(TimeReader.read(NOW, said).map(TimeReading::value).orElse(null))
                 .isEqualTo(value);
     }
 }

@@ -38,6 +38,7 @@ public record Script(Head head, List<Step> steps, List<Line> lines) {
      * @param examples training sentences for intent recognition
      * @param inPassing whether residents mention this intent beside another one without requesting it: 物业也不管
      * @param spreads keywords of problems that affect a whole compound, such as 停电; any other report concerns one place
+     * @param subjects the things that such a report may be about
      * @param about keywords with which residents later refer to such a report: 灯, 照明
      */
     public record Head(
@@ -53,6 +54,7 @@ public record Script(Head head, List<Step> steps, List<Line> lines) {
             List<String> examples,
             boolean inPassing,
             List<String> spreads,
+            Subjects subjects,
             List<String> about) {
         public Head {
             spreads = List.copyOf(spreads);

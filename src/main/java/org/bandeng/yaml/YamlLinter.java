@@ -46,7 +46,7 @@ public final class YamlLinter {
                     "(?:" + KEY + ": |^ *+- )(?=[“‘][^”’]*+[”’\"]$)|(?:label: |\\[)(?=“)",
                     "residents would see these curly quotation marks; remove them or write \"…\""),
             new Rule(
-                    "\\b(?:start|about|words|spreads): (?=[【［]|[^\\]#]*[，、])",
+                    "\\b(?:start|about|words|spreads|subjects): (?=[【［]|[^\\]#]*[，、])",
                     "this counts as one word; write a list as [a, b] with English commas and brackets"),
             new Rule("^ ++(?=\\p{IsHan}[^:\\]\"]*+(?<!,)$)", DASH));
 

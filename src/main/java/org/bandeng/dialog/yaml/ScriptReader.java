@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bandeng.dialog.Script;
+import org.bandeng.dialog.Subjects;
 import org.bandeng.dialog.ValueType;
 import org.bandeng.yaml.ClosestName;
 import org.bandeng.yaml.Problem;
@@ -80,6 +81,7 @@ final class ScriptReader {
                         .toList(),
                 top.flag("in passing"),
                 top.texts("spreads"),
+                Subjects.of(top.texts("subjects")),
                 top.texts("about"));
         return new Script(head, compiler.steps(), compiler.lines());
     }

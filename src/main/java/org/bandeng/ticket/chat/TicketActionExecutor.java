@@ -197,11 +197,10 @@ class TicketActionExecutor implements DialogActionExecutor {
                         "similar.number",
                         ticket.number().toString(),
                         "similar.line",
-                        // Omit the room number to protect the neighbour's privacy.
-                        words.line(
+                        words.lineForNeighbour(
                                 ticket,
                                 placeOf(ticket, context).map(Place::fullName).orElse(""),
-                                context.release().notices())))
+                                context.release())))
                 .defaultIfEmpty(Map.of("similar.number", "", "similar.line", ""));
     }
 

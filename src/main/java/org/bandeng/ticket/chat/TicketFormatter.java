@@ -10,7 +10,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.NotificationTexts;
@@ -78,15 +80,27 @@ public class TicketFormatter {
 
     /** Formats a ticket in one line, for readers who may know its number. */
     String line(Ticket ticket, NotificationTexts texts) {
-        return "编号 %s %s".formatted(ticket.number(), line(ticket, ticket.placeText(), texts));
+        return "编号 %s %s".formatted(ticket.number(), line(ticket, ticket.title(), ticket.placeText(), texts));
     }
 
-    /** Formats a ticket in one line without its number, which only its reporters may know. */
-    String line(Ticket ticket, String place, NotificationTexts texts) {
+    /**
+     * Formats a ticket for a neighbour. It shows neither the number nor any of the reporter's words, only the script's names for
+     * what they reported.
+     *
+     * @param place the place without the flat
+     */
+    String lineForNeighbour(Ticket ticket, String place, DialogRelease release) {
+        Set<String> subjects = release.scripts()
+                .named(ticket.category())
+                .map(script -> script.head().subjects().namedIn(ticket.words()))
+                .orElse(Set.of());
+        return line(ticket, subjects.isEmpty() ? ticket.title() : String.join("、", subjects), place, release.notices());
+    }
+
+    private String line(Ticket ticket, String title, String place, NotificationTexts texts) {
         String when = day(ticket.openedAt());
         return "%s（%s）：%s"
-                .formatted(
-                        ticket.title(), place.isEmpty() ? when : place + "，" + when, statusWithDeadline(ticket, texts));
+                .formatted(title, place.isEmpty() ? when : place + "，" + when, statusWithDeadline(ticket, texts));
     }
 
     private String day(Instant instant) {

@@ -1,5 +1,6 @@
 package org.bandeng.ticket.issue;
 
+import java.util.Set;
 import org.bandeng.nlu.TextVectorizer;
 
 /** The current settings for comparing tickets, provided by the published dialogs. */
@@ -9,4 +10,7 @@ public interface Comparison {
 
     /** Returns whether such a problem affects a whole compound, like a power cut, rather than one place. */
     boolean affectsCompound(String category, String words);
+
+    /** Returns the standard names of the things that a report is about; empty if its script lists none of them. */
+    Set<String> subjects(String category, String words);
 }

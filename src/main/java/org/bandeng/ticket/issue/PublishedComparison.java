@@ -1,5 +1,6 @@
 package org.bandeng.ticket.issue;
 
+import java.util.Set;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.nlu.TextVectorizer;
@@ -23,5 +24,13 @@ class PublishedComparison implements Comparison {
                 .named(category)
                 .filter(script -> script.head().spreads().stream().anyMatch(words::contains))
                 .isPresent();
+    }
+
+    @Override
+    public Set<String> subjects(String category, String words) {
+        return dialogs.scripts()
+                .named(category)
+                .map(script -> script.head().subjects().namedIn(words))
+                .orElse(Set.of());
     }
 }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.Place;
@@ -12,6 +13,7 @@ import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.ResidentId;
 import org.bandeng.data.Sql;
 import org.bandeng.data.SqlParameters;
+import org.bandeng.dialog.Subjects;
 import org.bandeng.nlu.PersonalData;
 import org.bandeng.nlu.TextVector;
 import org.bandeng.nlu.TextVectorizer;
@@ -63,6 +65,7 @@ public class SimilarTickets {
     public Mono<Ticket> find(
             ResidentId resident, String category, Place place, PlaceDirectory directory, String words) {
         boolean spreads = comparison.affectsCompound(category, words);
+        Set<String> subjects = comparison.subjects(category, words);
         Long[] places = NearbyPlaces.of(place, directory, spreads).toArray(Long[]::new);
         return sql.query(
                         Open.class,
@@ -80,6 +83,8 @@ public class SimilarTickets {
                                 .with("limit", MAX_CANDIDATES))
                 .filter(open ->
                         spreads || !areDifferentFlats(words, open.words().words()))
+                .filter(open -> !Subjects.differ(
+                        subjects, comparison.subjects(category, open.words().text())))
                 .collectList()
                 .filter(open -> !open.isEmpty())
                 .publishOn(Schedulers.boundedElastic())

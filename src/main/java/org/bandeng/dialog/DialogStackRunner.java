@@ -263,6 +263,13 @@ final class DialogStackRunner {
         };
         switch (DigressionPolicy.decide(fit, holds)) {
             case ANSWER -> {
+                Answer building = partialPlace(script, top);
+                if (holds.test(Fact.HOME) && building != null && fit == Fit.WEAK && PlaceSlot.isRemark(words.text())) {
+                    // 有个事想反映 is no part of an address.
+                    replaceTop(top.with(script.nameOf(top.at()), building));
+                    run(null);
+                    return;
+                }
                 boolean detail = isDetail(words, script, top, fit);
                 if (script.isMatter()
                         && !top.opening().text().contains(words.text())
@@ -286,8 +293,11 @@ final class DialogStackRunner {
             case QUEUE -> queueRequest(words, other.orElseThrow());
             case REPLACE -> {
                 stack.remove(stack.size() - 1);
-                String opening = holds.test(Fact.HOME) ? "" : top.opening().text();
-                start(other.orElseThrow(), words.withText((opening + " " + words.text()).strip()));
+                start(
+                        other.orElseThrow(),
+                        holds.test(Fact.HOME)
+                                ? atPartialPlace(words, script, top)
+                                : words.withText((top.opening().text() + " " + words.text()).strip()));
             }
             case SKIP -> {
                 queued.add(0, words);
@@ -297,14 +307,29 @@ final class DialogStackRunner {
         }
     }
 
+    /** Returns the building or compound that the waiting question already knows; null if there is none. */
+    private static @Nullable Answer partialPlace(Script script, DialogFrame state) {
+        return asksForPlace(script, state)
+                ? state.answers().get(ScriptRunner.partialKey(script.nameOf(state.at())))
+                : null;
+    }
+
+    /** Gives a report without a place the building that the resident has just named: 我是8号楼的, then 楼道灯坏了. */
+    private static Input.Words atPartialPlace(Input.Words words, Script script, DialogFrame state) {
+        Answer building = partialPlace(script, state);
+        if (building == null || words.reading().place().named()) {
+            return words;
+        }
+        PlaceMatch place = new PlaceMatch(List.of(new Candidate(building.value(), building.text())), false, true);
+        return new Input.Words(words.text(), words.tapped(), words.reading().withPlace(place));
+    }
+
     /** Whether the message goes on describing the problem instead of answering the question: 邻居家有电. */
     private static boolean isDetail(Input.Words words, Script script, DialogFrame state, Fit fit) {
         return !state.opening().text().isEmpty()
                 && state.opening().text().chars().filter(sign -> sign == '，').count() < MAX_DETAILS
                 && (asksForPlace(script, state)
-                        ? fit != Fit.STRONG
-                                && !state.answers().containsKey(ScriptRunner.partialKey(script.nameOf(state.at())))
-                                && PlaceSlot.isRemark(words.text())
+                        ? fit != Fit.STRONG && partialPlace(script, state) == null && PlaceSlot.isRemark(words.text())
                         : fit == Fit.NONE)
                 && words.reading().matter().equals(script.name())
                 && !words.reading().place().named();

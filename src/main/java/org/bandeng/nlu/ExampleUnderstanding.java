@@ -42,6 +42,10 @@ public final class ExampleUnderstanding implements Understanding {
     private static final Pattern SETTLED =
             Pattern.compile("^.{0,20}(?:[修换弄]好了|没毛病|没问题|没事|没坏|是好的).{0,4}(?:可是|但是|不过|就是)(?=[^又]{8})");
 
+    /** Matches an opening that says for whom the resident writes: 帮邻居报个修 is not about a quarrel with a neighbour. */
+    private static final Pattern ON_BEHALF =
+            Pattern.compile("^我?是?[帮替给][^，,\\s]{1,6}?(?:报个?修|报一?下|报的|反映一?下?|问一?下|问问)[，,。\\s]*+(?=.{4})");
+
     private static final Cache<UUID, Models> LEARNED =
             Caffeine.newBuilder().weakValues().build();
 
@@ -183,7 +187,8 @@ public final class ExampleUnderstanding implements Understanding {
         return recent.get(classifierInput(words), this::guess);
     }
 
-    private Categorizer.Guesses guess(String words) {
+    private Categorizer.Guesses guess(String text) {
+        String words = ON_BEHALF.matcher(text).replaceFirst("");
         String rest = SETTLED.matcher(words).replaceFirst("");
         Categorizer.Guesses ofRest = categorizer().guess(rest);
         return rest.equals(words) || ofRest.guesses().get(0).isSure()

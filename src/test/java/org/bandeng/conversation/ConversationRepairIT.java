@@ -77,6 +77,84 @@ class ConversationRepairIT {
     }
 
     @Test
+    void aReportKeepsTheBuildingThatTheResidentIntroducedHerselfWith() {
+        auntLi.says("我是11号楼的");
+        assertThat(auntLi.says("楼上天天半夜拖椅子")).contains("11号楼的几单元");
+        auntLi.says("3单元");
+
+        assertThat(herTickets("place_text")).containsExactly("幸福里11号楼3单元");
+    }
+
+    @Test
+    void aRemarkIsNoPartOfHerAddress() {
+        auntLi.says("我是11号楼的业主");
+
+        assertThat(auntLi.says("有个事想反映")).contains("您住在幸福里11号楼。");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"11号楼3单元 我住502 是602", "我住11-3-502 就是楼上602", "11号楼3单元 我家502，楼上602天天吵"})
+    void noiseIsRegisteredAtItsSourceAndNotAtHerFlat(String answer) {
+        auntLi.says("楼上天天半夜拖椅子 吵死了");
+        auntLi.says(answer);
+
+        assertThat(herTickets("place_text")).containsExactly("幸福里11号楼3单元602");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"帮我妈报个修 她家下水堵了, road-drainage", "帮我婆婆报修 她家没电了, water-power-gas-heating"})
+    void aReportForSomebodyElseIsSortedByItsProblem(String words, String category) {
+        auntLi.says(words);
+        auntLi.reports("11号楼3单元103");
+
+        assertThat(herTickets("category")).containsExactly(category);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"什么声音 我说的是电动车", "是同一件事", "我是补充一下"})
+    void aDetailThatWasTakenForAReportReturnsToItsTicket(String protest) {
+        auntLi.reports("11号楼3单元有人把电动车推上楼");
+        assertThat(auntLi.says("半夜吵得睡不着觉")).contains("从哪里来");
+
+        assertThat(auntLi.says(protest)).contains("已经记到");
+
+        assertThat(herTickets("(select note from ticket_event where ticket_id = t.id order by id desc limit 1)"))
+                .containsExactly("半夜吵得睡不着觉，" + protest);
+    }
+
+    @Test
+    void aWithdrawalSparesTheTicketThatSheStillWants() {
+        auntLi.reports("11号楼3单元601我家厨房下水堵了");
+        auntLi.reports("另外11号楼3单元楼道的灯也不亮");
+        auntLi.says("下水那个不用了");
+
+        assertThat(auntLi.says("灯要修 下水不用了")).contains("已经撤回了");
+
+        assertThat(herTickets("category || ' ' || open"))
+                .containsExactlyInAnyOrder("road-drainage false", "lighting true");
+    }
+
+    @Test
+    void onlyANeighboursTicketAboutTheSameThingIsOffered() {
+        TestResident.of(program).reports("11号楼3单元王阿姨用的信箱锁坏了");
+
+        assertThat(TestResident.of(program).says("11号楼3单元的门禁坏了")).doesNotContain("信箱");
+        assertThat(auntLi.says("11号楼3单元的信报箱锁坏了")).contains("报过了：\n信箱（").doesNotContain("王阿姨");
+    }
+
+    @Test
+    void aResidentWhoJoinedTheWrongTicketGetsHerOwn() {
+        TestResident.of(program).reports("11号楼4单元的电梯按钮坏了");
+        auntLi.says("11号楼4单元的电梯按钮坏了");
+        auntLi.says("是");
+
+        assertThat(auntLi.says("那你单独给我报吧")).contains("具体是什么情况");
+        auntLi.reports("11号楼4单元的电梯里灯不亮");
+
+        assertThat(herTickets("open")).containsExactly(true);
+    }
+
+    @Test
     void anAddressInPiecesReachesTheEmergencyTicket() {
         auntLi.says("着火了快来人");
         auntLi.says("3号楼");

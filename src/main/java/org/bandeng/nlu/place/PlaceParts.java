@@ -2,6 +2,7 @@ package org.bandeng.nlu.place;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -40,6 +41,11 @@ record PlaceParts(String building, String unit, String floor, String room, Strin
 
     private static final String NO_ROOM = "(?![0-9]|户人|[年月日天元块路点度平斤米次人分兆胶瓦多个])";
 
+    /** Matches the flat that a resident names after their own, where the problem comes from: 我住502 是602. */
+    private static final Pattern OTHER_FLAT = Pattern.compile(
+            "我(?:家?[住是在]|家)[^，, ]{0,14}[0-9]{3}室?的?[，, ]*(?:(?:吵的|声音)?就?是(?:楼[上下]|隔壁|对门)?|(?:楼[上下]|隔壁|对门)(?=的?[0-9]{3,4}[^，, ]{0,6}(?:吵|装修|噪音|声|狗|琴)))的?"
+                    + NUMBER + "(?:(?=天天)|" + NO_ROOM + ")");
+
     /** Patterns for a room number, the most reliable first. */
     private static final List<Pattern> ROOMS = Stream.of(
                     "(?:单元|号楼|栋|幢|座|#|楼|层)的?[，, ]*" + NUMBER + NO_ROOM,
@@ -57,19 +63,25 @@ record PlaceParts(String building, String unit, String floor, String room, Strin
         }
         Matcher three = THREE.matcher(text);
         if (three.find()) {
-            return new PlaceParts(three.group(1), three.group(2), floor(text), upper(three.group(3)), bay(text));
+            return new PlaceParts(
+                    three.group(1),
+                    three.group(2),
+                    floor(text),
+                    otherFlatIn(text).orElse(upper(three.group(3))),
+                    bay(text));
         }
         String building = first(BUILDING, text);
         String unit = first(UNIT, text);
         Matcher door = UNIT_AND_ROOM.matcher(text);
         if (unit.isEmpty() && door.find()) {
-            return new PlaceParts(building, door.group(1), floor(text), upper(door.group(2)), bay(text));
+            return new PlaceParts(
+                    building, door.group(1), floor(text), otherFlatIn(text).orElse(upper(door.group(2))), bay(text));
         }
         Matcher two = TWO.matcher(text);
         if (building.isEmpty() && unit.isEmpty() && two.find()) {
             return new PlaceParts(two.group(1), two.group(2), floor(text), "", bay(text));
         }
-        return new PlaceParts(building, unit, floor(text), roomIn(text), bay(text));
+        return new PlaceParts(building, unit, floor(text), otherFlatIn(text).orElseGet(() -> roomIn(text)), bay(text));
     }
 
     private static String first(Pattern pattern, String text) {
@@ -84,6 +96,10 @@ record PlaceParts(String building, String unit, String floor, String room, Strin
         }
         Matcher floor = FLOOR.matcher(text);
         return floor.find() ? (floor.group(1) == null ? "" : "-") + floor.group(2) : "";
+    }
+
+    private static Optional<String> otherFlatIn(String text) {
+        return Optional.of(upper(first(OTHER_FLAT, text))).filter(number -> !number.isEmpty());
     }
 
     private static String roomIn(String text) {

@@ -130,7 +130,8 @@ public final class ReplyMatcher {
                         ? matchBySubject(kind, words, situation)
                         : matchOpenOrRecent(kind, words, situation);
             case URGE -> urge(words, situation);
-            case CANCEL, CORRECT -> matchCancelOrCorrection(kind, words, situation);
+            case CANCEL -> matchWithdrawal(words, situation);
+            case CORRECT -> matchCancelOrCorrection(kind, words, situation);
             case THANKS -> PASS;
             default -> situation.newMatter() ? PASS : matchComment(words, situation);
         };
@@ -277,6 +278,36 @@ public final class ReplyMatcher {
         List<RecentTicket> named =
                 candidates.stream().filter(ticket -> mentions(words, ticket)).toList();
         return named.isEmpty() ? candidates : named;
+    }
+
+    /** Never withdraws a ticket that the text wants to keep, or another ticket than the one it names: 灯要修 下水不用了. */
+    private static Decision matchWithdrawal(String words, Situation situation) {
+        WithdrawalParser.Clauses clauses = WithdrawalParser.clauses(words);
+        List<RecentTicket> named = situation.matters().stream()
+                .filter(ticket -> ticket.own() && mentions(clauses.withdrawn(), ticket))
+                .toList();
+        List<RecentTicket> kept = situation.matters().stream()
+                .filter(ticket -> ticket.isOpen() && mentions(clauses.kept(), ticket) && !named.contains(ticket))
+                .toList();
+        if (!named.isEmpty()
+                && named.stream().allMatch(ticket -> ticket.status() == TicketStatus.WITHDRAWN)
+                && situation.matters().stream()
+                        .noneMatch(ticket -> ticket.isOpen() && sharesWords(clauses.withdrawn(), ticket))) {
+            return new Decision.Matched(ReplyIntent.CANCEL, named.get(0));
+        }
+        if (kept.isEmpty()) {
+            return matchCancelOrCorrection(ReplyIntent.CANCEL, words, situation);
+        }
+        List<RecentTicket> others = situation.matters().stream()
+                .filter(ticket -> !kept.contains(ticket))
+                .toList();
+        Decision decision =
+                matchCancelOrCorrection(ReplyIntent.CANCEL, clauses.withdrawn(), situation.withTickets(others));
+        return decision.equals(PASS) ? new Decision.Matched(ReplyIntent.WORDS, kept.get(0)) : decision;
+    }
+
+    private static boolean sharesWords(String words, RecentTicket ticket) {
+        return SharedCharacters.uniqueMatch(words, List.of(ticket.words())).isPresent();
     }
 
     /**

@@ -200,6 +200,17 @@ class TicketMessageHandler implements RequestHandler {
         if (first) {
             return dialogs.runTurn(messageContext, withLatestTicketPlace(messageContext, input, all));
         }
+        Optional<RecentTicket> continued = justReported(all)
+                .filter(latest ->
+                        MisunderstandingDetector.meansEarlierReport(words, reportWithoutPlace(messageContext), latest));
+        if (continued.isPresent()) {
+            Input.Words both = new Input.Words(reportWithoutPlace(messageContext) + "，" + words, "", input.reading());
+            return followUp(
+                    messageContext.with(messageContext.before().withoutTop()),
+                    both,
+                    ReplyIntent.WORDS,
+                    continued.get().number().toString());
+        }
         if (messageContext.isInDialog()) {
             Input.Words answer =
                     !all.isEmpty() && SAME_PLACE.matcher(words).matches() ? atPlaceOf(all.get(0), input) : input;
@@ -211,6 +222,10 @@ class TicketMessageHandler implements RequestHandler {
                     () -> command.isPresent()
                             ? dialogs.runTurn(messageContext, input)
                             : handleUnmatched(messageContext, input));
+        }
+        if (all.stream().anyMatch(each -> !each.own() && each.isOpen())
+                && MisunderstandingDetector.wantsOwnTicket(words)) {
+            return handover.unlessStaff(messageContext, () -> dialogs.runEvent("not-understood", messageContext));
         }
         // Ratings and withdrawals count even while staff answer.
         boolean forBot = !messageContext.resident().isWithStaff()
@@ -239,24 +254,33 @@ class TicketMessageHandler implements RequestHandler {
         if (analysis.alarm().isEmpty() || analysis.place().named() || isLatestAnEmergency(messageContext, all)) {
             return input;
         }
+        return justReported(all).map(latest -> atPlaceOf(latest, input)).orElse(input);
+    }
+
+    /** Returns the resident's latest ticket if it is open and they have just heard of it. */
+    private Optional<RecentTicket> justReported(List<RecentTicket> all) {
         Instant justNow = Instant.now(clock).minus(CONTINUATION_WINDOW);
         return all.stream()
                 .limit(1)
                 .filter(latest ->
                         latest.own() && latest.isOpen() && latest.toldAt().isAfter(justNow))
-                .findFirst()
-                .map(latest -> atPlaceOf(latest, input))
-                .orElse(input);
+                .findFirst();
+    }
+
+    /** Returns the words of the report whose place the bot is asking for; empty if it asks something else. */
+    private static String reportWithoutPlace(MessageContext context) {
+        DialogFrame top = context.talk().top();
+        boolean asksForPlace = DialogEngine.pendingQuestion(context.release().scripts(), context.talk())
+                .filter(question -> question.kind() instanceof PlaceSlot)
+                .isPresent();
+        return top != null && asksForPlace && !top.answers().containsKey("alarm")
+                ? top.opening().text()
+                : "";
     }
 
     private FollowUpClassifier classifier(
             MessageContext messageContext, Input.Words input, Prediction<Intent> intent, List<RecentTicket> all) {
-        Instant justNow = Instant.now(clock).minus(CONTINUATION_WINDOW);
-        RecentTicket latest = all.stream()
-                .limit(1)
-                .filter(each -> each.own() && each.isOpen() && each.toldAt().isAfter(justNow))
-                .findFirst()
-                .orElse(null);
+        RecentTicket latest = justReported(all).orElse(null);
         return new FollowUpClassifier(
                 messageContext.release(),
                 input,

@@ -17,7 +17,7 @@ subjects:
   - 路沿 路牙 马路牙
   - 坡道 斜坡
   - 路面裂缝 裂缝
-  - 结冰 积雪 冰
+  - 结冰 积雪
 steps:
   - when: vague
     then:

@@ -43,8 +43,8 @@ public final class ExampleUnderstanding implements Understanding {
             Pattern.compile("^.{0,20}(?:[修换弄]好了|没毛病|没问题|没事|没坏|是好的).{0,4}(?:可是|但是|不过|就是)(?=[^又]{8})");
 
     /** Matches an opening that says for whom the resident writes: 帮邻居报个修 is not about a quarrel with a neighbour. */
-    private static final Pattern ON_BEHALF =
-            Pattern.compile("^我?是?[帮替给][^，,\\s]{1,6}?(?:报个?修|报一?下|报的|反映一?下?|问一?下|问问)[，,。\\s]*+(?=.{4})");
+    private static final Pattern ON_BEHALF = Pattern.compile(
+            "^我?是?[帮替给](?:我|家里|楼[上下]|隔壁)?的?(?:妈妈?|爸爸?|爸妈|父母|[父母]亲|婆婆|公公|爷爷|奶奶|姥[姥爷]|外[公婆]|老人|邻居|朋友|别人|儿子|女儿)(?:报个?修?|反映|问问?)(?:一?下|的)?[，,。\\s]*+(?=.{4})");
 
     private static final Cache<UUID, Models> LEARNED =
             Caffeine.newBuilder().weakValues().build();

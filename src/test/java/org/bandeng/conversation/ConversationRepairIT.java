@@ -134,6 +134,25 @@ class ConversationRepairIT {
                 .containsExactlyInAnyOrder("road-drainage false", "lighting true");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"灯没必要修了，取消吧", "本来要修灯的，现在不用了", "灯还是不亮，算了不用修了", "下水要修 灯不用了"})
+    void withdrawingTheLampNeverEndsTheDrain(String words) {
+        auntLi.reports("11号楼3单元楼道的灯不亮");
+        auntLi.reports("另外11号楼3单元601我家厨房下水堵了");
+
+        auntLi.says(words);
+
+        assertThat(herTickets("category || ' ' || open")).contains("road-drainage true");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"我住11号楼3单元502，楼上602装修把我家水管震裂了", "我家11号楼3单元502是220v的插座没电"})
+    void aFaultInHerFlatStaysThere(String words) {
+        auntLi.reports(words);
+
+        assertThat(herTickets("place_text")).containsExactly("幸福里11号楼3单元502");
+    }
+
     @Test
     void onlyANeighboursTicketAboutTheSameThingIsOffered() {
         TestResident.of(program).reports("11号楼3单元王阿姨用的信箱锁坏了");

@@ -43,8 +43,8 @@ record PlaceParts(String building, String unit, String floor, String room, Strin
 
     /** Matches the flat that a resident names after their own, where the problem comes from: 我住502 是602. */
     private static final Pattern OTHER_FLAT = Pattern.compile(
-            "我(?:家?[住是在]|家)[^，, ]{0,14}[0-9]{3}室?的?[，, ]*(?:(?:吵的|声音)?就?是(?:楼[上下]|隔壁|对门)?|(?:楼[上下]|隔壁|对门)(?=的?[0-9]{3,4}[^，, ]{0,6}(?:吵|装修|噪音|声|狗|琴)))的?"
-                    + NUMBER + "(?:(?=天天)|" + NO_ROOM + ")");
+            "我(?:家?[住是在]|家)[^, ]{0,14}[0-9]{3}室?的?[, ]*(?:(?:吵的|声音)?就?是(?:楼[上下]|隔壁|对门)?|(?:楼[上下]|隔壁|对门)(?=.{3,8}(?:吵|噪音)))"
+                    + "的?([0-9]{1,2}0[1-9])[室家的]{0,2}(?:天天|老是?|太|在)?(?:吵|有?噪音|[。!]?$)");
 
     /** Patterns for a room number, the most reliable first. */
     private static final List<Pattern> ROOMS = Stream.of(

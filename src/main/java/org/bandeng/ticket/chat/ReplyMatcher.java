@@ -280,34 +280,26 @@ public final class ReplyMatcher {
         return named.isEmpty() ? candidates : named;
     }
 
-    /** Never withdraws a ticket that the text wants to keep, or another ticket than the one it names: 灯要修 下水不用了. */
+    /** Spares the ticket that another clause of the text still asks for: 灯要修 下水不用了. Asks if it is unclear what should end. */
     private static Decision matchWithdrawal(String words, Situation situation) {
+        Decision decision = matchCancelOrCorrection(ReplyIntent.CANCEL, words, situation);
+        List<RecentTicket> own = situation.matters().stream()
+                .filter(ticket -> ticket.own()
+                        && (ticket.isOpen()
+                                || ticket.toldAt().isAfter(situation.now().minus(A_MOMENT))))
+                .toList();
+        List<String> reports = own.stream().map(RecentTicket::words).toList();
         WithdrawalParser.Clauses clauses = WithdrawalParser.clauses(words);
-        List<RecentTicket> named = situation.matters().stream()
-                .filter(ticket -> ticket.own() && mentions(clauses.withdrawn(), ticket))
-                .toList();
-        List<RecentTicket> kept = situation.matters().stream()
-                .filter(ticket -> ticket.isOpen() && mentions(clauses.kept(), ticket) && !named.contains(ticket))
-                .toList();
-        if (!named.isEmpty()
-                && named.stream().allMatch(ticket -> ticket.status() == TicketStatus.WITHDRAWN)
-                && situation.matters().stream()
-                        .noneMatch(ticket -> ticket.isOpen() && sharesWords(clauses.withdrawn(), ticket))) {
-            return new Decision.Matched(ReplyIntent.CANCEL, named.get(0));
+        OptionalInt kept = SharedCharacters.uniqueMatch(clauses.kept(), reports);
+        if (own.size() < 2 || kept.isEmpty()) {
+            return decision;
         }
-        if (kept.isEmpty()) {
-            return matchCancelOrCorrection(ReplyIntent.CANCEL, words, situation);
-        }
-        List<RecentTicket> others = situation.matters().stream()
-                .filter(ticket -> !kept.contains(ticket))
-                .toList();
-        Decision decision =
-                matchCancelOrCorrection(ReplyIntent.CANCEL, clauses.withdrawn(), situation.withTickets(others));
-        return decision.equals(PASS) ? new Decision.Matched(ReplyIntent.WORDS, kept.get(0)) : decision;
-    }
-
-    private static boolean sharesWords(String words, RecentTicket ticket) {
-        return SharedCharacters.uniqueMatch(words, List.of(ticket.words())).isPresent();
+        OptionalInt withdrawn = SharedCharacters.uniqueMatch(clauses.withdrawn(), reports);
+        return withdrawn.isPresent()
+                        && !withdrawn.equals(kept)
+                        && mentions(clauses.withdrawn(), own.get(withdrawn.getAsInt()))
+                ? new Decision.Matched(ReplyIntent.CANCEL, own.get(withdrawn.getAsInt()))
+                : which(ReplyIntent.CANCEL, own);
     }
 
     /**

@@ -201,6 +201,7 @@ class TicketMessageHandler implements RequestHandler {
             return dialogs.runTurn(messageContext, withLatestTicketPlace(messageContext, input, all));
         }
         Optional<RecentTicket> continued = justReported(all)
+                .filter(latest -> !input.reading().place().named())
                 .filter(latest ->
                         MisunderstandingDetector.meansEarlierReport(words, reportWithoutPlace(messageContext), latest));
         if (continued.isPresent()) {
@@ -223,9 +224,17 @@ class TicketMessageHandler implements RequestHandler {
                             ? dialogs.runTurn(messageContext, input)
                             : handleUnmatched(messageContext, input));
         }
-        if (all.stream().anyMatch(each -> !each.own() && each.isOpen())
-                && MisunderstandingDetector.wantsOwnTicket(words)) {
-            return handover.unlessStaff(messageContext, () -> dialogs.runEvent("not-understood", messageContext));
+        Optional<RecentTicket> joined = all.stream()
+                .filter(each -> !each.own() && each.isOpen() && MisunderstandingDetector.wantsOwnTicket(words))
+                .findFirst();
+        if (joined.isPresent()) {
+            // The note tells staff of the second problem, even if the resident does not describe it again.
+            return handover.unlessStaff(messageContext, () -> followUp(
+                            messageContext,
+                            input,
+                            ReplyIntent.WORDS,
+                            joined.get().number().toString())
+                    .then(Mono.defer(() -> dialogs.runEvent("not-understood", messageContext))));
         }
         // Ratings and withdrawals count even while staff answer.
         boolean forBot = !messageContext.resident().isWithStaff()

@@ -30,7 +30,7 @@ final class WithdrawalParser {
     private static final Pattern POSITIONS = Pattern.compile("[1-9](?:[和跟与、，,\\s]{1,2}[1-9])+");
 
     private static final Pattern KEPT =
-            Pattern.compile("(?<![不别])(?:[要得]你?们?来?(?:修|换|弄|处理|管)|留着|保留|照常|继续)|还没(?:修|弄)?好|还是?(?:坏|不[亮行通])");
+            Pattern.compile("(?!.*(?:[不没别]|自己|本来|反正)).*(?:[要得]你?们?来?(?:修|换|弄|处理|管)|留着|保留|照常).*");
 
     private WithdrawalParser() {}
 
@@ -43,9 +43,7 @@ final class WithdrawalParser {
 
     static Clauses clauses(String words) {
         Map<Boolean, String> byKept = CLAUSE.splitAsStream(words)
-                .collect(Collectors.partitioningBy(
-                        clause -> KEPT.matcher(clause).find() && !clause.matches(".*(?:不[需用想必]|自己).*"),
-                        Collectors.joining(" ")));
+                .collect(Collectors.partitioningBy(KEPT.asMatchPredicate(), Collectors.joining(" ")));
         return new Clauses(byKept.getOrDefault(false, ""), byKept.getOrDefault(true, ""));
     }
 

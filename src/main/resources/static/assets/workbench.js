@@ -37,10 +37,10 @@ function markRows() {
   const bulk = one('#bulk');
   if (!bulk) { return; }
   const count = all('[form=bulk]').filter(box => (box.checked = picked.has(box.value))).length;
-  const deed = bulk.elements.deed.value;
+  const command = bulk.elements.command.value;
   bulk.hidden = count === 0;
   one('[data-picked]').textContent = count;
-  for (const [name, needed] of Object.entries({ assignee: deed === 'dispatch', priority: deed === 'prioritize', words: deed !== 'prioritize' })) {
+  for (const [name, needed] of Object.entries({ assignee: command === 'dispatch', priority: command === 'prioritize', words: command !== 'prioritize' })) {
     Object.assign(bulk.elements[name], { hidden: !needed, required: needed });
   }
 }
@@ -247,7 +247,7 @@ if (matter) {
     event.preventDefault();
     if (event.key === 'Enter') { search(field, event); } else { one('.entry-title')?.focus(); }
   });
-  on('change', '[form=bulk], #bulk-deed', field => {
+  on('change', '[form=bulk], #bulk-command', field => {
     if (field.checked) { picked.add(field.value); } else { picked.delete(field.value); }
     markRows();
   });

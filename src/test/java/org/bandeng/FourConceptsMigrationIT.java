@@ -27,7 +27,7 @@ class FourConceptsMigrationIT {
         try (Statement statement = database.createStatement()) {
             statement.execute(new ClassPathResource("db/version-27.sql").getContentAsString(StandardCharsets.UTF_8));
         }
-        migrateTo("30");
+        migrateTo("latest");
     }
 
     private static void migrateTo(String version) {
@@ -54,7 +54,7 @@ class FourConceptsMigrationIT {
                 role, name, confirmed from topic_participant where topic_id > 12 | (attendee,张阿姨,f) (party,李女士,t)
                 options, origin from poll_ballot | ({1},幸福里3号楼1单元501) ({2},幸福里3号楼)
                 poll_id, household from poll_voter | (1,3:501) (2,3:501)
-                topic_id, ticket_number, content from topic_measure | (11,1013,装六盏灯)
+                topic_id, ticket_number, content from topic_action_item | (11,1013,装六盏灯)
                 kind, title, slots from activity where kind <> 'works' | (duty,会客厅,{周三}) (event,服务日,{理发})
                 title, ticket_number from activity join activity_ticket on id = activity_id | (修屋顶,1013)
                 activity_id, name from activity_sign_up | (102,幸福里3号楼1单元501) (104,幸福里3号楼1单元501)

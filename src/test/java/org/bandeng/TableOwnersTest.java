@@ -55,7 +55,7 @@ class TableOwnersTest {
                 .map(Object::toString)
                 .containsExactly(
                         "conversation=[delivery, staff, ticket, ticket_follower]",
-                        "inbox=[conversation_wait, dialog_turn, doorstep_task, media, message, resident, staff, survey, ticket, ticket_event, ticket_follower, ticket_mention, ticket_task]",
+                        "inbox=[conversation_wait, dialog_turn, home_visit_task, media, message, resident, staff, survey, ticket, ticket_event, ticket_follower, ticket_mention, ticket_task]",
                         "media=[message]",
                         "ops=[ticket]",
                         "poll=[resident]",

@@ -60,13 +60,14 @@ public class ConversationService {
 
     /**
      * Processes a message. Processing starts with the first subscription and continues if the subscriber cancels. A reply that
-     * is not ready within {@code patience} is pushed.
+     * is not ready within {@code replyTimeout} is pushed.
      *
-     * @param patience how long the webhook call may wait
-     * @param mail stores the call when that time is up
+     * @param replyTimeout how long the webhook call may wait
+     * @param deferredProcessing stores the call when that time is up
      * @return the reply to the call; {@link Reply#NONE} if there is none or it is not ready
      */
-    public Mono<Reply> receive(InboundMessage inboundMessage, Duration patience, DeferredProcessing mail) {
+    public Mono<Reply> receive(
+            InboundMessage inboundMessage, Duration replyTimeout, DeferredProcessing deferredProcessing) {
         AtomicReference<CallState> call = new AtomicReference<>(CallState.WAITS);
         Instant begin = Instant.now();
         Mono<Reply> work = conversationLock
@@ -82,12 +83,14 @@ public class ConversationService {
                 .flatMap(reply -> call.compareAndSet(CallState.WAITS, CallState.ANSWERED)
                         ? Mono.just(reply)
                         : pushNow(inboundMessage, reply)
-                                .flatMap(pushed -> mail.markProcessed().thenReturn(pushed)))
+                                .flatMap(pushed ->
+                                        deferredProcessing.markProcessed().thenReturn(pushed)))
                 .cache();
         return work.timeout(
-                patience,
+                replyTimeout,
                 Mono.defer(() -> call.compareAndSet(CallState.WAITS, CallState.OVER)
-                        ? mail.store()
+                        ? deferredProcessing
+                                .store()
                                 .timeout(DEFER_TIMEOUT)
                                 .then(showTyping(inboundMessage))
                                 .thenReturn(Reply.NONE)
@@ -107,23 +110,24 @@ public class ConversationService {
     /**
      * Handles the timeout of an unanswered dialog question.
      *
-     * @param waits the id of the message that the question replied to; nothing happens if a newer message has arrived
+     * @param pendingMessageId the id of the message that the question replied to; nothing happens if a newer message has arrived
      * @param last true to pause the dialog, false to remind the resident
      */
-    Mono<Void> handleSilence(Resident resident, long waits, boolean last) {
-        String key = "silence|%d|%b".formatted(waits, last);
+    Mono<Void> handleSilence(Resident resident, long pendingMessageId, boolean last) {
+        String key = "silence|%d|%b".formatted(pendingMessageId, last);
         return conversationLock
                 .acquire(resident.openId(), key)
                 .ofType(ConversationLock.Acquired.class)
-                .flatMap(turn -> processSilence(resident, turn, waits, last))
+                .flatMap(turn -> processSilence(resident, turn, pendingMessageId, last))
                 .then();
     }
 
-    private Mono<Void> processSilence(Resident resident, ConversationLock.Acquired turn, long waits, boolean last) {
+    private Mono<Void> processSilence(
+            Resident resident, ConversationLock.Acquired turn, long pendingMessageId, boolean last) {
         Mono<Processed> work = places.directory()
                 .flatMap(directory -> transaction.transactional(residents
                         .lockForTurn(turn.openId(), resident.account(), turn.fence())
-                        .filter(present -> !present.isErased() && turn.state().waits() == waits)
+                        .filter(present -> !present.isErased() && turn.state().pendingMessageId() == pendingMessageId)
                         .flatMap(present -> {
                             HomeAddress homeAddress = HomeAddress.at(present.home(), present.homeRoom(), directory)
                                     .orElse(null);
@@ -244,7 +248,7 @@ public class ConversationService {
         String words =
                 inboundMessage.content().forAnalysis() instanceof InboundMessage.Content.Text text ? text.text() : "";
         return opensMessagingWindow(inboundMessage)
-                && turn.state().talk().stack().stream()
+                && turn.state().dialogState().stack().stream()
                         .noneMatch(state -> state.answers().containsKey("alarm"))
                 && dialogs.release().understanding().detectEmergency(words, 0).isEmpty();
     }

@@ -80,14 +80,17 @@ public class DialogRunner {
 
         EngineResult repeat(String text) {
             replies.add(text);
-            return collect(DialogEngine.repeat(context.release().scripts(), context.talk(), variables));
+            return collect(DialogEngine.repeat(context.release().scripts(), context.dialogState(), variables));
         }
 
         EngineResult turn(Input input) {
             inputs.add(input);
             EngineResult before = latest;
             return collect(DialogEngine.turn(
-                    context.release().scripts(), before == null ? context.talk() : before.state(), input, variables));
+                    context.release().scripts(),
+                    before == null ? context.dialogState() : before.state(),
+                    input,
+                    variables));
         }
 
         private EngineResult collect(EngineResult result) {
@@ -117,7 +120,7 @@ public class DialogRunner {
         /** Returns the emergency detected in the first input of this turn; empty if there is none. */
         private String alarm() {
             return !inputs.isEmpty() && inputs.get(0) instanceof Input.Words words
-                    ? words.reading().alarm()
+                    ? words.analysis().alarm()
                     : "";
         }
 
@@ -132,13 +135,14 @@ public class DialogRunner {
 
         /** Returns the id of the message that the pending question replies to. A reminder does not change it. */
         private long pendingMessageId() {
-            return context.messageId() == 0 ? context.before().waits() : context.messageId();
+            return context.messageId() == 0 ? context.before().pendingMessageId() : context.messageId();
         }
 
         /** Returns the announcements for the dialogs that started in this turn. */
         private List<String> announcements() {
-            Set<String> before =
-                    context.talk().stack().stream().map(DialogFrame::dialog).collect(Collectors.toSet());
+            Set<String> before = context.dialogState().stack().stream()
+                    .map(DialogFrame::dialog)
+                    .collect(Collectors.toSet());
             return ran.stream()
                     .filter(step -> step.endsWith(":0"))
                     .map(step -> step.substring(0, step.length() - 2))
@@ -150,7 +154,7 @@ public class DialogRunner {
                                     context.release()
                                             .scripts()
                                             .named(dialog)
-                                            .filter(Script::isMatter)
+                                            .filter(Script::opensTicket)
                                             .isPresent(),
                                     context.interpreter().now()))
                     .distinct()

@@ -54,14 +54,14 @@ class FallbackClassification {
     private Mono<Opinion> classify(
             FallbackClassifier asked, InboundMessage message, StoredConversation before, PlaceDirectory directory) {
         String words = words(message.content().forAnalysis());
-        if (words.length() < MIN_LENGTH || !isUnclear(words, before.talk(), directory)) {
+        if (words.length() < MIN_LENGTH || !isUnclear(words, before.dialogState(), directory)) {
             return Mono.just(Opinion.NONE);
         }
         DialogRelease release = dialogs.release();
-        boolean inDialog = before.talk().top() != null;
+        boolean inDialog = before.dialogState().top() != null;
         Inquiry inquiry = new Inquiry(
                 PersonalData.anonymize(words),
-                question(before.talk().top(), release),
+                question(before.dialogState().top(), release),
                 EnumSet.allOf(Intent.class),
                 inDialog ? Map.of() : release.categoryDescriptions());
         return residents
@@ -72,7 +72,7 @@ class FallbackClassification {
     }
 
     /** Emergencies never go to the fallback classifier. They cannot wait, and it must not overrule them. */
-    private boolean isUnclear(String words, ConversationState talk, PlaceDirectory directory) {
+    private boolean isUnclear(String words, ConversationState dialogState, PlaceDirectory directory) {
         DialogRelease release = dialogs.release();
         if (!release.understanding().detectEmergency(words, 0).isEmpty()
                 || release.scripts().startedBy(words).isPresent()) {
@@ -82,12 +82,12 @@ class FallbackClassification {
                         .intent(words, EnumSet.allOf(Intent.class))
                         .probability()
                 < SURE;
-        if (talk.top() == null) {
+        if (dialogState.top() == null) {
             return release.isUnsureOf(words) || unsure;
         }
         Input.Words input =
-                new InputInterpreter(release, directory, null, LocalDateTime.MIN).interpret(words, "", talk);
-        return unsure && !DialogEngine.answersPendingQuestion(release.scripts(), talk, input);
+                new InputInterpreter(release, directory, null, LocalDateTime.MIN).interpret(words, "", dialogState);
+        return unsure && !DialogEngine.answersPendingQuestion(release.scripts(), dialogState, input);
     }
 
     private static String question(@Nullable DialogFrame top, DialogRelease release) {

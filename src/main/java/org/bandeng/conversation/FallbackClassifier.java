@@ -22,12 +22,12 @@ public interface FallbackClassifier {
      * @param words the text without personal names, addresses and numbers
      * @param question what the bot has just asked for, such as 地点; empty if nothing
      * @param intents the possible intents
-     * @param matters the descriptions of the report categories, by name
+     * @param categories the descriptions of the report categories, by name
      */
-    record Inquiry(String words, String question, Set<Intent> intents, Map<String, String> matters) {
+    record Inquiry(String words, String question, Set<Intent> intents, Map<String, String> categories) {
         public Inquiry {
             intents = Set.copyOf(intents);
-            matters = Map.copyOf(matters);
+            categories = Map.copyOf(categories);
         }
     }
 
@@ -35,9 +35,9 @@ public interface FallbackClassifier {
      * A classification result.
      *
      * @param intent null if the classifier was not asked or had no answer
-     * @param matter the report category; empty if it is unknown or the message is not a report
+     * @param category the report category; empty if it is unknown or the message is not a report
      */
-    record Opinion(@Nullable Intent intent, String matter) {
+    record Opinion(@Nullable Intent intent, String category) {
 
         /** The classifier was not asked or had no answer. */
         static final Opinion NONE = new Opinion(null, "");

@@ -113,7 +113,7 @@ public record InputInterpreter(
 
     /** 上周报的路灯怎么还没修 needs a ticket if the resident has none. */
     private boolean namesProblem(String text) {
-        return release.scripts().matters().stream()
+        return release.scripts().ticketScripts().stream()
                 .filter(Script::asksForPlace)
                 .flatMap(script -> script.head().about().stream())
                 .anyMatch(text::contains);
@@ -124,41 +124,43 @@ public record InputInterpreter(
      *
      * @param tapped the id of the tapped answer; empty if the text was typed
      */
-    public Input.Words interpret(String said, String tapped, ConversationState talk) {
-        Input.Words interpreted = asWords(said, tapped, talk);
-        boolean danger = !interpreted.reading().alarm().isEmpty()
-                || talk.stack().stream().anyMatch(state -> state.answers().containsKey("alarm"));
+    public Input.Words interpret(String said, String tapped, ConversationState dialogState) {
+        Input.Words interpreted = asWords(said, tapped, dialogState);
+        boolean danger = !interpreted.analysis().alarm().isEmpty()
+                || dialogState.stack().stream()
+                        .anyMatch(state -> state.answers().containsKey("alarm"));
         // In an emergency, 3号楼 is enough to open the ticket at once. The responder will find the unit.
         return danger
                 ? new Input.Words(
                         interpreted.text(),
                         interpreted.tapped(),
                         interpreted
-                                .reading()
-                                .withPlace(interpreted.reading().place().outdoors()))
+                                .analysis()
+                                .withPlace(interpreted.analysis().place().outdoors()))
                 : interpreted;
     }
 
-    private Input.Words asWords(String said, String tapped, ConversationState talk) {
+    private Input.Words asWords(String said, String tapped, ConversationState dialogState) {
         String text = Markup.strip(said);
         Optional<String> right = CorrectionParser.parse(text).filter(rest -> !rest.isBlank());
-        String opened = DialogEngine.vagueOpening(release.scripts(), talk);
+        String opened = DialogEngine.vagueOpening(release.scripts(), dialogState);
         if (!opened.isEmpty() && release.scripts().startedBy(text).isEmpty()) {
             return new Input.Words(text, tapped, analyzeWithOpening(opened, text));
         }
         Analysis analysis = release.understanding()
-                .understand(right.orElse(text), directory, contextPlace(talk, right.isPresent()), now);
+                .understand(right.orElse(text), directory, contextPlace(dialogState, right.isPresent()), now);
         if (right.isPresent()) {
             // The text outside the correction may describe an emergency.
             Analysis whole = release.understanding().understand(text, directory, null, now);
             analysis = analysis.withAlarm(whole.alarm(), whole.alarmProbability());
         }
         if (analysis.alarm().isEmpty() && analysis.requests().size() > 1) {
-            return interpretRequests(text, tapped, talk, analysis);
+            return interpretRequests(text, tapped, dialogState, analysis);
         }
-        MessageAnalysis reading = keepInOpenReport(text, toMessageAnalysis(text, analysis, talk.top() != null), talk);
+        MessageAnalysis reading =
+                keepInOpenReport(text, toMessageAnalysis(text, analysis, dialogState.top() != null), dialogState);
         // The correction may not be about the place, so search the whole text for it.
-        boolean elsewhere = right.isPresent() && !reading.place().named() && talk.top() == null;
+        boolean elsewhere = right.isPresent() && !reading.place().named() && dialogState.top() == null;
         return new Input.Words(
                 text,
                 tapped,
@@ -169,22 +171,22 @@ public record InputInterpreter(
     }
 
     /** Keeps a detail with the report that is being taken, although it names another subject: C区电梯口那里, after a puddle. */
-    private MessageAnalysis keepInOpenReport(String text, MessageAnalysis reading, ConversationState talk) {
-        DialogFrame top = talk.top();
+    private MessageAnalysis keepInOpenReport(String text, MessageAnalysis reading, ConversationState dialogState) {
+        DialogFrame top = dialogState.top();
         if (top == null || top.opening().text().isEmpty()) {
             return reading;
         }
         return release.scripts()
                 .named(top.dialog())
                 .filter(open -> isReport(open.name()) && !open.head().interrupts())
-                .filter(open -> isReport(reading.matter())
+                .filter(open -> isReport(reading.script())
                         ? !(text.contains("也")
                                         && AnswerPatterns.describesProblem(text)
                                         && release.soundsLikeReport(text))
                                 && !new SubjectChangeDetector(release)
                                         .isAnotherProblem(text, top.opening().text(), open.title())
-                        : reading.matter().isEmpty() ? isUnclassifiedDetail(text) : isForAssignee(text, reading))
-                .map(open -> reading.withMatter(open.name()))
+                        : reading.script().isEmpty() ? isUnclassifiedDetail(text) : isForAssignee(text, reading))
+                .map(open -> reading.withScript(open.name()))
                 .orElse(reading);
     }
 
@@ -197,7 +199,7 @@ public record InputInterpreter(
     private boolean isForAssignee(String text, MessageAnalysis reading) {
         FollowUpIntent kind = release.understanding().followUp(text).kind();
         return release.scripts()
-                        .named(reading.matter())
+                        .named(reading.script())
                         .filter(Script::answersQuestions)
                         .isPresent()
                 && (kind != FollowUpIntent.QUESTION
@@ -209,7 +211,7 @@ public record InputInterpreter(
     private boolean isReport(String script) {
         return release.scripts()
                 .named(script)
-                .filter(each -> each.isMatter() && !each.answersQuestions())
+                .filter(each -> each.opensTicket() && !each.answersQuestions())
                 .isPresent();
     }
 
@@ -221,7 +223,7 @@ public record InputInterpreter(
         MessageAnalysis answer =
                 toMessageAnalysis(text, release.understanding().understand(text, directory, null, now), true);
         boolean wantsElse = release.scripts()
-                .named(answer.matter())
+                .named(answer.script())
                 .filter(script -> script.head().interrupts())
                 .isPresent();
         if (wantsElse) {
@@ -300,7 +302,7 @@ public record InputInterpreter(
         return new MessageAnalysis(
                 place(text, analysis),
                 time == null ? null : new TimeMatch(time.value(), time.text(), time.past()),
-                new ScriptSelector(release, opinion.matter()).select(text, analysis, intent, inDialog),
+                new ScriptSelector(release, opinion.category()).select(text, analysis, intent, inDialog),
                 // An answer such as 三楼拐角那个 needs a higher probability than a first message to count as an emergency.
                 calm && analysis.alarmProbability() < CLEAR_ALARM || asksForHelpText(text)
                         ? ""
@@ -330,21 +332,21 @@ public record InputInterpreter(
      * Returns the full text with the analysis of its first request and the other requests attached. Requests that name no place
      * inherit it from the full text.
      */
-    private Input.Words interpretRequests(String text, String tapped, ConversationState talk, Analysis whole) {
+    private Input.Words interpretRequests(String text, String tapped, ConversationState dialogState, Analysis whole) {
         PlaceMatch place = HomeAddress.match(text, whole.place(), home);
         List<Input.Words> requests = whole.requests().stream()
-                .map(each -> interpretRequest(each, talk))
-                .map(each -> each.reading().place().named()
+                .map(each -> interpretRequest(each, dialogState))
+                .map(each -> each.analysis().place().named()
                         ? each
                         : new Input.Words(
-                                each.text(), each.tapped(), each.reading().withPlace(place)))
+                                each.text(), each.tapped(), each.analysis().withPlace(place)))
                 .toList();
-        MessageAnalysis first = requests.get(0).reading();
+        MessageAnalysis first = requests.get(0).analysis();
         return new Input.Words(text, tapped, first.withFurtherRequests(requests.subList(1, requests.size())));
     }
 
-    private Input.Words interpretRequest(String words, ConversationState talk) {
-        Analysis analysis = release.understanding().understand(words, directory, contextPlace(talk, false), now);
+    private Input.Words interpretRequest(String words, ConversationState dialogState) {
+        Analysis analysis = release.understanding().understand(words, directory, contextPlace(dialogState, false), now);
         // The fallback result applies only to the whole message.
         return new Input.Words(
                 words,
@@ -373,8 +375,8 @@ public record InputInterpreter(
      * Returns the place under discussion, within which the next text is resolved. For a correction it includes the neighbouring
      * units.
      */
-    private @Nullable Place contextPlace(ConversationState talk, boolean wrong) {
-        String id = DialogEngine.contextPlaceId(release.scripts(), talk);
+    private @Nullable Place contextPlace(ConversationState dialogState, boolean wrong) {
+        String id = DialogEngine.contextPlaceId(release.scripts(), dialogState);
         Place place = id.isEmpty()
                 ? null
                 : directory.place(new PlaceId(Long.parseLong(id))).orElse(null);

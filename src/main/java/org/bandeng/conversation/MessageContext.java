@@ -56,8 +56,8 @@ public record MessageContext(
         }
     }
 
-    public ConversationState talk() {
-        return before.talk();
+    public ConversationState dialogState() {
+        return before.dialogState();
     }
 
     public DialogRelease release() {
@@ -92,7 +92,7 @@ public record MessageContext(
         String whole = own != null && words.matches("[0-9]{3,4}室?") ? own.fullName() + words : words;
         List<Candidate> places = interpreter
                 .interpret(whole, "", ConversationState.EMPTY)
-                .reading()
+                .analysis()
                 .place()
                 .places();
         return places.size() == 1 && places.get(0).value().matches("[0-9]{1,18}")
@@ -120,19 +120,19 @@ public record MessageContext(
     public boolean isEmergency(String words) {
         return !interpreter
                 .interpret(words, "", ConversationState.EMPTY)
-                .reading()
+                .analysis()
                 .alarm()
                 .isEmpty();
     }
 
     /** Returns whether a dialog is waiting for an answer. */
     public boolean isInDialog() {
-        return talk().top() != null;
+        return dialogState().top() != null;
     }
 
     /** Returns whether an assignee is being asked about their work. Their text then counts as neither a report nor an emergency. */
     public boolean isInAssigneeDialog() {
-        DialogFrame top = talk().top();
+        DialogFrame top = dialogState().top();
         return top != null
                 && release()
                         .scripts()

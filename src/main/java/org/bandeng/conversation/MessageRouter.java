@@ -84,7 +84,10 @@ class MessageRouter {
         return requestHandler.requestsOf(given).flatMap(requests -> {
             MessageContext context = given.with(given.interpreter().withReported(!requests.isEmpty()));
             Input.Words input = context.interpreter()
-                    .interpret(FollowUpQuestion.complete(words, context.before().question()), choice, context.talk());
+                    .interpret(
+                            FollowUpQuestion.complete(words, context.before().question()),
+                            choice,
+                            context.dialogState());
             return requests.handleEmergency(context, input)
                     .switchIfEmpty(Mono.defer(() -> tryCommands(context, input, requests.lastSurveyAt())))
                     .switchIfEmpty(Mono.defer(() -> requests.handleText(context, input)));
@@ -107,7 +110,7 @@ class MessageRouter {
                 : requestHandler
                         .requestsOf(context)
                         .flatMap(requests -> requests.handleText(
-                                context, context.interpreter().interpret(handled.rest(), "", context.talk())))
+                                context, context.interpreter().interpret(handled.rest(), "", context.dialogState())))
                         .map(result ->
                                 result.precededBy(handled.result().replies().get(0)));
     }

@@ -40,14 +40,15 @@ public class OpenDialogs {
 
     /** Returns the resident's unfinished dialogs, latest first. */
     public Mono<List<OpenDialog>> findByResident(OpenId resident) {
-        return conversationLock.peek(resident).map(stored -> unfinished(stored.talk()));
+        return conversationLock.peek(resident).map(stored -> unfinished(stored.dialogState()));
     }
 
-    private List<OpenDialog> unfinished(ConversationState talk) {
+    private List<OpenDialog> unfinished(ConversationState dialogState) {
         List<OpenDialog> all = new ArrayList<>();
-        talk.stack()
-                .forEach(state -> unfinished(state, state.equals(talk.top())).ifPresent(each -> all.add(0, each)));
-        talk.drafts().forEach(draft -> unfinished(draft.stack().get(0), false).ifPresent(all::add));
+        dialogState.stack().forEach(state -> unfinished(state, state.equals(dialogState.top()))
+                .ifPresent(each -> all.add(0, each)));
+        dialogState.paused().forEach(draft -> unfinished(draft.stack().get(0), false)
+                .ifPresent(all::add));
         return all;
     }
 

@@ -42,13 +42,13 @@ class PendingQuestions {
 
     /** Computes the change to the pending question, which is stored with the turn. */
     Change changeAfter(MessageContext context, StoredConversation after) {
-        if (after.talk().top() == null) {
+        if (after.dialogState().top() == null) {
             return new Change(null, null, false, context.isInDialog());
         }
         boolean reminded = context.messageId() == 0;
         Instant now = Instant.now(clock);
         return new Change(
-                after.waits(),
+                after.pendingMessageId(),
                 reminded ? now.plus(properties.putByAfter()) : postponeToDaytime(now.plus(properties.remindAfter())),
                 reminded,
                 false);

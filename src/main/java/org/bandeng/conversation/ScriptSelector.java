@@ -88,8 +88,8 @@ public record ScriptSelector(DialogRelease release, String opinion) {
         Optional<Script> category = byKeyword(words)
                 .filter(Script::asksForPlace)
                 .or(() -> analysis.sureCategory().flatMap(release.scripts()::named));
-        boolean matter = category.filter(Script::isMatter).isPresent();
-        if (category.isPresent() && !matter && analysis.stage() == Analysis.Stage.VERBATIM) {
+        boolean isReport = category.filter(Script::opensTicket).isPresent();
+        if (category.isPresent() && !isReport && analysis.stage() == Analysis.Stage.VERBATIM) {
             return category.get().name();
         }
         Optional<Script> wanted = intent.probability() < requiredProbability(intent.kind(), words)
@@ -107,8 +107,8 @@ public record ScriptSelector(DialogRelease release, String opinion) {
         }
         boolean asks = intent.kind() == Intent.QUESTION
                 && !SUBJECT_ALONE.matcher(words.strip()).matches()
-                && !(matter && NOBODY_CAME.matcher(words).find())
-                && ((!matter || words.contains("电话") && !AnswerPatterns.describesProblem(words))
+                && !(isReport && NOBODY_CAME.matcher(words).find())
+                && ((!isReport || words.contains("电话") && !AnswerPatterns.describesProblem(words))
                                 && !RHETORICAL.matcher(words).find()
                         || intent.probability() >= CLEAR)
                 && (letters(words) >= MIN_INFORMATIVE_LETTERS || intent.probability() >= PROBABLE);
@@ -119,7 +119,7 @@ public record ScriptSelector(DialogRelease release, String opinion) {
                                         .filter(sure -> !sure.head().about().isEmpty())
                                         .isPresent()))
                 .filter(script -> !(asks
-                        && script.isMatter()
+                        && script.opensTicket()
                         && (script.asksForPlace() && !AnswerPatterns.describesProblem(words)
                                 || release.understanding()
                                         .findFaqEntry(words)
@@ -161,7 +161,7 @@ public record ScriptSelector(DialogRelease release, String opinion) {
         return release.scripts().all().stream()
                 .filter(script -> script.hasFewExamples()
                         && script.isNamedIn(words)
-                        && (script.isMatter() && script.asksForPlace() || !AnswerPatterns.describesProblem(words)))
+                        && (script.opensTicket() && script.asksForPlace() || !AnswerPatterns.describesProblem(words)))
                 .min(Comparator.comparingInt(
                         script -> Math.floorMod(likely.indexOf(script.name()), likely.size() + 1)));
     }
@@ -174,7 +174,7 @@ public record ScriptSelector(DialogRelease release, String opinion) {
         if (intent != Intent.PERSON) {
             return PROBABLE;
         }
-        return letters(words) > SHORT || isProbablyMatter(words) ? CLEAR : QUITE_PROBABLE;
+        return letters(words) > SHORT || isProbablyReport(words) ? CLEAR : QUITE_PROBABLE;
     }
 
     /**
@@ -182,7 +182,7 @@ public record ScriptSelector(DialogRelease release, String opinion) {
      * more examples.
      */
     private Optional<Script> byKeyword(String words) {
-        List<Script> named = release.scripts().matters().stream()
+        List<Script> named = release.scripts().ticketScripts().stream()
                 .filter(script -> script.isNamedIn(words))
                 .toList();
         return named.size() == 1 ? Optional.of(named.get(0)) : Optional.empty();
@@ -197,19 +197,19 @@ public record ScriptSelector(DialogRelease release, String opinion) {
                                         .intent(rest, EnumSet.allOf(Intent.class))
                                         .kind()
                                 != Intent.REPORT
-                        && !isProbablyMatter(rest);
+                        && !isProbablyReport(rest);
     }
 
-    private boolean isProbablyMatter(String words) {
+    private boolean isProbablyReport(String words) {
         return release.understanding().categories(words).stream()
                 .limit(1)
-                .anyMatch(guess -> guess.probability() >= PROBABLE && isMatter(guess));
+                .anyMatch(guess -> guess.probability() >= PROBABLE && opensTicket(guess));
     }
 
-    private boolean isMatter(Analysis.Guess guess) {
+    private boolean opensTicket(Analysis.Guess guess) {
         return release.scripts()
                 .named(guess.category())
-                .filter(Script::isMatter)
+                .filter(Script::opensTicket)
                 .isPresent();
     }
 
@@ -253,7 +253,7 @@ public record ScriptSelector(DialogRelease release, String opinion) {
                         && !isCertainReport(words)
                         && release.understanding().categories(rest).stream()
                                 .limit(1)
-                                .noneMatch(guess -> guess.isSure() && isMatter(guess));
+                                .noneMatch(guess -> guess.isSure() && opensTicket(guess));
     }
 
     private boolean isCertainReport(String words) {
@@ -281,8 +281,8 @@ public record ScriptSelector(DialogRelease release, String opinion) {
     }
 
     private static boolean isInformative(String words, Prediction<Intent> intent) {
-        boolean talk = intent.kind() == Intent.CHATTER || intent.kind() == Intent.THANKS;
-        return !talk && letters(words) >= MIN_INFORMATIVE_LETTERS;
+        boolean dialogState = intent.kind() == Intent.CHATTER || intent.kind() == Intent.THANKS;
+        return !dialogState && letters(words) >= MIN_INFORMATIVE_LETTERS;
     }
 
     private static long letters(String words) {
@@ -294,11 +294,11 @@ public record ScriptSelector(DialogRelease release, String opinion) {
         return analysis.guesses().stream()
                 .filter(guess -> guess.probability() >= POSSIBLE)
                 .flatMap(guess -> release.scripts().named(guess.category()).stream())
-                .filter(script -> script.isMatter() && !script.head().about().isEmpty())
+                .filter(script -> script.opensTicket() && !script.head().about().isEmpty())
                 .filter(script ->
                         !script.head().inPassing() || analysis.guesses().get(0).probability() >= PROBABLE)
                 .findFirst()
-                .or(() -> release.scripts().matters().stream()
+                .or(() -> release.scripts().ticketScripts().stream()
                         .filter(script -> everythingElse
                                 && script.head().about().isEmpty()
                                 && !script.head().examples().isEmpty())

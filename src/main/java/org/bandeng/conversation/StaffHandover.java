@@ -54,11 +54,11 @@ public class StaffHandover {
     /** Sends an occasional holding reply until staff answer. */
     private Mono<TurnResult> holdingReply(MessageContext context) {
         Instant now = Instant.now(clock);
-        Instant comforted = context.before().comfortedAt();
+        Instant lastHoldingReply = context.before().holdingReplyAt();
         Instant since = Optional.ofNullable(context.resident().withStaffSince()).orElse(now);
-        boolean recently = comforted != null
-                && comforted.isAfter(since)
-                && comforted.plus(HOLDING_REPLY_INTERVAL).isAfter(now);
+        boolean recently = lastHoldingReply != null
+                && lastHoldingReply.isAfter(since)
+                && lastHoldingReply.plus(HOLDING_REPLY_INTERVAL).isAfter(now);
         return transcript.staffWroteSince(context.resident().id(), since).flatMap(wrote -> {
             if (wrote || recently || context.messageId() == 0) {
                 return Mono.just(TurnResult.silent(context.before()));

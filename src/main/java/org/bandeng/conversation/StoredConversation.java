@@ -10,20 +10,20 @@ import org.jspecify.annotations.Nullable;
  * The state of a conversation that is stored between turns.
  *
  * @param version the format version; a state with an unknown version is dropped, with its unfinished dialogs
- * @param talk the open dialogs
- * @param waits the id of the message that the pending question replies to; 0 if no question is pending
+ * @param dialogState the open dialogs
+ * @param pendingMessageId the id of the message that the pending question replies to; 0 if no question is pending
  * @param askedAt when that question was asked; null if no question is pending
- * @param comfortedAt when the resident last got a holding reply while waiting for staff; null if never
+ * @param holdingReplyAt when the resident last got a holding reply while waiting for staff; null if never
  * @param question the resident's question that was just answered; empty after any other message
  * @param shown the numbers of the tickets just listed; empty after any other message
  * @param emergency the reported emergency; null if there is none
  */
 public record StoredConversation(
         int version,
-        ConversationState talk,
-        long waits,
+        ConversationState dialogState,
+        long pendingMessageId,
         @Nullable Instant askedAt,
-        @Nullable Instant comfortedAt,
+        @Nullable Instant holdingReplyAt,
         List<String> shown,
         String question,
         @With @Nullable Emergency emergency) {
@@ -41,7 +41,7 @@ public record StoredConversation(
             Instant since,
             @Nullable Instant calledOffAt) {}
 
-    public static final int VERSION = 3;
+    public static final int VERSION = 4;
 
     /** The state without any open dialog. */
     public static final StoredConversation EMPTY =
@@ -53,23 +53,34 @@ public record StoredConversation(
 
     /** Returns whether there is nothing to store. */
     public boolean isEmpty() {
-        return talk.isEmpty() && comfortedAt == null && shown.isEmpty() && question.isEmpty() && emergency == null;
+        return dialogState.isEmpty()
+                && holdingReplyAt == null
+                && shown.isEmpty()
+                && question.isEmpty()
+                && emergency == null;
     }
 
     StoredConversation afterTurn(
             ConversationState next, long message, Instant now, List<String> nowShown, String asked) {
         boolean waiting = next.top() != null;
         return new StoredConversation(
-                VERSION, next, waiting ? message : 0, waiting ? now : null, comfortedAt, nowShown, asked, emergency);
+                VERSION, next, waiting ? message : 0, waiting ? now : null, holdingReplyAt, nowShown, asked, emergency);
     }
 
     public StoredConversation withoutTop() {
         return new StoredConversation(
-                version, talk.withoutTop(), waits, askedAt, comfortedAt, shown, question, emergency);
+                version,
+                dialogState.withoutTop(),
+                pendingMessageId,
+                askedAt,
+                holdingReplyAt,
+                shown,
+                question,
+                emergency);
     }
 
     StoredConversation withHoldingReplyAt(Instant now) {
-        return new StoredConversation(VERSION, talk, waits, askedAt, now, shown, question, emergency);
+        return new StoredConversation(VERSION, dialogState, pendingMessageId, askedAt, now, shown, question, emergency);
     }
 
     /**

@@ -67,7 +67,7 @@ public record SubjectChangeDetector(DialogRelease release) {
         return release.understanding().categories(words).stream()
                 .filter(guess -> release.scripts()
                         .named(guess.category())
-                        .filter(script -> script.isMatter()
+                        .filter(script -> script.opensTicket()
                                 && !script.answersQuestions()
                                 && !script.head().inPassing()
                                 && !script.title().equals(title))

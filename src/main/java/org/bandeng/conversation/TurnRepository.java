@@ -36,7 +36,7 @@ class TurnRepository {
                 select * from json_to_recordset($1::json) as t(
                     message bigint, resident bigint, at timestamptz, reply text, kind text, choices text,
                     first boolean, inputs text, dialog text, revision text, step text, dialog_before text, step_before text,
-                    ending text, deeds text[], trace json, state text,
+                    ending text, actions text[], trace json, state text,
                     asked_in bigint, due_at timestamptz, reminded boolean, answered boolean,
                     fence bigint, account text, words text, key text, interaction text, until timestamptz, remaining int)),
             """;
@@ -46,9 +46,9 @@ class TurnRepository {
             ,
             recorded as (
                 insert into dialog_turn (resident_id, message_id, at, first, inputs, dialog, revision, step, dialog_before, step_before,
-                    ending, deeds, trace, state)
+                    ending, actions, trace, state)
                 select resident, nullif(message, 0), at, first, inputs, dialog, revision, step, dialog_before, step_before,
-                    ending, deeds, trace, state from stored where dialog is not null),
+                    ending, actions, trace, state from stored where dialog is not null),
             asked as (
                 insert into conversation_wait (resident_id, message_id, due_at, last)
                 select resident, asked_in, due_at, reminded from stored where asked_in is not null

@@ -74,7 +74,7 @@ public sealed interface DialogAction {
      * {@code part}, {@code words} or empty) and {@code ticket.*}. The outcome of {@code list} is {@code tickets.count} and
      * {@code tickets}.
      *
-     * @param deed one of {@code find}, {@code list}, {@code accept}, {@code decline}, {@code hand-over}, {@code start}, {@code
+     * @param command one of {@code find}, {@code list}, {@code accept}, {@code decline}, {@code hand-over}, {@code start}, {@code
      *     note}, {@code wait-resident}, {@code wait-parts}, {@code wait-office}, {@code photo}, {@code resolve}, {@code
      *     explain}
      * @param note a note for the ticket history, or empty
@@ -82,7 +82,7 @@ public sealed interface DialogAction {
      * @param days how long the ticket is on hold, or 0
      * @param pictures the comma-separated media ids of the pictures sent in the dialog, or empty
      */
-    record Work(String deed, String ticket, String note, String to, int days, String pictures)
+    record Work(String command, String ticket, String note, String to, int days, String pictures)
             implements DialogAction {}
 
     /** Looks up an answer in the FAQ. Outcome: {@code answer} (empty if there is none) and {@code answer.source}. */

@@ -15,12 +15,12 @@ import lombok.With;
  * @param called whether another script called this one and receives its answers
  * @param at the index of the waiting step
  * @param tries the number of failed answers to the waiting question
- * @param laps the number of jumps between scripts since the resident started
+ * @param jumps the number of jumps between scripts since the resident started
  * @param opening the resident's opening message
  * @param answers the values known so far, by name
  * @param offered the candidates offered last, in display order
- * @param trail the step indexes of the answered questions, latest last; used to go back
- * @param floor the step after the last action; the resident cannot go back past it
+ * @param answered the step indexes of the answered questions, latest last; used to go back
+ * @param undoLimit the step after the last action; the resident cannot go back past it
  */
 public record DialogFrame(
         String dialog,
@@ -28,18 +28,18 @@ public record DialogFrame(
         boolean called,
         int at,
         int tries,
-        int laps,
+        int jumps,
         @With Input.Words opening,
         Map<String, Answer> answers,
         @With List<Candidate> offered,
-        List<Integer> trail,
-        int floor) {
+        List<Integer> answered,
+        int undoLimit) {
 
     public DialogFrame {
         // Sorted, so that equal states serialize identically.
         answers = Collections.unmodifiableMap(new TreeMap<>(answers));
         offered = List.copyOf(offered);
-        trail = List.copyOf(trail);
+        answered = List.copyOf(answered);
     }
 
     /** Creates a frame at the script's first step. */
@@ -49,31 +49,35 @@ public record DialogFrame(
     }
 
     DialogFrame at(int index) {
-        return new DialogFrame(dialog, revision, called, index, 0, laps, opening, answers, offered, trail, floor);
+        return new DialogFrame(
+                dialog, revision, called, index, 0, jumps, opening, answers, offered, answered, undoLimit);
     }
 
     DialogFrame withJumpCount(int count) {
-        return new DialogFrame(dialog, revision, called, at, tries, count, opening, answers, offered, trail, floor);
+        return new DialogFrame(
+                dialog, revision, called, at, tries, count, opening, answers, offered, answered, undoLimit);
     }
 
     DialogFrame withFailedAttempt() {
-        return new DialogFrame(dialog, revision, called, at, tries + 1, laps, opening, answers, offered, trail, floor);
+        return new DialogFrame(
+                dialog, revision, called, at, tries + 1, jumps, opening, answers, offered, answered, undoLimit);
     }
 
     /** Moves to the step after the last action, or to the first step, and keeps all answers. */
     DialogFrame rewound() {
-        return new DialogFrame(dialog, revision, called, floor, 0, laps, opening, answers, List.of(), trail, floor);
+        return new DialogFrame(
+                dialog, revision, called, undoLimit, 0, jumps, opening, answers, List.of(), answered, undoLimit);
     }
 
     /** Records that an action ran, so that the resident cannot go back past it. */
     DialogFrame afterAction() {
-        return new DialogFrame(dialog, revision, called, at, 0, laps, opening, answers, offered, List.of(), at);
+        return new DialogFrame(dialog, revision, called, at, 0, jumps, opening, answers, offered, List.of(), at);
     }
 
     DialogFrame with(Map<String, Answer> more) {
         Map<String, Answer> all = new TreeMap<>(answers);
         all.putAll(more);
-        return new DialogFrame(dialog, revision, called, at, tries, laps, opening, all, offered, trail, floor);
+        return new DialogFrame(dialog, revision, called, at, tries, jumps, opening, all, offered, answered, undoLimit);
     }
 
     DialogFrame with(String name, Answer answer) {
@@ -85,40 +89,42 @@ public record DialogFrame(
         for (String name : names) {
             fewer.remove(name);
         }
-        return new DialogFrame(dialog, revision, called, at, tries, laps, opening, fewer, offered, trail, floor);
+        return new DialogFrame(
+                dialog, revision, called, at, tries, jumps, opening, fewer, offered, answered, undoLimit);
     }
 
     DialogFrame withAnsweredStep(int question) {
-        List<Integer> longer = new ArrayList<>(trail);
+        List<Integer> longer = new ArrayList<>(answered);
         longer.add(question);
-        return new DialogFrame(dialog, revision, called, at, tries, laps, opening, answers, offered, longer, floor);
+        return new DialogFrame(
+                dialog, revision, called, at, tries, jumps, opening, answers, offered, longer, undoLimit);
     }
 
     /** Moves back to the last answered question. */
     DialogFrame back() {
-        int last = trail.get(trail.size() - 1);
+        int last = answered.get(answered.size() - 1);
         return new DialogFrame(
                 dialog,
                 revision,
                 called,
                 last,
                 0,
-                laps,
+                jumps,
                 opening,
                 answers,
                 List.of(),
-                trail.subList(0, trail.size() - 1),
-                floor);
+                answered.subList(0, answered.size() - 1),
+                undoLimit);
     }
 
     /** Restarts the script without its answers. Keeps the opening message. */
     DialogFrame restarted() {
-        return new DialogFrame(dialog, revision, called, 0, 0, laps, opening, Map.of(), List.of(), List.of(), 0);
+        return new DialogFrame(dialog, revision, called, 0, 0, jumps, opening, Map.of(), List.of(), List.of(), 0);
     }
 
     /** Restarts in another revision of the same script. Keeps the answers, so no question is asked twice. */
     DialogFrame migratedTo(Script script) {
         return new DialogFrame(
-                dialog, script.revision(), called, 0, 0, laps, opening, answers, List.of(), List.of(), 0);
+                dialog, script.revision(), called, 0, 0, jumps, opening, answers, List.of(), List.of(), 0);
     }
 }

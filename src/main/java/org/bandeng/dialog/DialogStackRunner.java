@@ -48,7 +48,7 @@ final class DialogStackRunner {
     private final int turns;
     private final List<DialogFrame> stack;
     private final List<Input.Words> queued;
-    private final List<ConversationState.Draft> drafts;
+    private final List<ConversationState.Draft> paused;
     private final List<String> replies = new ArrayList<>();
     private final List<EngineResult.Note> notes = new ArrayList<>();
     private final List<String> steps = new ArrayList<>();
@@ -60,13 +60,13 @@ final class DialogStackRunner {
         this.variables = variables;
         this.turns = newTurn ? state.turns() + 1 : state.turns();
         this.stack = new ArrayList<>(state.stack());
-        this.queued = new ArrayList<>(state.asides());
-        this.drafts = new ArrayList<>(state.drafts());
+        this.queued = new ArrayList<>(state.queued());
+        this.paused = new ArrayList<>(state.paused());
     }
 
     EngineResult result() {
         return new EngineResult(
-                new ConversationState(stack, queued, drafts, turns), replies, choices, action, notes, steps);
+                new ConversationState(stack, queued, paused, turns), replies, choices, action, notes, steps);
     }
 
     // Input handling.
@@ -138,7 +138,7 @@ final class DialogStackRunner {
             // No other question follows an emergency. 继续 resumes the paused dialog.
             pause();
             handleEvent(new Input.Event(
-                    "emergency", words, Map.of("alarm", words.reading().alarm()), List.of()));
+                    "emergency", words, Map.of("alarm", words.analysis().alarm()), List.of()));
         } else if (command.isPresent() && (command.get().head().interrupts() || stack.isEmpty())) {
             note("→ " + command.get().name(), "“" + words.text() + "”");
             start(command.get(), words);
@@ -157,7 +157,7 @@ final class DialogStackRunner {
     }
 
     private boolean isAlarm(Input.Words words) {
-        return !words.reading().alarm().isEmpty()
+        return !words.analysis().alarm().isEmpty()
                 && scripts.forEvent("emergency").isPresent()
                 && stack.stream().noneMatch(state -> state.answers().containsKey("alarm"));
     }
@@ -220,7 +220,7 @@ final class DialogStackRunner {
     private void handleInDialog(Input.Words words, Script script, DialogFrame top) {
         if (script.isFallback()
                 && NEVER_MIND.matcher(words.text()).find()
-                && scriptForIntent(words).filter(Script::isMatter).isEmpty()) {
+                && scriptForIntent(words).filter(Script::opensTicket).isEmpty()) {
             handleEvent(Input.Event.of("cancel"));
             return;
         }
@@ -230,7 +230,7 @@ final class DialogStackRunner {
         boolean clear = right.isPresent()
                 && (namesOptionOfAnsweredChoice(script, top, right.get())
                         // 不对 是西门 does not only say no to a neighbour's ticket.
-                        || words.reading().place().isClear() && !asksForPlace(script, top) && script.isMatter());
+                        || words.analysis().place().isClear() && !asksForPlace(script, top) && script.opensTicket());
         if (right.isPresent() && (clear || !strong) && match != null) {
             if (handleCorrection(words, right.get(), script, top)) {
                 return;
@@ -244,8 +244,9 @@ final class DialogStackRunner {
     }
 
     private void answerOrDigress(Input.Words words, Script script, DialogFrame top, Fit fit) {
-        Optional<Script> other =
-                scriptForIntent(words).filter(Script::isMatter).filter(request -> isDifferentRequest(request, script));
+        Optional<Script> other = scriptForIntent(words)
+                .filter(Script::opensTicket)
+                .filter(request -> isDifferentRequest(request, script));
         Predicate<Fact> holds = fact -> switch (fact) {
             case INTERRUPTION -> isInterruptingIntent(words);
             case OTHER_REQUEST -> other.isPresent();
@@ -256,7 +257,7 @@ final class DialogStackRunner {
             case HOME -> script.head().events().contains("address");
             case SUBJECT_CHANGE -> SUBJECT_CHANGE.matcher(words.text()).find();
             case BY_THE_WAY -> BY_THE_WAY.matcher(words.text()).find();
-            case REPORT -> script.isMatter() || script.isFallback();
+            case REPORT -> script.opensTicket() || script.isFallback();
             case FALLBACK -> script.isFallback();
             case SUBJECT_UNKNOWN -> isSubjectUnknown(script, top);
             case OPTIONAL -> isOptional(script, top);
@@ -271,7 +272,7 @@ final class DialogStackRunner {
                     return;
                 }
                 boolean detail = isDetail(words, script, top, fit);
-                if (script.isMatter()
+                if (script.opensTicket()
                         && !top.opening().text().contains(words.text())
                         && (detail || addsToReport(words, script, top))) {
                     replaceTop(
@@ -317,11 +318,11 @@ final class DialogStackRunner {
     /** Gives a report without a place the building that the resident has just named: 我是8号楼的, then 楼道灯坏了. */
     private static Input.Words atPartialPlace(Input.Words words, Script script, DialogFrame state) {
         Answer building = partialPlace(script, state);
-        if (building == null || words.reading().place().named()) {
+        if (building == null || words.analysis().place().named()) {
             return words;
         }
         PlaceMatch place = new PlaceMatch(List.of(new Candidate(building.value(), building.text())), false, true);
-        return new Input.Words(words.text(), words.tapped(), words.reading().withPlace(place));
+        return new Input.Words(words.text(), words.tapped(), words.analysis().withPlace(place));
     }
 
     /** Whether the message goes on describing the problem instead of answering the question: 邻居家有电. */
@@ -331,17 +332,17 @@ final class DialogStackRunner {
                 && (asksForPlace(script, state)
                         ? fit != Fit.STRONG && partialPlace(script, state) == null && PlaceSlot.isRemark(words.text())
                         : fit == Fit.NONE)
-                && words.reading().matter().equals(script.name())
-                && !words.reading().place().named();
+                && words.analysis().script().equals(script.name())
+                && !words.analysis().place().named();
     }
 
     /** Whether the answer about the place says more than the place: 12号楼旁边化粪池冒了. */
     private static boolean addsToReport(Input.Words words, Script script, DialogFrame state) {
         return asksForPlace(script, state)
                 && !state.opening().text().isEmpty()
-                && (words.reading().place().isOne()
+                && (words.analysis().place().isOne()
                         ? AnswerPatterns.saysMoreThan(
-                                words.text(), words.reading().place().one().name())
+                                words.text(), words.analysis().place().one().name())
                         : PlaceSlot.isDetail(words.text()));
     }
 
@@ -383,7 +384,7 @@ final class DialogStackRunner {
     static boolean isSubjectUnknown(Script script, DialogFrame state) {
         String opening = state.opening().text();
         return script.isFallback()
-                || script.isMatter() && !opening.isBlank() && AnswerPatterns.isVague(opening, script);
+                || script.opensTicket() && !opening.isBlank() && AnswerPatterns.isVague(opening, script);
     }
 
     /** Whether the message's intent is a script that may interrupt any dialog: reach staff, check the status or cancel. */
@@ -428,9 +429,9 @@ final class DialogStackRunner {
         return filled.why().equals("原话") || !filled.note().isEmpty();
     }
 
-    private boolean isDifferentRequest(Script matter, Script present) {
-        return !matter.name().equals(present.name())
-                && stack.stream().noneMatch(state -> state.dialog().equals(matter.name()) || isComplaint(state));
+    private boolean isDifferentRequest(Script requested, Script present) {
+        return !requested.name().equals(present.name())
+                && stack.stream().noneMatch(state -> state.dialog().equals(requested.name()) || isComplaint(state));
     }
 
     /** Whether the resident is explaining a low rating. 还是不亮 and 还有味道 are then not new reports. */
@@ -456,7 +457,7 @@ final class DialogStackRunner {
 
     private boolean handleCorrection(Input.Words words, String right, Script script, DialogFrame top) {
         if (right.isEmpty()) {
-            if (top.trail().isEmpty()) {
+            if (top.answered().isEmpty()) {
                 return false;
             }
             back(top);
@@ -484,10 +485,10 @@ final class DialogStackRunner {
             Answer before = changed.answers().get(question.slot());
             // A stored rating cannot change, so the bot must not say that it did.
             if (before == null
-                    || question.kind().name().equals("rating") && script.indexOf(question.slot()) < state.floor()) {
+                    || question.kind().name().equals("rating") && script.indexOf(question.slot()) < state.undoLimit()) {
                 continue;
             }
-            PlaceMatch place = right.reading().place();
+            PlaceMatch place = right.analysis().place();
             if (question.kind() instanceof PlaceSlot && !place.places().isEmpty() && !place.isClear()) {
                 return Optional.of(state.without(question.slot(), ScriptRunner.partialKey(question.slot()))
                         .at(script.indexOf(question.slot())));
@@ -507,14 +508,14 @@ final class DialogStackRunner {
     }
 
     private void startNewRequest(Input.Words words) {
-        Optional<Script> matter = scriptForIntent(words);
-        matter.ifPresent(script -> note("→ " + script.name(), "“" + words.text() + "”"));
-        Optional<Script> script = matter.or(() -> scripts.forEvent("not-understood"));
+        Optional<Script> requested = scriptForIntent(words);
+        requested.ifPresent(script -> note("→ " + script.name(), "“" + words.text() + "”"));
+        Optional<Script> script = requested.or(() -> scripts.forEvent("not-understood"));
         script.ifPresent(each -> start(each, words));
     }
 
     private Optional<Script> scriptForIntent(Input.Words words) {
-        return scripts.named(words.reading().matter());
+        return scripts.named(words.analysis().script());
     }
 
     /** Starts a script with the resident's message. */
@@ -522,8 +523,8 @@ final class DialogStackRunner {
         if (stack.size() >= MAX_DEPTH) {
             stack.remove(stack.size() - 1);
         }
-        boolean draft = script.isMatter()
-                && drafts.stream().anyMatch(each -> each.dialog().equals(script.name()));
+        boolean draft = script.opensTicket()
+                && paused.stream().anyMatch(each -> each.dialog().equals(script.name()));
         if (draft) {
             say(phrase("draft-kept", Map.of("title", script.title())));
         }
@@ -534,7 +535,7 @@ final class DialogStackRunner {
 
     /** Queues the other requests of the same message. */
     private void queueFurtherRequests(Input.Words words) {
-        List<Input.Words> further = words.reading().further().stream()
+        List<Input.Words> further = words.analysis().further().stream()
                 .filter(each -> scriptForIntent(each).isPresent())
                 .limit(Math.max(0, MAX_QUEUED - queued.size()))
                 .toList();
@@ -573,14 +574,14 @@ final class DialogStackRunner {
 
     /** Treats a building as a complete place, because the resident will not be asked for the unit. */
     private static Input.Words withoutUnitRequired(Input.Words words) {
-        MessageAnalysis reading = words.reading();
+        MessageAnalysis reading = words.analysis();
         return new Input.Words(
                 words.text(), words.tapped(), reading.withPlace(reading.place().outdoors()));
     }
 
     private void back(DialogFrame top) {
-        if (top.trail().isEmpty()) {
-            say(phrase(top.floor() == 0 ? "nothing-back" : "cannot-undo", Map.of()));
+        if (top.answered().isEmpty()) {
+            say(phrase(top.undoLimit() == 0 ? "nothing-back" : "cannot-undo", Map.of()));
             run(null);
             return;
         }
@@ -601,7 +602,7 @@ final class DialogStackRunner {
     }
 
     private void restart(DialogFrame top) {
-        if (top.floor() > 0) {
+        if (top.undoLimit() > 0) {
             say(phrase("cannot-undo", Map.of()));
         } else {
             say(phrase("start-over", Map.of()));
@@ -611,12 +612,12 @@ final class DialogStackRunner {
     }
 
     private void resume() {
-        if (drafts.isEmpty()) {
+        if (paused.isEmpty()) {
             say(phrase("nothing-to-resume", Map.of()));
             run(null);
             return;
         }
-        ConversationState.Draft draft = drafts.remove(drafts.size() - 1);
+        ConversationState.Draft draft = paused.remove(paused.size() - 1);
         stack.addAll(draft.stack());
         String title = scripts.named(draft.dialog()).map(Script::title).orElse("");
         say(phrase("resumed", Map.of("title", title)));
@@ -713,7 +714,7 @@ final class DialogStackRunner {
         given.keySet().removeIf(name -> Variable.of(name).isEmpty());
         replaceTop(begin(script, from.called(), from.opening(), Map.of())
                 .with(given)
-                .withJumpCount(from.laps() + 1));
+                .withJumpCount(from.jumps() + 1));
     }
 
     private void end(ScriptRunner runner) {
@@ -730,8 +731,8 @@ final class DialogStackRunner {
                 && scripts.of(under).filter(Script::isFallback).isPresent()) {
             stack.remove(stack.size() - 1);
         }
-        if (runner.hasAnswer(ScriptRunner.RESUMES) && stack.isEmpty() && !drafts.isEmpty()) {
-            ConversationState.Draft draft = drafts.remove(drafts.size() - 1);
+        if (runner.hasAnswer(ScriptRunner.RESUMES) && stack.isEmpty() && !paused.isEmpty()) {
+            ConversationState.Draft draft = paused.remove(paused.size() - 1);
             stack.addAll(draft.stack());
         }
     }
@@ -760,17 +761,17 @@ final class DialogStackRunner {
     /** Saves the open and queued reports as drafts, then clears the stack and the queue. */
     private void pause() {
         // Older drafts stay in front, so they are dropped first.
-        int older = drafts.size();
+        int older = paused.size();
         if (stack.stream().anyMatch(this::opensTicket)) {
-            drafts.add(new ConversationState.Draft(stack));
+            paused.add(new ConversationState.Draft(stack));
         }
         for (Input.Words words : queued) {
             scriptForIntent(words)
-                    .ifPresent(script -> drafts.add(
+                    .ifPresent(script -> paused.add(
                             older, new ConversationState.Draft(List.of(begin(script, false, words, Map.of())))));
         }
-        while (drafts.size() > MAX_DRAFTS) {
-            drafts.remove(0);
+        while (paused.size() > MAX_DRAFTS) {
+            paused.remove(0);
         }
         queued.clear();
         stack.clear();
@@ -787,33 +788,33 @@ final class DialogStackRunner {
     Cancelled cancelOther() {
         DialogFrame running = stack.remove(stack.size() - 1);
         String title = "";
-        boolean matter = false;
+        boolean report = false;
         while (!stack.isEmpty()) {
             DialogFrame ended = stack.remove(stack.size() - 1);
             title = titleOf(ended);
-            matter |= opensTicket(ended);
+            report |= opensTicket(ended);
             if (!ended.called()) {
                 break;
             }
         }
-        if (title.isEmpty() && !drafts.isEmpty()) {
-            title = titleOf(drafts.remove(drafts.size() - 1).stack().get(0));
-            matter = true;
+        if (title.isEmpty() && !paused.isEmpty()) {
+            title = titleOf(paused.remove(paused.size() - 1).stack().get(0));
+            report = true;
         }
         stack.add(running);
-        return new Cancelled(title, matter);
+        return new Cancelled(title, report);
     }
 
     /**
      * A cancelled dialog.
      *
      * @param title the script title, or empty if no dialog was open
-     * @param matter whether the dialog would have opened a ticket
+     * @param opensTicket whether the dialog would have opened a ticket
      */
-    record Cancelled(String title, boolean matter) {}
+    record Cancelled(String title, boolean opensTicket) {}
 
     private boolean opensTicket(DialogFrame state) {
-        return scripts.named(state.dialog()).filter(Script::isMatter).isPresent();
+        return scripts.named(state.dialog()).filter(Script::opensTicket).isPresent();
     }
 
     private String titleOf(DialogFrame state) {

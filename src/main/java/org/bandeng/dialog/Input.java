@@ -11,13 +11,13 @@ public sealed interface Input {
      *
      * @param text the trimmed text
      * @param tapped the id of the tapped answer from {@link EngineResult#choices()}, or empty if nothing was tapped
-     * @param reading the analysis of the text
+     * @param analysis the analysis of the text
      */
-    record Words(String text, String tapped, MessageAnalysis reading) implements Input {
+    record Words(String text, String tapped, MessageAnalysis analysis) implements Input {
 
         /** Creates a typed message. */
-        public Words(String text, MessageAnalysis reading) {
-            this(text, "", reading);
+        public Words(String text, MessageAnalysis analysis) {
+            this(text, "", analysis);
         }
 
         /** Creates a message with an empty analysis. */
@@ -26,7 +26,7 @@ public sealed interface Input {
         }
 
         Words withText(String other) {
-            return new Words(other, "", reading);
+            return new Words(other, "", analysis);
         }
     }
 

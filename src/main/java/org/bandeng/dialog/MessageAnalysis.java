@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param place the place mentioned
  * @param time the time mentioned, or null
- * @param matter the script for the message's intent; empty if the intent is uncertain or absent
+ * @param script the script for the message's intent; empty if the intent is uncertain or absent
  * @param alarm the emergency mentioned, or empty
  * @param further other requests in the same message, to be handled in order
  */
 public record MessageAnalysis(
         @With PlaceMatch place,
         @Nullable TimeMatch time,
-        @With String matter,
+        @With String script,
         String alarm,
         List<Input.Words> further) {
 
@@ -30,8 +30,8 @@ public record MessageAnalysis(
     }
 
     /** Creates an analysis without further requests. */
-    public MessageAnalysis(PlaceMatch place, @Nullable TimeMatch time, String matter, String alarm) {
-        this(place, time, matter, alarm, List.of());
+    public MessageAnalysis(PlaceMatch place, @Nullable TimeMatch time, String script, String alarm) {
+        this(place, time, script, alarm, List.of());
     }
 
     /** Creates an analysis that contains only a place. */
@@ -41,6 +41,6 @@ public record MessageAnalysis(
 
     /** Returns a copy with the given further requests. */
     public MessageAnalysis withFurtherRequests(List<Input.Words> others) {
-        return new MessageAnalysis(place, time, matter, alarm, others);
+        return new MessageAnalysis(place, time, script, alarm, others);
     }
 }

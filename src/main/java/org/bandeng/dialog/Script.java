@@ -113,14 +113,14 @@ public record Script(Head head, List<Step> steps, List<Line> lines) {
     }
 
     /** Whether the script opens a ticket. Such a dialog can be paused and resumed. */
-    public boolean isMatter() {
+    public boolean opensTicket() {
         return steps.stream().anyMatch(Step.OpenTicket.class::isInstance);
     }
 
     /** Whether the script looks up answers in the FAQ. */
     public boolean answersQuestions() {
         return steps.stream()
-                .anyMatch(step -> step instanceof Step.Perform deed && deed.action() == Step.Action.FIND_ANSWER);
+                .anyMatch(step -> step instanceof Step.Perform perform && perform.action() == Step.Action.FIND_ANSWER);
     }
 
     /** Whether only other scripts start this one. */

@@ -108,7 +108,7 @@ final class ScriptRunner {
             return Answer.of(AnswerPatterns.isVague(state.opening().text(), script));
         }
         if (name.equals("located")) {
-            return Answer.of(state.opening().reading().place().isClear());
+            return Answer.of(state.opening().analysis().place().isClear());
         }
         String fact = stackRunner.variable(name);
         return name.equals("now") ? new Answer(fact, spokenTime(fact)) : Answer.of(fact);
@@ -133,7 +133,7 @@ final class ScriptRunner {
     }
 
     int jumpCount() {
-        return state.laps();
+        return state.jumps();
     }
 
     DialogStackRunner.Cancelled cancelOther() {
@@ -333,7 +333,7 @@ final class ScriptRunner {
      * address where the slot allows it. Returns empty if neither applies.
      */
     private Optional<Step.Flow> knownPlace(Question question, PlaceSlot kind) {
-        PlaceMatch match = state.opening().reading().place();
+        PlaceMatch match = state.opening().analysis().place();
         if (!match.places().isEmpty() && !hasAnswer(partialKey(question.slot()))) {
             return Optional.of(handleMatch(question, state.opening(), parseAnswer(question, state.opening())));
         }

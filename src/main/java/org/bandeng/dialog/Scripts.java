@@ -12,7 +12,7 @@ public final class Scripts {
 
     private final Map<String, Script> byName = new LinkedHashMap<>();
     private final Map<String, Script> byEvent = new HashMap<>();
-    private final List<Script> matters;
+    private final List<Script> ticketScripts;
     /** The limit on older revisions. A day of editing leaves fewer than this in use. */
     private static final int MAX_OLDER_REVISIONS = 500;
 
@@ -23,7 +23,8 @@ public final class Scripts {
     public Scripts(Collection<Script> scripts, StandardReplies standardReplies) {
         scripts.forEach(script -> byName.put(script.name(), script));
         byName.values().forEach(script -> script.head().events().forEach(event -> byEvent.putIfAbsent(event, script)));
-        this.matters = byName.values().stream().filter(Script::isMatter).toList();
+        this.ticketScripts =
+                byName.values().stream().filter(Script::opensTicket).toList();
         byName.values()
                 .forEach(script -> script.head().starts().stream().sorted().forEach(word -> starts.add(word, script)));
         this.standardReplies = standardReplies;
@@ -56,8 +57,8 @@ public final class Scripts {
     }
 
     /** Returns the scripts that open a ticket. */
-    public List<Script> matters() {
-        return matters;
+    public List<Script> ticketScripts() {
+        return ticketScripts;
     }
 
     public StandardReplies standardReplies() {

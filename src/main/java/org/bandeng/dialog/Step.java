@@ -134,14 +134,14 @@ public sealed interface Step {
      * @param to the new assignee
      * @param days the slot with the number of days on hold, or empty
      */
-    record Work(String deed, String slot, Template note, Template to, String days) implements Step {
+    record Work(String command, String slot, Template note, Template to, String days) implements Step {
         @Override
         public Flow runIn(ScriptRunner runner) {
             String ticket =
                     runner.answer(slot.isEmpty() ? "ticket.number" : slot).value();
             int wait = days.isEmpty() ? 0 : Integer.parseInt(runner.answer(days).value());
             return runner.effect(new DialogAction.Work(
-                    deed, ticket, runner.fillWhole(note), runner.fillWhole(to), wait, runner.pictures()));
+                    command, ticket, runner.fillWhole(note), runner.fillWhole(to), wait, runner.pictures()));
         }
     }
 
@@ -151,7 +151,7 @@ public sealed interface Step {
         public Flow runIn(ScriptRunner runner) {
             DialogStackRunner.Cancelled cancelled = runner.cancelOther();
             runner.setAnswer("cancelled", Answer.of(cancelled.title()));
-            runner.setAnswer("cancelled.matter", Answer.of(String.valueOf(cancelled.matter())));
+            runner.setAnswer("cancelled.matter", Answer.of(String.valueOf(cancelled.opensTicket())));
             return runner.next();
         }
     }

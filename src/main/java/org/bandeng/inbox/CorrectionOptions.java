@@ -37,7 +37,7 @@ public class CorrectionOptions {
     public Map<String, String> categories() {
         Map<String, String> titles = new LinkedHashMap<>();
         dialogs.scripts().all().stream()
-                .filter(Script::isMatter)
+                .filter(Script::opensTicket)
                 .forEach(script -> titles.put(script.name(), script.head().title()));
         return titles;
     }

@@ -69,7 +69,7 @@ public class QueueRepository {
                     select t.id as ticket_id, c.id as resident_id, c.reason, c.since, c.began, coalesce(c.staff_id, t.assignee_id) as owner_id from (
                         select id, case when waits then 'waiting' else 'talking' end as reason, since, began - interval '30 minutes' as began, staff_id
                             from with_staff where waits or since > $5 - interval '1 day'
-                        union all select r.id, 'doorstep', d.created_at, null, null from doorstep_task d join residents r on r.id = resident_id where done_at is null
+                        union all select r.id, 'doorstep', d.created_at, null, null from home_visit_task d join residents r on r.id = resident_id where done_at is null
                         union all select r.id, 'mentioned', at, null, $3 from resident_note join residents r on r.id = resident_id where unread_by <> '{}' and $3 = any(unread_by)
                         union all select r.id, 'unfinished', turn.at, turn.at - interval '10 seconds', null
                             from ((select resident_id from conversation_wait order by due_at desc limit 200)

@@ -41,7 +41,7 @@ class LlmClassifier implements FallbackClassifier {
             """;
 
     private static final String CATEGORIES_PROMPT = """
-            matter，intent 是 report 时才填，都不是就填空：
+            category，intent 是 report 时才填，都不是就填空：
             %s
             """;
 
@@ -112,23 +112,24 @@ class LlmClassifier implements FallbackClassifier {
     private String systemPrompt(Inquiry inquiry) {
         List<String> intents =
                 inquiry.intents().stream().sorted().map(LlmClassifier::code).toList();
-        List<String> matters = Stream.concat(inquiry.matters().keySet().stream().sorted(), Stream.of(""))
+        List<String> categories = Stream.concat(
+                        inquiry.categories().keySet().stream().sorted(), Stream.of(""))
                 .toList();
         Map<String, Object> schema = Map.of(
                 "type",
                 "object",
                 "properties",
-                Map.of("intent", Map.of("enum", intents), "matter", Map.of("enum", matters)),
+                Map.of("intent", Map.of("enum", intents), "category", Map.of("enum", categories)),
                 "required",
-                List.of("intent", "matter"),
+                List.of("intent", "category"),
                 "additionalProperties",
                 false);
         String meanings = inquiry.intents().stream()
                 .sorted()
                 .map(intent -> code(intent) + "：" + intent.title())
                 .collect(Collectors.joining("\n"));
-        String about = inquiry.matters().entrySet().stream()
-                .map(matter -> matter.getKey() + "：" + matter.getValue())
+        String about = inquiry.categories().entrySet().stream()
+                .map(category -> category.getKey() + "：" + category.getValue())
                 .sorted()
                 .collect(Collectors.joining("\n"));
         return SYSTEM_PROMPT.formatted(json.writeValueAsString(schema), meanings)
@@ -143,12 +144,12 @@ class LlmClassifier implements FallbackClassifier {
         } catch (JacksonException e) {
             return Optional.empty();
         }
-        String matter = answer.path("matter").asString("");
+        String category = answer.path("category").asString("");
         return Arrays.stream(Intent.values())
                 .filter(inquiry.intents()::contains)
                 .filter(intent -> code(intent).equals(answer.path("intent").asString("")))
                 .findFirst()
-                .map(intent -> new Opinion(intent, inquiry.matters().containsKey(matter) ? matter : ""));
+                .map(intent -> new Opinion(intent, inquiry.categories().containsKey(category) ? category : ""));
     }
 
     private static String code(Intent intent) {

@@ -108,10 +108,10 @@ public class DeliveryAttemptRepository {
 
     private Mono<Void> createHomeVisitIfImportant(long messageId) {
         return sql.execute("""
-                        insert into doorstep_task (message_id, resident_id, created_at)
+                        insert into home_visit_task (message_id, resident_id, created_at)
                         select message_id, resident_id, $1 from delivery
                         where message_id = $2 and important and status = 'held'
-                        on conflict (message_id) do update set done_at = null where doorstep_task.staff_id is null""", clock.instant(), messageId);
+                        on conflict (message_id) do update set done_at = null where home_visit_task.staff_id is null""", clock.instant(), messageId);
     }
 
     private record Reported(long messageId, String templateId) {}

@@ -24,7 +24,7 @@ public class HomeVisitTasks {
     public Flux<Task> findOpen(ResidentId resident) {
         return sql.query(
                 Task.class,
-                "select t.message_id, m.content as text from doorstep_task t join message m on m.id = t.message_id where t.resident_id = $1 and t.done_at is null order by m.id",
+                "select t.message_id, m.content as text from home_visit_task t join message m on m.id = t.message_id where t.resident_id = $1 and t.done_at is null order by m.id",
                 resident);
     }
 
@@ -32,7 +32,7 @@ public class HomeVisitTasks {
     public Mono<ResidentId> residentOf(long messageId) {
         return sql.queryFirst(
                 ResidentId.class,
-                "select resident_id from doorstep_task where message_id = $1 and done_at is null",
+                "select resident_id from home_visit_task where message_id = $1 and done_at is null",
                 messageId);
     }
 
@@ -40,7 +40,7 @@ public class HomeVisitTasks {
     public Mono<Void> markDelivered(long messageId, StaffId staff) {
         return sql.execute("""
                         with done as (
-                            update doorstep_task set done_at = $1, staff_id = $2
+                            update home_visit_task set done_at = $1, staff_id = $2
                             where message_id = $3 and done_at is null returning message_id)
                         update delivery d set status = 'sent', sent_at = $1, problem = null
                         from done where d.message_id = done.message_id and d.status in ('held', 'failed', 'unconfirmed', 'pending')""", clock.instant(), staff, messageId);
@@ -48,14 +48,14 @@ public class HomeVisitTasks {
 
     Mono<Void> create(PendingMessage message) {
         return sql.execute("""
-                        insert into doorstep_task (message_id, resident_id, created_at) values ($1, $2, $3)
-                        on conflict (message_id) do update set done_at = null where doorstep_task.staff_id is null""", message.messageId(), message.resident(), clock.instant());
+                        insert into home_visit_task (message_id, resident_id, created_at) values ($1, $2, $3)
+                        on conflict (message_id) do update set done_at = null where home_visit_task.staff_id is null""", message.messageId(), message.resident(), clock.instant());
     }
 
     /** Closes the task because the message was delivered after all. */
     Mono<Void> close(PendingMessage message) {
         return sql.execute(
-                "update doorstep_task set done_at = $1 where message_id = $2 and done_at is null",
+                "update home_visit_task set done_at = $1 where message_id = $2 and done_at is null",
                 clock.instant(),
                 message.messageId());
     }

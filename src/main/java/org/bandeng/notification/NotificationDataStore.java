@@ -19,7 +19,7 @@ class NotificationDataStore implements PersonalDataStore {
     public Mono<Void> erase(long resident) {
         return sql.executeEach(
                 resident,
-                "delete from doorstep_task where resident_id = $1",
+                "delete from home_visit_task where resident_id = $1",
                 "delete from delivery_attempt where message_id in (select id from message where resident_id = $1)",
                 "delete from delivery where resident_id = $1",
                 "delete from service_window where resident_id = $1",
@@ -32,6 +32,6 @@ class NotificationDataStore implements PersonalDataStore {
                 ids,
                 "delete from delivery_attempt where message_id = any($1)",
                 "delete from delivery where message_id = any($1)",
-                "delete from doorstep_task where message_id = any($1)");
+                "delete from home_visit_task where message_id = any($1)");
     }
 }

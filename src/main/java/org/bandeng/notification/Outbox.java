@@ -290,10 +290,10 @@ public class Outbox {
                                         or status = 'pending' and template_since <= $2
                                     returning message_id, resident_id, important),
                                 knock as (
-                                    insert into doorstep_task (message_id, resident_id, created_at)
+                                    insert into home_visit_task (message_id, resident_id, created_at)
                                     select message_id, resident_id, $1 from gone where important
                                     on conflict (message_id) do update set done_at = null
-                                        where doorstep_task.staff_id is null)
+                                        where home_visit_task.staff_id is null)
                                 select count(*) from gone""", now, now.minus(repeatable)));
     }
 

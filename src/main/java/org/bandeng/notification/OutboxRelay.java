@@ -144,7 +144,7 @@ public class OutboxRelay implements SmartLifecycle {
 
     private Mono<Long> send(PendingMessage message) {
         return openRoutes(message)
-                .flatMap(open -> tryRoutes(message, open.ways, open.otherwise))
+                .flatMap(open -> tryRoutes(message, open.routes, open.otherwise))
                 .flatMap(end -> recordResult(message, end))
                 .then(Mono.defer(() -> live.publish(message.resident())))
                 .thenReturn(message.messageId());
@@ -161,7 +161,7 @@ public class OutboxRelay implements SmartLifecycle {
         }
     }
 
-    private record OpenRoutes(List<DeliveryRoute> ways, SendResult otherwise) {}
+    private record OpenRoutes(List<DeliveryRoute> routes, SendResult otherwise) {}
 
     /** Returns the open routes for a message. After an unconfirmed attempt, returns only that attempt's route. */
     private Mono<OpenRoutes> openRoutes(PendingMessage message) {
@@ -177,12 +177,12 @@ public class OutboxRelay implements SmartLifecycle {
                         reachable.open(declared, message.reserve()), SendResult.of("held", reachable.whyClosed())));
     }
 
-    private Mono<SendResult> tryRoutes(PendingMessage message, List<DeliveryRoute> ways, SendResult otherwise) {
-        if (ways.isEmpty()) {
+    private Mono<SendResult> tryRoutes(PendingMessage message, List<DeliveryRoute> routes, SendResult otherwise) {
+        if (routes.isEmpty()) {
             return Mono.just(otherwise);
         }
-        DeliveryRoute route = ways.get(0);
-        List<DeliveryRoute> others = ways.subList(1, ways.size());
+        DeliveryRoute route = routes.get(0);
+        List<DeliveryRoute> others = routes.subList(1, routes.size());
         return attempts.begin(message, route)
                 .flatMap(attempt -> delivery.deliver(message, route).flatMap(outcome -> attempts.end(attempt, outcome)
                         .then(Mono.defer(() -> handleOutcome(message, route, outcome, others, otherwise)))))

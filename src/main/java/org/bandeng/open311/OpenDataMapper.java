@@ -36,7 +36,7 @@ public class OpenDataMapper {
     /** Returns the public categories. */
     public List<Script> services() {
         return dialogs.scripts().all().stream()
-                .filter(Script::isMatter)
+                .filter(Script::opensTicket)
                 .filter(script -> !properties.hidden().contains(script.name()))
                 .toList();
     }

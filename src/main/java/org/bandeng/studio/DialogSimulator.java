@@ -88,12 +88,12 @@ final class DialogSimulator {
     /**
      * The result of one turn.
      *
-     * @param deeds the actions performed, except queries and opening a ticket
+     * @param actions the actions performed, except queries and opening a ticket
      * @param opened the ticket that was opened, or null
      */
     record SimulatedTurn(
             List<String> replies,
-            List<String> deeds,
+            List<String> actions,
             DialogAction.@Nullable OpenTicket opened,
             List<String> steps,
             List<EngineResult.Note> notes) {}
@@ -101,7 +101,7 @@ final class DialogSimulator {
     private @Nullable HomeAddress home(String words) {
         Input.Words input =
                 new InputInterpreter(release, directory, null, now).interpret(words, "", ConversationState.EMPTY);
-        List<Candidate> places = input.reading().place().places();
+        List<Candidate> places = input.analysis().place().places();
         return places.size() == 1
                 ? HomeAddress.at(new PlaceId(Long.parseLong(places.get(0).value())), "", directory)
                         .orElse(null)
@@ -153,7 +153,7 @@ final class DialogSimulator {
     private SimulatedTurn handle(List<Input> inputs) {
         reminded = false;
         List<String> replies = new ArrayList<>();
-        List<String> deeds = new ArrayList<>();
+        List<String> actions = new ArrayList<>();
         DialogAction.OpenTicket opened = null;
         List<String> steps = new ArrayList<>();
         List<EngineResult.Note> notes = new ArrayList<>();
@@ -171,12 +171,12 @@ final class DialogSimulator {
                 if (action instanceof DialogAction.OpenTicket open) {
                     opened = open;
                 } else if (action != null && !QUERIES.contains(action.getClass())) {
-                    deeds.add(name(action));
+                    actions.add(name(action));
                 }
                 next = action == null ? null : outcome(action);
             }
         }
-        return new SimulatedTurn(replies, deeds, opened, steps, notes);
+        return new SimulatedTurn(replies, actions, opened, steps, notes);
     }
 
     private Variables variables() {
@@ -216,7 +216,7 @@ final class DialogSimulator {
 
     private static boolean isList(DialogAction action) {
         return action instanceof DialogAction.FindTickets
-                || action instanceof DialogAction.Work work && work.deed().equals("list");
+                || action instanceof DialogAction.Work work && work.command().equals("list");
     }
 
     private Map<String, String> ticket(String office) {
@@ -252,7 +252,7 @@ final class DialogSimulator {
             return name + " " + rate.score();
         }
         if (action instanceof DialogAction.Work work) {
-            return "%s %s %s".formatted(name, work.deed(), work.note()).strip();
+            return "%s %s %s".formatted(name, work.command(), work.note()).strip();
         }
         if (action instanceof DialogAction.Remark remark) {
             return (name + " " + remark.words()).strip();

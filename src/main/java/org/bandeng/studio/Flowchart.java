@@ -27,7 +27,7 @@ public record Flowchart(Script script, List<Block> blocks) {
     enum BoxType {
         SAY,
         ASK,
-        DEED,
+        ACTION,
         WAY
     }
 
@@ -120,7 +120,7 @@ public record Flowchart(Script script, List<Block> blocks) {
             }
             return step instanceof Step.End
                     ? new Box(at, BoxType.WAY, "结束")
-                    : new Box(at, BoxType.DEED, describeAction(step));
+                    : new Box(at, BoxType.ACTION, describeAction(step));
         }
 
         private static String question(Question question) {
@@ -143,7 +143,7 @@ public record Flowchart(Script script, List<Block> blocks) {
                 return "记下 " + set.slot() + " = " + set.to().source();
             }
             if (step instanceof Step.Work work) {
-                return describeWork(work.deed());
+                return describeWork(work.command());
             }
 
             if (!(step instanceof Step.Perform perform)) {
@@ -166,8 +166,8 @@ public record Flowchart(Script script, List<Block> blocks) {
             };
         }
 
-        private static String describeWork(String deed) {
-            return switch (deed) {
+        private static String describeWork(String command) {
+            return switch (command) {
                 case "find" -> "找到那张工单";
                 case "list" -> "看手上的任务";
                 case "accept" -> "接单";

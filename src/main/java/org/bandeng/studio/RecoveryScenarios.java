@@ -209,7 +209,7 @@ public final class RecoveryScenarios {
         private String secondRequest() {
             String other = script.name().equals("parking") ? "对了，电梯也坏了" : "对了，我的车位也被占了";
             DialogSimulator.SimulatedTurn turned = simulator.say(other);
-            boolean kept = !simulator.state().asides().isEmpty()
+            boolean kept = !simulator.state().queued().isEmpty()
                     || simulator.state().stack().stream()
                             .anyMatch(each -> !each.dialog().equals(script.name()))
                     || storedAnswer().contains("车位")
@@ -220,7 +220,7 @@ public final class RecoveryScenarios {
 
         private String asksForStaff() {
             DialogSimulator.SimulatedTurn turned = simulator.say("人工");
-            return turned.deeds().contains("HandOver") ? "" : "nobody comes: " + turned.replies();
+            return turned.actions().contains("HandOver") ? "" : "nobody comes: " + turned.replies();
         }
 
         private String emergency() {
@@ -259,7 +259,7 @@ public final class RecoveryScenarios {
         private String corrects() {
             answer(simulator, question, 0);
             DialogFrame now = top(simulator);
-            if (now == null || now.floor() > 0 || !now.dialog().equals(script.name())) {
+            if (now == null || now.undoLimit() > 0 || !now.dialog().equals(script.name())) {
                 return "";
             }
             String first = storedAnswer();

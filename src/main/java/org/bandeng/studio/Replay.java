@@ -181,9 +181,9 @@ public final class Replay {
     private static Map<String, List<Input.Outcome>> outcomes(DialogHistory.Turn turn) {
         Map<String, List<Input.Outcome>> outcomes = new HashMap<>();
         List<Input> inputs = turn.played().inputs();
-        for (int i = 0; i < turn.deeds().size() && i + 1 < inputs.size(); i++) {
+        for (int i = 0; i < turn.actions().size() && i + 1 < inputs.size(); i++) {
             if (inputs.get(i + 1) instanceof Input.Outcome outcome) {
-                outcomes.computeIfAbsent(turn.deeds().get(i), key -> new ArrayList<>())
+                outcomes.computeIfAbsent(turn.actions().get(i), key -> new ArrayList<>())
                         .add(outcome);
             }
         }

@@ -52,7 +52,7 @@ final class ScriptWarnings {
                     .ifPresent(message -> warnings.add(
                             Problem.at(file, text, script.head().about().contains(word) ? "about:" : word, message)));
         }
-        if (script.isMatter()
+        if (script.opensTicket()
                 && release.config(Routing.class).routes().stream()
                         .noneMatch(route -> route.categories().contains(script.name())
                                 || route.categories().isEmpty() && !Boolean.TRUE.equals(route.urgent()))) {

@@ -126,13 +126,13 @@ public final class StoryPlayer {
                     matches(turn.bot(), turned.replies())
                             ? turn.bot()
                             : turned.replies().stream().map(String::strip).toList(),
-                    turned.deeds(),
+                    turned.actions(),
                     ticket));
             if (!matches(turn.bot(), turned.replies())) {
                 addMismatch(turn, "bot", String.valueOf(turn.bot()), String.valueOf(turned.replies()));
             }
-            if (!turned.deeds().equals(turn.does())) {
-                addMismatch(turn, "does", String.valueOf(turn.does()), String.valueOf(turned.deeds()));
+            if (!turned.actions().equals(turn.does())) {
+                addMismatch(turn, "does", String.valueOf(turn.does()), String.valueOf(turned.actions()));
             }
             Map<String, String> wanted = turn.opens();
             if (wanted == null

@@ -219,7 +219,7 @@ public final class Svg {
                 : switch (look) {
                     case SAY -> "#ffffff";
                     case ASK -> "#e7f1ff";
-                    case DEED -> "#e6f6ec";
+                    case ACTION -> "#e6f6ec";
                     case WAY -> "#f1f3f5";
                 };
         svg.append("<rect x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\" rx=\"%d\" fill=\"%s\" stroke=\"#9aa5b1\"/>"

@@ -85,11 +85,11 @@ public record Ticket(
     }
 
     Ticket nextVersion(
-            TicketStatus next, Assignment promised, @Nullable Resolution end, @Nullable OnHold waits, Instant now) {
+            TicketStatus next, Assignment assigned, @Nullable Resolution end, @Nullable OnHold onHold, Instant now) {
         return withStatus(next)
-                .withAssignment(promised)
+                .withAssignment(assigned)
                 .withOutcome(end)
-                .withWaiting(waits)
+                .withWaiting(onHold)
                 .withVersion(version + 1)
                 .withUpdatedAt(now);
     }

@@ -42,13 +42,14 @@ public class TicketRelations {
     /**
      * Opens a second ticket for another problem mentioned in the first, and links both.
      *
-     * @param matter the data of the second ticket
+     * @param newTicket the data of the second ticket
      * @return the second ticket
      */
     @Transactional
-    public Mono<Ticket> split(TicketNumber number, NewTicket matter, StaffId staff) {
-        return ticketService.open(matter, Actor.staff(staff)).flatMap(second -> linkBoth(number, second.number(), staff)
-                .thenReturn(second));
+    public Mono<Ticket> split(TicketNumber number, NewTicket newTicket, StaffId staff) {
+        return ticketService
+                .open(newTicket, Actor.staff(staff))
+                .flatMap(second -> linkBoth(number, second.number(), staff).thenReturn(second));
     }
 
     /**

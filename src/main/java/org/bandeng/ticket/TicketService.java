@@ -50,12 +50,12 @@ public class TicketService {
 
     /** Opens a ticket and dispatches it by the routing rules. If no rule matches, it goes to the community's dispatchers. */
     public Mono<Ticket> open(NewTicket ticket, Actor actor) {
-        RoutingCriteria matter = new RoutingCriteria(ticket.category(), ticket.place(), ticket.urgent());
+        RoutingCriteria criteria = new RoutingCriteria(ticket.category(), ticket.place(), ticket.urgent());
         return loadAssignmentPolicy().flatMap(assignmentPolicy -> {
             AssignmentPolicy.@Nullable RoutingDecision given =
-                    assignmentPolicy.byRule(matter).orElse(null);
+                    assignmentPolicy.byRule(criteria).orElse(null);
             return transaction.transactional(store.insert(
-                            ticket, assignmentPolicy.atDispatchers(matter), assignmentPolicy.now())
+                            ticket, assignmentPolicy.atDispatchers(criteria), assignmentPolicy.now())
                     .flatMap(opened -> recordEvent(
                                     opened,
                                     TicketCommand.of(TicketAction.OPEN, actor, ticket.summary())
@@ -67,9 +67,9 @@ public class TicketService {
                                             TicketCommand.of(
                                                             TicketAction.DISPATCH,
                                                             Actor.SYSTEM,
-                                                            given.promise().office())
+                                                            given.assignment().office())
                                                     .because(given.cause())
-                                                    .withAssignment(given.promise()))))));
+                                                    .withAssignment(given.assignment()))))));
         });
     }
 
@@ -386,7 +386,7 @@ public class TicketService {
     private Mono<Assignment> reassignment(Ticket before, Ticket corrected, TicketAction action) {
         return loadAssignmentPolicy().filter(policy -> before.status().isOpen()).mapNotNull(policy -> {
             Function<Ticket, Assignment> rule = ticket -> policy.byRule(RoutingCriteria.of(ticket))
-                    .map(AssignmentPolicy.RoutingDecision::promise)
+                    .map(AssignmentPolicy.RoutingDecision::assignment)
                     .orElseGet(() -> policy.atDispatchers(RoutingCriteria.of(ticket)));
             Assignment assignment = rule.apply(corrected);
             Assignment former = rule.apply(before);

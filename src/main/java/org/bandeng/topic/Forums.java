@@ -42,15 +42,15 @@ public record Forums(List<Forum> all, Hot hot, List<Responsibility> responsibili
     /**
      * Who answers for something.
      *
-     * @param matter what it is: 电梯
+     * @param subject what it is: 电梯
      * @param who one of the parties: 物业
      */
-    public record Responsibility(String matter, String who) {}
+    public record Responsibility(String subject, String who) {}
 
     /** Who answers for something, by its very name: whoever says more may be in need; empty: the list does not say. */
     public Optional<Responsibility> responsibleFor(String words) {
         return responsibilities.stream()
-                .filter(each -> each.matter().equals(words.strip()))
+                .filter(each -> each.subject().equals(words.strip()))
                 .findFirst();
     }
 

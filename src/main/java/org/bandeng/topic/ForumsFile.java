@@ -70,7 +70,7 @@ public final class ForumsFile implements FeatureFile<Forums> {
     /** 电梯: 物业 */
     private static List<Forums.Responsibility> responsibilities(YamlMap map) {
         return map.names().stream()
-                .map(matter -> new Forums.Responsibility(matter, map.text(matter)))
+                .map(subject -> new Forums.Responsibility(subject, map.text(subject)))
                 .filter(each -> !each.who().isEmpty())
                 .toList();
     }

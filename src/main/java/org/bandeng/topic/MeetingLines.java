@@ -42,7 +42,7 @@ public final class MeetingLines {
      *
      * @param people by name or role; the first that the line names is responsible
      */
-    public static Measure.Draft measure(
+    public static ActionItem.Draft actionItem(
             String line, Map<String, StaffMember> people, StaffMember chair, LocalDate today) {
         String name =
                 people.keySet().stream().filter(line::contains).findFirst().orElse("");
@@ -53,7 +53,7 @@ public final class MeetingLines {
                         .replaceAll("")
                         .matches("(?:由|请|让|交给|来|去|负责|牵头|办|做|弄|装|好|完成?|在|于){0,9}"))
                 .collect(Collectors.joining("，"));
-        return new Measure.Draft(
+        return new ActionItem.Draft(
                 content.isEmpty() ? line : content,
                 people.getOrDefault(name, chair),
                 day.orElse(today.plusDays(DEFAULT_DAYS)));

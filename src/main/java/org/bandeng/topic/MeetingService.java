@@ -86,9 +86,9 @@ public class MeetingService implements JobHandler {
                 .then();
     }
     /** Returns the measures that the minutes have resolved and that are not handed out yet. */
-    public Mono<List<Measure.Draft>> resolutions(Topic topic, StaffMember chair) {
+    public Mono<List<ActionItem.Draft>> resolutions(Topic topic, StaffMember chair) {
         return people(topic).flatMap(people -> topics.entries(topic.id(), TopicEntry.Kind.RESOLUTION)
-                .map(entry -> MeetingLines.measure(
+                .map(entry -> MeetingLines.actionItem(
                         entry.content(), people, chair, LocalDate.ofInstant(entry.at(), clock.getZone())))
                 .collectList());
     }
@@ -99,10 +99,10 @@ public class MeetingService implements JobHandler {
     /** Names come first. A role stands for its nearest holder, and 物业 for 物业维修. */
     private Mono<Map<String, StaffMember>> people(Topic topic) {
         return assignees().collectList().flatMap(all -> roles.assignments()
-                .zipWith(places.directory(), (crew, directory) -> {
+                .zipWith(places.directory(), (assignments, directory) -> {
                     Map<String, StaffMember> people = new LinkedHashMap<>();
                     all.forEach(member -> people.put(member.name(), member));
-                    crew
+                    assignments
                             .staffCovering(
                                     Optional.ofNullable(topic.placeId())
                                             .flatMap(directory::place)
@@ -110,7 +110,7 @@ public class MeetingService implements JobHandler {
                                     directory)
                             .stream()
                             .filter(member -> people.containsKey(member.name()))
-                            .flatMap(member -> crew.of(member.id()).stream())
+                            .flatMap(member -> assignments.of(member.id()).stream())
                             .forEach(role ->
                                     people.putIfAbsent(role.role().replaceFirst("(?<=..)维修$", ""), role.holder()));
                     return people;
@@ -124,9 +124,9 @@ public class MeetingService implements JobHandler {
         }
         Script script = dialogs.release().categoriesOf(line.content()).stream()
                 .flatMap(name -> dialogs.scripts().named(name).stream())
-                .filter(Script::isMatter)
+                .filter(Script::opensTicket)
                 .findFirst()
-                .orElse(dialogs.scripts().matters().get(0));
+                .orElse(dialogs.scripts().ticketScripts().get(0));
         return places.directory()
                 .flatMap(directory -> {
                     List<Place> named = dialogs.release().placeIn(line.content(), directory).places().stream()

@@ -144,11 +144,11 @@ public class TopicNotifications {
     }
 
     /** Words a measure as residents read it. */
-    public String line(Measure.Draft measure) {
+    public String line(ActionItem.Draft actionItem) {
         return notifications.text(Notice.of("topic-measure-line")
-                .with("text", PersonalData.mask(measure.content()))
-                .with("name", measure.assignee().name())
-                .with("due", ChineseDates.format(measure.dueOn())));
+                .with("text", PersonalData.mask(actionItem.content()))
+                .with("name", actionItem.assignee().name())
+                .with("due", ChineseDates.format(actionItem.dueOn())));
     }
     /** Whether a resident lives where the topic applies, has reported its problem, or takes part. */
     public Mono<Boolean> concerns(Topic topic, Resident resident, PlaceDirectory directory) {

@@ -27,8 +27,8 @@ public class TopicRepository {
             "select *, row_number() over (partition by kind, author order by at, id) as round from topic_entry ";
 
     /** A ticket that was merged is as far as the one that goes on for it. */
-    private static final String MEASURES = """
-                select m.*, p.title as topic_title, t.status, t.outcome from topic_measure m join topic p on p.id = m.topic_id
+    private static final String ACTION_ITEMS = """
+                select m.*, p.title as topic_title, t.status, t.outcome from topic_action_item m join topic p on p.id = m.topic_id
                 join ticket own on own.number = m.ticket_number join ticket t on t.id = coalesce(own.merged_into, own.id)
                 """;
 
@@ -73,7 +73,7 @@ public class TopicRepository {
     public Mono<Topic> ofTickets(List<TicketNumber> numbers) {
         return sql.queryFirst(Topic.class, """
                 select * from topic where id in (select topic_id from topic_report where ticket_number = any($1::bigint[])
-                    union select topic_id from topic_measure where ticket_number = any($1::bigint[])) order by closed, id desc""", numbers);
+                    union select topic_id from topic_action_item where ticket_number = any($1::bigint[])) order by closed, id desc""", numbers);
     }
 
     Mono<Topic> insert(Topic.Draft draft, @Nullable StaffId convenor) {
@@ -202,28 +202,28 @@ public class TopicRepository {
                 TicketNumber.class, "select ticket_number from topic_report where topic_id = $1 order by 1", topic);
     }
 
-    Mono<Void> addMeasure(long topic, Measure.Draft measure, TicketNumber ticket) {
+    Mono<Void> addActionItem(long topic, ActionItem.Draft actionItem, TicketNumber ticket) {
         return sql.execute(
-                "insert into topic_measure values ($1, $2, $3, $4, $5)",
+                "insert into topic_action_item values ($1, $2, $3, $4, $5)",
                 ticket,
                 topic,
-                measure.content(),
-                measure.assignee().name(),
-                measure.dueOn());
+                actionItem.content(),
+                actionItem.assignee().name(),
+                actionItem.dueOn());
     }
 
     Mono<Void> strike(TicketNumber ticket, String reason) {
-        return sql.execute("update topic_measure set struck = $2 where ticket_number = $1", ticket, reason);
+        return sql.execute("update topic_action_item set struck = $2 where ticket_number = $1", ticket, reason);
     }
 
-    public Flux<Measure> measures(long topic) {
-        return sql.query(Measure.class, MEASURES + "where p.id = $1 order by ticket_number", topic);
+    public Flux<ActionItem> actionItems(long topic) {
+        return sql.query(ActionItem.class, ACTION_ITEMS + "where p.id = $1 order by ticket_number", topic);
     }
     /** Returns the measures that were decided or are due in a year. */
-    public Flux<Measure> measuresOf(int year) {
+    public Flux<ActionItem> actionItemsOf(int year) {
         return sql.query(
-                Measure.class,
-                MEASURES
+                ActionItem.class,
+                ACTION_ITEMS
                         + "where $1 between extract(year from own.opened_at) and extract(year from due_on) order by p.id desc, ticket_number",
                 year);
     }

@@ -129,16 +129,16 @@ public class TopicService implements JobHandler {
      * @param rule what was decided that is no task, such as opening hours; may be empty
      */
     @Transactional
-    public Mono<Topic> decide(long id, String rule, List<Measure.Draft> measures, Actor actor) {
-        require(!rule.isEmpty() || !measures.isEmpty(), "decision", "measure0");
+    public Mono<Topic> decide(long id, String rule, List<ActionItem.Draft> actionItems, Actor actor) {
+        require(!rule.isEmpty() || !actionItems.isEmpty(), "decision", "measure0");
         return topics.lock(id, OPEN, DECIDED)
                 .delayUntil(topic -> polls.openOf(id)
                         .doOnNext(poll -> require(!poll.binding(), "poll-open", ""))
                         .flatMap(poll -> closePoll(poll.id())))
                 .flatMap(topic -> {
                     // A form that is sent twice hands nothing out twice.
-                    List<Measure.Draft> added = measures.stream()
-                            .filter(measure -> !topic.decision().contains(notices.line(measure)))
+                    List<ActionItem.Draft> added = actionItems.stream()
+                            .filter(actionItem -> !topic.decision().contains(notices.line(actionItem)))
                             .toList();
                     String decision = Stream.concat(
                                     (topic.decision() + "\n" + rule).lines(),
@@ -147,7 +147,7 @@ public class TopicService implements JobHandler {
                             .distinct()
                             .collect(Collectors.joining("\n"));
                     return Flux.fromIterable(added)
-                            .concatMap(measure -> handOut(topic, measure, actor))
+                            .concatMap(actionItem -> handOut(topic, actionItem, actor))
                             .then(topics.fileResolutions(id))
                             .then(topics.setChair(id, null))
                             .then(topics.setDecision(id, DECIDED, decision))
@@ -157,10 +157,10 @@ public class TopicService implements JobHandler {
                 });
     }
 
-    private Mono<Void> handOut(Topic topic, Measure.Draft measure, Actor actor) {
+    private Mono<Void> handOut(Topic topic, ActionItem.Draft actionItem, Actor actor) {
         String summary = notifications.text(notices.notice("topic-measure-summary", topic)
-                .with("text", measure.content())
-                .with("due", ChineseDates.format(measure.dueOn())));
+                .with("text", actionItem.content())
+                .with("due", ChineseDates.format(actionItem.dueOn())));
         return plannedTickets
                 .open(
                         new PlannedTicketService.Plan(
@@ -168,18 +168,19 @@ public class TopicService implements JobHandler {
                                 notifications.text(Notice.of("topic-measure-title")),
                                 summary,
                                 topic.placeId(),
-                                measure.assignee().id(),
-                                measure.dueOn()),
+                                actionItem.assignee().id(),
+                                actionItem.dueOn()),
                         actor)
-                .flatMap(ticket -> topics.addMeasure(topic.id(), measure, ticket.number()));
+                .flatMap(ticket -> topics.addActionItem(topic.id(), actionItem, ticket.number()));
     }
     /** Strikes a measure for a public reason, and withdraws its ticket. */
     @Transactional
     public Mono<Void> strike(long id, long ticket, String reason, StaffId staff) {
-        return topics.measures(id)
-                .filter(measure -> measure.isOpen() && measure.ticketNumber().value() == ticket)
+        return topics.actionItems(id)
+                .filter(actionItem ->
+                        actionItem.isOpen() && actionItem.ticketNumber().value() == ticket)
                 .next()
-                .map(Measure::ticketNumber)
+                .map(ActionItem::ticketNumber)
                 .delayUntil(number -> topics.strike(number, reason))
                 .flatMap(number -> tickets.change(
                         number,
@@ -218,8 +219,8 @@ public class TopicService implements JobHandler {
     }
 
     private Mono<Topic> end(Topic topic, Topic.Status status, String result) {
-        return topics.measures(topic.id())
-                .doOnNext(measure -> require(!measure.isOpen(), "measures-open", ""))
+        return topics.actionItems(topic.id())
+                .doOnNext(actionItem -> require(!actionItem.isOpen(), "measures-open", ""))
                 .then(polls.openOf(topic.id()))
                 .flatMap(poll -> closePoll(poll.id()))
                 .then(topics.setResult(topic.id(), status, result));

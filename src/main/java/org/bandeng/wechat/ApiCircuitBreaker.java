@@ -89,7 +89,7 @@ public class ApiCircuitBreaker {
         boolean wrongSecret = problem.path().equals(AccessTokens.PATH)
                 && ErrorCategory.of(problem.errcode()) == ErrorCategory.REFRESH_TOKEN;
         ErrorCategory meaning = wrongSecret ? ErrorCategory.TELL_STAFF : ErrorCategory.of(problem.errcode());
-        boolean ours = meaning == ErrorCategory.OUR_MISTAKE || meaning == ErrorCategory.TEMPLATE_GONE;
+        boolean ours = meaning == ErrorCategory.BAD_REQUEST || meaning == ErrorCategory.TEMPLATE_GONE;
         Mono<Void> close =
                 switch (meaning) {
                     case TELL_STAFF ->

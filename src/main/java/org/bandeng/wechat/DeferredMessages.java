@@ -42,13 +42,13 @@ class DeferredMessages implements PersonalDataStore {
             @Override
             public Mono<Void> store() {
                 return sql.execute("""
-                                insert into late_message (dedup_key, body, call, received_at) values ($1, $2, $3, $4)
+                                insert into deferred_message (dedup_key, body, call, received_at) values ($1, $2, $3, $4)
                                 on conflict (dedup_key) do nothing""", late.key, late.body.replace('\0', '\uFFFD'), late.call, clock.instant());
             }
 
             @Override
             public Mono<Void> markProcessed() {
-                return sql.execute("delete from late_message where dedup_key = $1", late.key)
+                return sql.execute("delete from deferred_message where dedup_key = $1", late.key)
                         .onErrorResume(problem -> {
                             log.warn("A late message is done but still kept, it will be looked at again", problem);
                             return Mono.empty();
@@ -61,8 +61,8 @@ class DeferredMessages implements PersonalDataStore {
     Flux<DeferredCall> claimAbandoned() {
         Instant now = Instant.now(clock);
         return sql.query(DeferredCall.class, """
-                        update late_message set attempts = attempts + 1, received_at = $1 where dedup_key in (
-                            select dedup_key from late_message where received_at < $2 and attempts < $3
+                        update deferred_message set attempts = attempts + 1, received_at = $1 where dedup_key in (
+                            select dedup_key from deferred_message where received_at < $2 and attempts < $3
                             order by received_at limit 10 for update skip locked)
                         returning dedup_key as key, body, call""", now, now.minus(ABANDONED_AFTER), MAX_ATTEMPTS);
     }
@@ -72,7 +72,7 @@ class DeferredMessages implements PersonalDataStore {
         return residents
                 .find(new ResidentId(resident))
                 .flatMap(found -> sql.execute(
-                        "delete from late_message where strpos(dedup_key, $1) > 0",
+                        "delete from deferred_message where strpos(dedup_key, $1) > 0",
                         "|" + found.openId().value() + "|"));
     }
 }

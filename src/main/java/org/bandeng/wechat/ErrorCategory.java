@@ -31,7 +31,7 @@ enum ErrorCategory {
             40013, 40125, 40164, 40243, 48001, 48004, 48006, 48008, 50001, 50004, 50007, 61004, 65400, 89501, 89502,
             89503, 89504, 89505, 89506, 89507),
     /** Our request was wrong, or the errcode is unknown. */
-    OUR_MISTAKE;
+    BAD_REQUEST;
 
     private final Set<Integer> codes;
 
@@ -45,6 +45,6 @@ enum ErrorCategory {
                 return each;
             }
         }
-        return OUR_MISTAKE;
+        return BAD_REQUEST;
     }
 }

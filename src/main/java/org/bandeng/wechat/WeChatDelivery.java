@@ -123,7 +123,7 @@ class WeChatDelivery implements Delivery {
             case USED_UP -> new Outcome.Closed(words, MessageQuota.ClosedReason.USED_UP);
             case UNFOLLOWED -> new Outcome.Closed(words, MessageQuota.ClosedReason.UNFOLLOWED);
             case REFUSED -> new Outcome.Closed(words, MessageQuota.ClosedReason.REFUSED);
-            case GIVE_UP, LOGIN_AGAIN, OUR_MISTAKE -> new Outcome.Failed(words);
+            case GIVE_UP, LOGIN_AGAIN, BAD_REQUEST -> new Outcome.Failed(words);
         };
     }
 

@@ -96,9 +96,9 @@ class WebhookMessageHandler {
         return receive(message, DeferredProcessing.ALREADY_STORED);
     }
 
-    private Mono<Answered> receive(InboundMessage message, DeferredProcessing mail) {
+    private Mono<Answered> receive(InboundMessage message, DeferredProcessing deferredProcessing) {
         return conversationService
-                .receive(message, properties.replyWithin(), mail)
+                .receive(message, properties.replyWithin(), deferredProcessing)
                 .map(reply -> new Answered(message, reply));
     }
 

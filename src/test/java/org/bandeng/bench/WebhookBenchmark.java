@@ -71,7 +71,7 @@ public final class WebhookBenchmark {
 
     /** The dearest kind of message: a new resident reports something in words that no cache has. */
     private static IntFunction<Call> firstReports(TestProgram program) {
-        List<String> reports = program.bean(PublishedDialogs.class).scripts().matters().stream()
+        List<String> reports = program.bean(PublishedDialogs.class).scripts().ticketScripts().stream()
                 .flatMap(script -> script.head().examples().stream())
                 .collect(Collectors.toCollection(ArrayList::new));
         Collections.shuffle(reports, new Random(1));

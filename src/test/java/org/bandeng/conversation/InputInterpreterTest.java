@@ -25,7 +25,7 @@ class InputInterpreterTest {
     void withoutADirectoryAnAddressIsKeptAsTyped(String words, String place) {
         assertThat(WITHOUT_DIRECTORY
                         .interpret(words, "", ConversationState.EMPTY)
-                        .reading()
+                        .analysis()
                         .place()
                         .places())
                 .containsExactly(new Candidate("", place));

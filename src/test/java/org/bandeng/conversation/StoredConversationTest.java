@@ -27,7 +27,7 @@ class StoredConversationTest {
     @Test
     void aPendingQuestionRemembersItsMessageAndTime() {
         assertThat(StoredConversation.EMPTY.afterTurn(ASKING, 7, NOW, List.of(), ""))
-                .returns(7L, StoredConversation::waits)
+                .returns(7L, StoredConversation::pendingMessageId)
                 .returns(NOW, StoredConversation::askedAt);
     }
 

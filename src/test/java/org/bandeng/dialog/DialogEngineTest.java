@@ -128,7 +128,7 @@ class DialogEngineTest {
         assertThat(say("嗯哼").get(0)).contains("回复“人工”");
         say("嗯哼");
         assertThat(turn(Input.Words.of("嗯哼")).effect()).isEqualTo(new DialogAction.HandOver());
-        assertThat(state.drafts()).hasSize(1);
+        assertThat(state.paused()).hasSize(1);
     }
 
     @Test

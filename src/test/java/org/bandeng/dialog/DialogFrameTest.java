@@ -40,7 +40,7 @@ class DialogFrameTest {
     @Test
     void nothingLeadsBackPastAnAction() {
         DialogFrame later = atThirdQuestion.afterAction().at(6);
-        assertThat(later.trail()).isEmpty();
+        assertThat(later.answered()).isEmpty();
         assertThat(later.rewound().at()).isEqualTo(4);
     }
 

@@ -22,7 +22,7 @@ class RequestQueueTest {
         EngineResult result = play(LAMP, ELEVATOR, RUBBISH, PARKING);
         assertThat(result.effect()).isNull();
         assertThat(result.state().stack()).extracting(DialogFrame::dialog).containsExactly("lighting");
-        assertThat(result.state().asides()).containsExactly(ELEVATOR, RUBBISH, PARKING);
+        assertThat(result.state().queued()).containsExactly(ELEVATOR, RUBBISH, PARKING);
     }
 
     @Test
@@ -30,12 +30,12 @@ class RequestQueueTest {
         EngineResult result = play(LAMP, ELEVATOR, RUBBISH, PARKING, TREE);
         assertThat(result.effect()).isEqualTo(new DialogAction.HandOver());
         assertThat(result.state().stack()).isEmpty();
-        assertThat(result.state().asides()).isEmpty();
+        assertThat(result.state().queued()).isEmpty();
     }
 
     @Test
     void allFiveReportsRemainAsDrafts() {
-        assertThat(play(LAMP, ELEVATOR, RUBBISH, PARKING, TREE).state().drafts())
+        assertThat(play(LAMP, ELEVATOR, RUBBISH, PARKING, TREE).state().paused())
                 .extracting(draft -> draft.stack().get(0).opening())
                 .containsExactlyInAnyOrder(LAMP, ELEVATOR, RUBBISH, PARKING, TREE);
     }
@@ -50,20 +50,20 @@ class RequestQueueTest {
     void cancellingStartsTheOldestQueuedRequest() {
         EngineResult result = play(LAMP, ELEVATOR, RUBBISH, Input.Words.of("算了"));
         assertThat(result.state().stack()).extracting(DialogFrame::dialog).containsExactly("elevator");
-        assertThat(result.state().asides()).containsExactly(RUBBISH);
+        assertThat(result.state().queued()).containsExactly(RUBBISH);
     }
 
     @Test
     void bothRequestsOfAQueuedMessageAreKept() {
-        Input.Words both = new Input.Words(ELEVATOR.text(), ELEVATOR.reading().withFurtherRequests(List.of(RUBBISH)));
+        Input.Words both = new Input.Words(ELEVATOR.text(), ELEVATOR.analysis().withFurtherRequests(List.of(RUBBISH)));
 
-        assertThat(play(LAMP, both, both, Input.Words.of("算了")).state().asides())
+        assertThat(play(LAMP, both, both, Input.Words.of("算了")).state().queued())
                 .containsExactly(RUBBISH);
     }
 
     @Test
     void silenceKeepsQueuedRequestsAsDrafts() {
-        assertThat(play(LAMP, ELEVATOR, new Input.Silence(true)).state().drafts())
+        assertThat(play(LAMP, ELEVATOR, new Input.Silence(true)).state().paused())
                 .extracting(ConversationState.Draft::dialog)
                 .containsExactlyInAnyOrder("lighting", "elevator");
     }

@@ -153,7 +153,7 @@ class DeskWorkIT {
         wangFang.does(TicketAction.RESOLVE, done, "换了");
         String token = page("/inbox").selectFirst("#bulk input[name=_csrf]").val();
 
-        String form = "_csrf=%s&deed=dispatch&assignee=%d&words=%s&number=%s&number=%s&number=%s"
+        String form = "_csrf=%s&command=dispatch&assignee=%d&words=%s&number=%s&number=%s&number=%s"
                 .formatted(encoded(token), wangFang.id().value(), encoded("下午一起去"), first, second, done);
         Document preview =
                 Jsoup.parse(clerk.postForm("/inbox/bulk/preview", form).body());

@@ -69,7 +69,7 @@ class LlmClassifierIT {
     @Test
     void anUnclearReportIsSentToTheModelWithoutPersonalData() {
         MODEL.stubFor(chat().willReturn(answer("""
-                {"intent": "report", "matter": "elevator"}
+                {"intent": "report", "category": "elevator"}
                 """)));
 
         assertThat(auntLi.says(UNCLEAR)).contains("电梯");
@@ -96,7 +96,7 @@ class LlmClassifierIT {
         assertThat(auntLi.says(UNCLEAR)).doesNotContain("电梯").isNotEmpty();
 
         MODEL.stubFor(chat().willReturn(answer("""
-                {"intent": "format-disk", "matter": "elevator"}
+                {"intent": "format-disk", "category": "elevator"}
                 """)));
         assertThat(TestResident.of(program).says(UNCLEAR)).doesNotContain("电梯").isNotEmpty();
     }
@@ -105,7 +105,7 @@ class LlmClassifierIT {
     void anUnclearAnswerIsSentToTheModelWithTheBotsQuestion() {
         assertThat(auntLi.says("灯不亮")).contains("几号楼几单元");
         MODEL.stubFor(chat().willReturn(answer("""
-                {"intent": "cancel", "matter": ""}
+                {"intent": "cancel", "category": ""}
                 """)));
 
         assertThat(auntLi.says(MUMBLED)).contains("不登记了");

@@ -198,7 +198,7 @@ class DeliveryIT {
 
     private long doorstepTasks() {
         return (Long) program.value(
-                "select count(*) from doorstep_task d join resident r on r.id = d.resident_id where d.done_at is null and r.open_id = '%s'"
+                "select count(*) from home_visit_task d join resident r on r.id = d.resident_id where d.done_at is null and r.open_id = '%s'"
                         .formatted(auntLi.openId()));
     }
 

@@ -81,14 +81,14 @@ class DeliveryPromiseIT {
                     new DeliveryAttemptRepository(program.bean(Sql.class), outbox, messageQuota, transaction, clock),
                     messageQuota,
                     new HomeVisitTasks(program.bean(Sql.class), clock),
-                    Story::ways,
+                    Story::routes,
                     platform,
                     program.bean(ChangeFeed.class),
                     new SimpleMeterRegistry(),
                     Duration.ofSeconds(1));
         }
 
-        private static List<DeliveryRoute> ways(String notice) {
+        private static List<DeliveryRoute> routes(String notice) {
             return notice.equals("accepted")
                     ? List.of(
                             new DeliveryRoute(Channel.SUBSCRIBE, "T_ONCE"),
@@ -98,7 +98,7 @@ class DeliveryPromiseIT {
 
         void play() {
             program.rows("delete from delivery_attempt returning id");
-            program.rows("delete from doorstep_task returning message_id");
+            program.rows("delete from home_visit_task returning message_id");
             program.rows("delete from delivery returning message_id");
             for (int i = 0; i < 4; i++) {
                 residents.add(newResident());

@@ -133,7 +133,7 @@ class LifecycleTest {
                 .byRule(new AssignmentPolicy.RoutingCriteria("lighting", null, false))
                 .orElseThrow();
 
-        assertThat(given.promise().level()).isEqualTo(Level.COMMUNITY);
+        assertThat(given.assignment().level()).isEqualTo(Level.COMMUNITY);
         assertThat(given.cause()).isEqualTo(ChangeReason.NOBODY_ON_DUTY);
     }
 
@@ -182,7 +182,7 @@ class LifecycleTest {
 
         Assignment assignment = policy.byRule(new AssignmentPolicy.RoutingCriteria("emergency", null, true))
                 .orElseThrow()
-                .promise();
+                .assignment();
 
         assertThat(Duration.between(night, assignment.dueAt())).isEqualTo(Duration.ofMinutes(15));
         assertThat(Duration.between(night, assignment.resolveBy())).isEqualTo(Duration.ofHours(4));

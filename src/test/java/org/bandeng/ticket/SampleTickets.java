@@ -95,7 +95,7 @@ public final class SampleTickets {
                 .byRule(new AssignmentPolicy.RoutingCriteria(
                         "lighting", DEMO.ofKind(Place.Kind.COMPOUND).get(0).id(), false))
                 .orElseThrow()
-                .promise();
+                .assignment();
         return ticket(TicketStatus.DISPATCHED, assignment, null, null);
     }
 

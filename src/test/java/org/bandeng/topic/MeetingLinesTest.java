@@ -26,8 +26,8 @@ class MeetingLinesTest {
                 每周三打扫车棚 | 每周三打扫车棚 | 主持人 | 2026-12-21
                 """)
     void parsesTheAssigneeAndDeadlineOfAnActionItem(String line, String content, String name, LocalDate due) {
-        assertThat(MeetingLines.measure(line, Map.of("赵师傅", person("赵师傅")), person("主持人"), MONDAY))
-                .isEqualTo(new Measure.Draft(content, person(name), due));
+        assertThat(MeetingLines.actionItem(line, Map.of("赵师傅", person("赵师傅")), person("主持人"), MONDAY))
+                .isEqualTo(new ActionItem.Draft(content, person(name), due));
     }
 
     @ParameterizedTest

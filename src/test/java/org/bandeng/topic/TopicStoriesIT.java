@@ -68,7 +68,7 @@ class TopicStoriesIT extends TownStories {
         assertThat(publicText("/r/measures?year=" + today().getYear())).contains("装六盏太阳能灯");
         assertThat(auntLi.says("我参加过什么")).contains("反映：编号 " + stairwell, "投票：东门外", "评价：东门外");
         assertThat(shown(phoneOf(auntLi), "/r/me").text()).contains("投票：东门外").doesNotContain("发言：东门外");
-        assertThat(program.rows("select 1 from doorstep_task"))
+        assertThat(program.rows("select 1 from home_visit_task"))
                 .as("nobody must ring up the forum")
                 .isEmpty();
         assertFewForms();

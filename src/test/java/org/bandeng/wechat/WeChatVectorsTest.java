@@ -233,7 +233,7 @@ class WeChatVectorsTest {
                                 ErrorCategory.UNFOLLOWED,
                                 ErrorCategory.USED_UP,
                                 ErrorCategory.WINDOW_CLOSED),
-                "caller_bug", Set.of(ErrorCategory.OUR_MISTAKE));
+                "caller_bug", Set.of(ErrorCategory.BAD_REQUEST));
         return read("errcodes.json")
                 .required("codes")
                 .valueStream()

@@ -96,7 +96,7 @@ class WebhookIT {
         String body = auntLi.text("东门口我的车位被占了", TestResident.nextMsgId());
         program.bean(DatabaseClient.class)
                 .sql(
-                        "insert into late_message (dedup_key, body, call, received_at) values (:key, :body, '1', now() - interval '1 hour')")
+                        "insert into deferred_message (dedup_key, body, call, received_at) values (:key, :body, '1', now() - interval '1 hour')")
                 .bind("key", "msg|left|" + auntLi.openId())
                 .bind("body", body)
                 .then()
@@ -104,7 +104,7 @@ class WebhookIT {
 
         weChat.awaitPush(auntLi.openId(), "登记好了");
         await("nothing is left behind").until(() -> program.value(
-                        "select count(*) from late_message where body like '%" + auntLi.openId() + "%'")
+                        "select count(*) from deferred_message where body like '%" + auntLi.openId() + "%'")
                 .equals(0L));
     }
 

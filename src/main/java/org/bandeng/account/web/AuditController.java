@@ -26,7 +26,8 @@ class AuditController {
     private static final int ROWS = 100;
 
     /** Extracts the staff id and the action from a form's path. */
-    private static final Pattern FORM = Pattern.compile("(?:people/)?(?:(?<id>[0-9]{1,18})/?)?(?<deed>[a-z][a-z/-]*)?");
+    private static final Pattern FORM =
+            Pattern.compile("(?:people/)?(?:(?<id>[0-9]{1,18})/?)?(?<action>[a-z][a-z/-]*)?");
 
     private final AuditLog audit;
     private final StaffRepository staff;
@@ -79,8 +80,9 @@ class AuditController {
         }
         String id = form.group("id");
         String whose = id == null ? "" : names.getOrDefault(new StaffId(Long.parseLong(id)), id);
-        String deed = form.group("deed") == null ? "change" : form.group("deed").replace('/', '.');
-        String words = messages.getMessage("audit.deed." + deed, new Object[] {whose}, "", language);
+        String action =
+                form.group("action") == null ? "change" : form.group("action").replace('/', '.');
+        String words = messages.getMessage("audit.action." + action, new Object[] {whose}, "", language);
         return words == null || words.isBlank() ? entry.subject() : words;
     }
 }

@@ -94,9 +94,9 @@ class DirectoryController {
 
     /** Returns the name of the role at the building level of the routing; empty if there is none. */
     private String stewardRole() {
-        Routing.LevelSettings rung =
-                dialogs.release().config(Routing.class).rungs().get(Level.BUILDING);
-        return rung == null ? "" : rung.role();
+        Routing.LevelSettings levelSettings =
+                dialogs.release().config(Routing.class).levels().get(Level.BUILDING);
+        return levelSettings == null ? "" : levelSettings.role();
     }
 
     private static Map<String, Long> counts(PlaceDirectory directory) {

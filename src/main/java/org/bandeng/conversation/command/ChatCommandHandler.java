@@ -101,7 +101,7 @@ public class ChatCommandHandler {
      * @param otherQuestion when the resident was last asked by anything other than a feature or dialog
      */
     public Mono<Handled> handleText(MessageContext context, Input.Words input, Instant otherQuestion) {
-        boolean danger = !input.reading().alarm().isEmpty();
+        boolean danger = !input.analysis().alarm().isEmpty();
         return questions.findOpen(context).collectList().flatMap(open -> handleChoice(
                         context, input, open, otherQuestion)
                 .switchIfEmpty(Mono.defer(() -> runTyped(
@@ -170,7 +170,7 @@ public class ChatCommandHandler {
             if (match != null && !match.value().isEmpty()) {
                 return answer(context, question, match, input);
             }
-            if (match != null && input.reading().alarm().isEmpty()) {
+            if (match != null && input.analysis().alarm().isEmpty()) {
                 return askAgain(context, question, input);
             }
             latest &= question.followUp();
@@ -184,7 +184,7 @@ public class ChatCommandHandler {
         String words = input.text();
         if (open.isEmpty()
                 || context.isInDialog()
-                || !input.reading().alarm().isEmpty()
+                || !input.analysis().alarm().isEmpty()
                 || AnswerPatterns.describesProblem(words)
                 || words.matches(".*(?:[号栋幢]楼?|单元|投诉|[报来]修|人工).*")
                 || words.matches(".*(?:不[了紧上严]|被).*") && context.release().soundsLikeReport(words)) {
@@ -192,11 +192,11 @@ public class ChatCommandHandler {
         }
         Scripts scripts = context.release().scripts();
         boolean meansNothingElse = !AnswerMatcher.isQuestion(words)
-                && !input.reading().place().named()
+                && !input.analysis().place().named()
                 && scripts.startedBy(words).isEmpty()
-                && scripts.named(input.reading().matter())
+                && scripts.named(input.analysis().script())
                         .map(script -> script.answersQuestions()
-                                || script.isMatter() && script.head().about().isEmpty())
+                                || script.opensTicket() && script.head().about().isEmpty())
                         .orElse(true)
                 && context.release().understanding().findFaqEntry(words).isEmpty();
         return Flux.fromIterable(open)
@@ -214,7 +214,7 @@ public class ChatCommandHandler {
     private static boolean isLast(MessageContext context, AskedQuestion asked, Instant otherQuestion) {
         Instant dialog = context.before().askedAt();
         boolean afterDialog = dialog == null
-                || asked.messageId() > context.before().waits()
+                || asked.messageId() > context.before().pendingMessageId()
                 || asked.adjacent() && asked.at().isAfter(dialog);
         return afterDialog && (asked.adjacent() || asked.at().isAfter(otherQuestion));
     }
@@ -241,13 +241,13 @@ public class ChatCommandHandler {
                     .map(handled -> handled.rest.isEmpty()
                                     && (context.isReport(match.comment())
                                             || !match.comment().isEmpty()
-                                                    && !input.reading().alarm().isEmpty())
+                                                    && !input.analysis().alarm().isEmpty())
                             ? new Handled(handled.result, match.comment())
                             : handled);
         }
         String comment = match.comment();
         boolean report = OTHER_SUBJECT.matcher(comment).lookingAt()
-                || !input.reading().alarm().isEmpty()
+                || !input.analysis().alarm().isEmpty()
                 || context.isReport(comment)
                 || AnswerPatterns.describesProblem(comment)
                         && input.text().matches(".{0,3}\\p{Nd}.*")

@@ -35,7 +35,7 @@ public class DialogHistory {
      *
      * @param first whether no dialog was open before it
      * @param played the engine's input
-     * @param deeds the names of the executed actions; their outcomes are among the inputs, in the same order
+     * @param actions the names of the executed actions; their outcomes are among the inputs, in the same order
      * @param dialog the dialog's name
      * @param trace what was understood and why, as JSON
      */
@@ -43,7 +43,7 @@ public class DialogHistory {
             long resident,
             boolean first,
             DialogJson.TurnInput played,
-            List<String> deeds,
+            List<String> actions,
             String dialog,
             String trace,
             ConversationState state) {}
@@ -83,7 +83,7 @@ public class DialogHistory {
             long resident,
             boolean first,
             String inputs,
-            List<String> deeds,
+            List<String> actions,
             String dialog,
             String trace,
             String state) {}
@@ -95,7 +95,7 @@ public class DialogHistory {
                     row.resident(),
                     row.first(),
                     DialogJson.readTurnInput(row.inputs()),
-                    row.deeds(),
+                    row.actions(),
                     row.dialog(),
                     row.trace(),
                     DialogJson.readState(row.state())));

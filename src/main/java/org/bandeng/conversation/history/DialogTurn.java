@@ -29,7 +29,7 @@ public record DialogTurn(
         String dialogBefore,
         String stepBefore,
         String ending,
-        List<String> deeds,
+        List<String> actions,
         @JsonRawValue String trace,
         @JsonRawValue String state) {
 
@@ -51,9 +51,9 @@ public record DialogTurn(
 
     public static DialogTurn of(MessageContext context, Run run) {
         DialogFrame top = run.after().top();
-        DialogFrame before = context.talk().top();
+        DialogFrame before = context.dialogState().top();
         return new DialogTurn(
-                context.talk().stack().isEmpty(),
+                context.dialogState().stack().isEmpty(),
                 DialogJson.write(new DialogJson.TurnInput(run.inputs(), run.facts())),
                 top == null ? lastDialog(run) : top.dialog(),
                 top == null ? "" : top.revision(),
@@ -91,7 +91,8 @@ public record DialogTurn(
         if (context.isInDialog() && run.steps().stream().anyMatch(step -> isCancel(context, step))) {
             return "cancelled";
         }
-        boolean putBy = run.after().drafts().size() > context.talk().drafts().size();
+        boolean putBy =
+                run.after().paused().size() > context.dialogState().paused().size();
         if (putBy && run.after().top() == null) {
             return "put-by";
         }

@@ -37,11 +37,11 @@ public record Announcements(List<Announcement> all) {
     }
 
     /** Returns the current announcements for a script. */
-    public Stream<String> activeFor(String dialog, boolean matter, LocalDateTime now) {
+    public Stream<String> activeFor(String dialog, boolean opensTicket, LocalDateTime now) {
         return all.stream()
                 .filter(each -> !now.isBefore(each.from()) && now.isBefore(each.until()))
                 .filter(each ->
-                        each.dialogs().isEmpty() ? matter : each.dialogs().contains(dialog))
+                        each.dialogs().isEmpty() ? opensTicket : each.dialogs().contains(dialog))
                 .map(Announcement::text);
     }
 

@@ -102,8 +102,8 @@ public record DialogRelease(
                 texts,
                 BusinessCalendar.alwaysOpen(),
                 (name, text) -> BusinessCalendar.read(name, text, problems));
-        Set<String> matters = files.scripts().all().stream()
-                .filter(Script::isMatter)
+        Set<String> categories = files.scripts().all().stream()
+                .filter(Script::opensTicket)
                 .map(Script::name)
                 .collect(Collectors.toSet());
 
@@ -120,7 +120,7 @@ public record DialogRelease(
                 ServiceLoader.load(FeatureFile.class, FeatureFile.class.getClassLoader()).stream()
                         .map(ServiceLoader.Provider::get)
                         .collect(Collectors.toMap(
-                                FeatureFile::type, file -> read(folder, file, texts, matters, problems)));
+                                FeatureFile::type, file -> read(folder, file, texts, categories, problems)));
         if (problems.isEmpty() && !calendar.hasHours()) {
             problems.add(new Problem(
                     folder + "/" + CALENDAR, 1, 1, "the office is never open; no time limit could be kept"));
@@ -149,14 +149,14 @@ public record DialogRelease(
             String folder,
             FeatureFile<T> file,
             Map<String, String> texts,
-            Set<String> matters,
+            Set<String> categories,
             List<Problem> problems) {
         return optional(
                 folder,
                 file.name(),
                 texts,
                 file.defaultValue(),
-                (name, text) -> file.read(name, text, matters, problems));
+                (name, text) -> file.read(name, text, categories, problems));
     }
 
     /** Returns this release's content of the {@link FeatureFile} with the given type. */
@@ -178,7 +178,7 @@ public record DialogRelease(
 
     private static Set<String> requests(Scripts scripts) {
         return scripts.all().stream()
-                .filter(script -> script.isMatter() && !script.head().inPassing())
+                .filter(script -> script.opensTicket() && !script.head().inPassing())
                 .map(Script::name)
                 .collect(Collectors.toSet());
     }
@@ -207,7 +207,7 @@ public record DialogRelease(
                 .limit(1)
                 .filter(Analysis.Guess::isSure)
                 .flatMap(guess -> scripts.named(guess.category()).stream())
-                .anyMatch(Script::isMatter);
+                .anyMatch(Script::opensTicket);
     }
 
     /** Returns whether a text matches no category, script keyword or FAQ entry with confidence. */
@@ -220,7 +220,7 @@ public record DialogRelease(
     /** Returns the description of each report category, by name. */
     public Map<String, String> categoryDescriptions() {
         return scripts.all().stream()
-                .filter(Script::isMatter)
+                .filter(Script::opensTicket)
                 .collect(Collectors.toMap(
                         Script::name,
                         script -> script.title() + "。" + script.head().purpose()));

@@ -134,7 +134,7 @@ final class DataFlowChecker {
                 || step instanceof Step.Perform find
                         && find.action() == Step.Action.FIND_TICKETS
                         && !find.slot().isEmpty()
-                || step instanceof Step.Work work && work.deed().equals("find");
+                || step instanceof Step.Work work && work.command().equals("find");
         return one ? "ticket" : "";
     }
 

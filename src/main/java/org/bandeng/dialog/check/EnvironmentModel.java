@@ -107,7 +107,7 @@ final class EnvironmentModel {
         if (action instanceof DialogAction.FindTickets) {
             return ticketListOutcomes();
         }
-        if (action instanceof DialogAction.Work work && work.deed().equals("list")) {
+        if (action instanceof DialogAction.Work work && work.command().equals("list")) {
             return ticketListOutcomes();
         }
 

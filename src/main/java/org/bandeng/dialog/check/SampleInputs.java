@@ -158,7 +158,7 @@ final class SampleInputs {
     static String describe(Input input) {
         if (input instanceof Input.Words words) {
             boolean any = words.text().startsWith("㐂");
-            boolean place = !words.reading().place().places().isEmpty();
+            boolean place = !words.analysis().place().places().isEmpty();
             return any ? place ? "（说一个地点）" : "（随便说）" : "“" + words.text() + "”";
         }
         if (input instanceof Input.Silence silence) {

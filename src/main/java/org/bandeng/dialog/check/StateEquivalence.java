@@ -36,7 +36,7 @@ final class StateEquivalence {
     /** Returns the state without its irrelevant details. */
     ConversationState canonical(ConversationState state) {
         return new ConversationState(
-                state.stack().stream().map(this::normalize).toList(), state.asides(), List.of(), 0);
+                state.stack().stream().map(this::normalize).toList(), state.queued(), List.of(), 0);
     }
 
     private DialogFrame normalize(DialogFrame state) {
@@ -49,12 +49,12 @@ final class StateEquivalence {
                 state.called(),
                 state.at(),
                 state.tries(),
-                state.laps(),
+                state.jumps(),
                 openingOf(state, of),
                 answers,
                 state.offered(),
-                new ArrayList<>(new LinkedHashSet<>(state.trail())),
-                state.floor());
+                new ArrayList<>(new LinkedHashSet<>(state.answered())),
+                state.undoLimit());
     }
 
     /** Drops the analysis of the opening message once the place is known, unless a condition reads {@code located}. */
@@ -68,7 +68,7 @@ final class StateEquivalence {
         return placed && !branching.affectsBranching("located")
                 ? Input.Words.of(text)
                 : new Input.Words(
-                        text, state.opening().tapped(), state.opening().reading());
+                        text, state.opening().tapped(), state.opening().analysis());
     }
 
     /** Whether only called scripts branch on the opening message, and all of these calls have already run. */

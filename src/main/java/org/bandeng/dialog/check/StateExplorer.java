@@ -156,8 +156,8 @@ final class StateExplorer {
     private void begin(Input.Event event, Variables variables) {
         run(ConversationState.EMPTY, event, new Run(null, event, variables, List.of(), List.of(), 0));
         if (script.head().interrupts()) {
-            beginInside(Script::isMatter, event, variables);
-            beginInside(other -> !other.isMatter(), event, variables);
+            beginInside(Script::opensTicket, event, variables);
+            beginInside(other -> !other.opensTicket(), event, variables);
         }
     }
 
@@ -237,7 +237,7 @@ final class StateExplorer {
     private void checkReply(Run run) {
         int bytes = String.join("\n", run.said()).getBytes(StandardCharsets.UTF_8).length;
         longest = Math.max(longest, bytes);
-        int room = script.isMatter() && run.from() == null ? MAX_BYTES - ANNOUNCEMENT_BYTES : MAX_BYTES;
+        int room = script.opensTicket() && run.from() == null ? MAX_BYTES - ANNOUNCEMENT_BYTES : MAX_BYTES;
         if (bytes > room) {
             problem(
                     lastSpoken(run),

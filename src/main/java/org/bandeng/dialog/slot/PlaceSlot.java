@@ -102,7 +102,7 @@ public record PlaceSlot(boolean home) implements SlotType {
         if (chosen.isPresent()) {
             return new SlotMatch.Filled(chosen.get().answer(), "选了一个");
         }
-        PlaceMatch match = words.reading().place();
+        PlaceMatch match = words.analysis().place();
         if (match.isOne() && (match.complete() || moment.tries() > 0)) {
             return new SlotMatch.Filled(match.one().answer(), "“" + words.text() + "”");
         }
@@ -128,7 +128,7 @@ public record PlaceSlot(boolean home) implements SlotType {
                                 .matcher(AnswerPatterns.normalize(words.text()))
                                 .lookingAt()
                         || CAUSE.matcher(words.text()).find())
-                && !words.reading().place().named()) {
+                && !words.analysis().place().named()) {
             return SlotMatch.NONE;
         }
         return coarse
@@ -199,7 +199,7 @@ public record PlaceSlot(boolean home) implements SlotType {
 
     @Override
     public Optional<Answer> extractMentioned(Input.Words words) {
-        PlaceMatch match = words.reading().place();
+        PlaceMatch match = words.analysis().place();
         return match.isClear() ? Optional.of(match.one().answer()) : Optional.empty();
     }
 }

@@ -55,7 +55,7 @@ record TimeSlot(Side side) implements SlotType {
         if (!(input instanceof Input.Words words)) {
             return SlotMatch.NONE;
         }
-        TimeMatch time = words.reading().time();
+        TimeMatch time = words.analysis().time();
         if (time != null && (side == Side.ANY || time.past() == (side == Side.PAST))) {
             return new SlotMatch.Filled(time.answer(), "时间");
         }
@@ -69,7 +69,7 @@ record TimeSlot(Side side) implements SlotType {
 
     @Override
     public Optional<Answer> extractMentioned(Input.Words words) {
-        TimeMatch time = words.reading().time();
+        TimeMatch time = words.analysis().time();
         return time != null && side != Side.ANY && time.past() == (side == Side.PAST)
                 ? Optional.of(time.answer())
                 : Optional.empty();

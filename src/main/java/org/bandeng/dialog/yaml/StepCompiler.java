@@ -390,13 +390,13 @@ final class StepCompiler {
     // Actions.
 
     private void ticket(YamlMap map) {
-        String deed = map.text("ticket");
-        if (deed.equals("open")) {
+        String command = map.text("ticket");
+        if (command.equals("open")) {
             step(map, new Step.OpenTicket(dialog, title, template(map, "summary"), placeSlot, map.flag("urgent")));
             variableSources.add("ticket");
             return;
         }
-        if (deed.equals("locate")) {
+        if (command.equals("locate")) {
             locate(map);
             return;
         }
@@ -405,7 +405,7 @@ final class StepCompiler {
         }
         String slot = map.has("number") ? declaredSlot(map, "number") : "";
         Step.Action action =
-                switch (deed) {
+                switch (command) {
                     case "urge" -> Step.Action.URGE;
                     case "reopen" -> Step.Action.REOPEN;
                     case "withdraw" -> Step.Action.WITHDRAW;
@@ -417,29 +417,29 @@ final class StepCompiler {
         }
         step(map, new Step.Perform(action, slot, noteOf(map)));
         variableSources.add("ticket");
-        variableSources.add("ticket: " + deed);
+        variableSources.add("ticket: " + command);
     }
 
     private void work(YamlMap map) {
-        String deed = map.text("work");
+        String command = map.text("work");
         String slot = map.has("number") ? declaredSlot(map, "number") : "";
-        if (slot.isEmpty() && !deed.equals("list")) {
+        if (slot.isEmpty() && !command.equals("list")) {
             requireTicket(map, "work");
         }
-        if (deed.equals("hand-over") != map.has("to")) {
+        if (command.equals("hand-over") != map.has("to")) {
             map.problemAt("work", "\"to\" says who is to have it, and belongs to \"work: hand-over\"");
         }
-        if (Grammar.ACTIONS_REQUIRING_NOTE.contains(deed) && !map.has("note")) {
-            map.problemAt("work", "\"work: %s\" needs a \"note\": somebody else gets to read why".formatted(deed));
+        if (Grammar.ACTIONS_REQUIRING_NOTE.contains(command) && !map.has("note")) {
+            map.problemAt("work", "\"work: %s\" needs a \"note\": somebody else gets to read why".formatted(command));
         }
         Template to = map.has("to") ? template(map, "to") : new Template("");
-        step(map, new Step.Work(deed, slot, noteOf(map), to, days(map, deed)));
+        step(map, new Step.Work(command, slot, noteOf(map), to, days(map, command)));
         variableSources.add("work");
-        variableSources.add(deed.equals("list") ? "ticket: find" : "ticket");
+        variableSources.add(command.equals("list") ? "ticket: find" : "ticket");
     }
 
-    private String days(YamlMap map, String deed) {
-        if (deed.startsWith("wait-") != map.has("days")) {
+    private String days(YamlMap map, String command) {
+        if (command.startsWith("wait-") != map.has("days")) {
             map.problemAt("work", "\"days\" says how long it waits, and belongs to \"work: wait-…\"");
         }
         if (!map.has("days")) {
@@ -461,15 +461,16 @@ final class StepCompiler {
     }
 
     /** Adds an action whose slot must have the given type. */
-    private void performWith(YamlMap map, Step.Action action, String deed, String kind) {
-        perform(map, action, slotOfType(map, deed, kind), deed);
+    private void performWith(YamlMap map, Step.Action action, String command, String kind) {
+        perform(map, action, slotOfType(map, command, kind), command);
     }
 
-    private String slotOfType(YamlMap map, String deed, String kind) {
-        String slot = declaredSlot(map, deed);
+    private String slotOfType(YamlMap map, String command, String kind) {
+        String slot = declaredSlot(map, command);
         SlotType asked = kinds.get(slot);
         if (asked == null ? Variable.of(slot).isPresent() : !asked.name().equals(kind)) {
-            map.problemAt(deed, "\"%s\" needs the answer to an \"ask\" with \"accept: %s\"".formatted(deed, kind));
+            map.problemAt(
+                    command, "\"%s\" needs the answer to an \"ask\" with \"accept: %s\"".formatted(command, kind));
         }
         return slot;
     }
@@ -523,9 +524,9 @@ final class StepCompiler {
         slots.putAll(slotsOf.apply(name));
     }
 
-    private void perform(YamlMap map, Step.Action action, String slot, String deed) {
+    private void perform(YamlMap map, Step.Action action, String slot, String command) {
         step(map, new Step.Perform(action, slot, new Template("")));
-        variableSources.add(deed);
+        variableSources.add(command);
     }
 
     // Variables.

@@ -157,9 +157,9 @@ class SetupController {
     }
 
     private Check stewards(PlaceDirectory directory, RoleAssignments roleAssignments) {
-        Routing.LevelSettings rung =
-                dialogs.release().config(Routing.class).rungs().get(Level.BUILDING);
-        String role = rung == null ? "" : rung.role();
+        Routing.LevelSettings levelSettings =
+                dialogs.release().config(Routing.class).levels().get(Level.BUILDING);
+        String role = levelSettings == null ? "" : levelSettings.role();
         int without = role.isEmpty()
                 ? 0
                 : roleAssignments

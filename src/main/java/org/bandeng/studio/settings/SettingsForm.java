@@ -57,7 +57,7 @@ public abstract class SettingsForm {
     }
 
     Map<String, String> categories() {
-        return dialogs.scripts().matters().stream()
+        return dialogs.scripts().ticketScripts().stream()
                 .collect(Collectors.toMap(Script::name, Script::title, (one, same) -> one, LinkedHashMap::new));
     }
 

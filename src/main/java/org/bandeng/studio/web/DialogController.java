@@ -108,7 +108,7 @@ class DialogController {
         model.addAttribute("rows", history.endings(since()).map(endings -> dialogs.scripts().all().stream()
                         .sorted(Comparator.comparing(
                                         (Script script) -> ShippedDialogs.contains(script.name() + ".yaml"))
-                                .thenComparing(script -> !script.isMatter()))
+                                .thenComparing(script -> !script.opensTicket()))
                         .map(script -> new Statistics(
                                 script.name(),
                                 script.title(),

@@ -73,11 +73,11 @@ class SimulatorTraceController {
                     state.stack().forEach(each -> stack.add(0, frameView(each)));
                     model.addAttribute("stack", stack);
                     model.addAttribute(
-                            "asides",
-                            state.asides().stream().map(Input.Words::text).toList());
+                            "queued",
+                            state.queued().stream().map(Input.Words::text).toList());
                     model.addAttribute(
-                            "drafts",
-                            state.drafts().stream()
+                            "paused",
+                            state.paused().stream()
                                     .map(each -> titleOf(each.dialog()))
                                     .toList());
                     model.addAttribute(

@@ -102,9 +102,9 @@ class AssigneeCommandParser {
     private final Clock clock;
     private final ScopeRepository scopes;
 
-    private static void register(String deed, String... words) {
+    private static void register(String command, String... words) {
         for (String word : words) {
-            WORDS.put(word, deed);
+            WORDS.put(word, command);
         }
     }
 
@@ -133,25 +133,24 @@ class AssigneeCommandParser {
         return event(context, command);
     }
 
-    private Mono<Input.Event> event(MessageContext context, Matcher command) {
-        String word = command.group("word");
-        String deed = String.valueOf(WORDS.get(word));
-        String number = command.group("number");
+    private Mono<Input.Event> event(MessageContext context, Matcher typed) {
+        String word = typed.group("word");
+        String command = String.valueOf(WORDS.get(word));
+        String number = typed.group("number");
         if (number != null) {
-            String told = meaningfulNote(deed, command.group("told").strip(), context);
+            String told = meaningfulNote(command, typed.group("told").strip(), context);
             return staff.findByResident(context.resident().id())
-                    .flatMap(member -> forTicketNumber(context, member, deed, number, told));
+                    .flatMap(member -> forTicketNumber(context, member, command, number, told));
         }
         boolean certain = UNAMBIGUOUS_WORDS.contains(word);
-        String words =
-                command.group("words") == null ? "" : command.group("words").strip();
+        String words = typed.group("words") == null ? "" : typed.group("words").strip();
         // 修好了 may also answer the question about the result, and residents say 修好了，谢谢.
         if (words.isEmpty() ? context.isInAssigneeDialog() : !certain) {
             return Mono.empty();
         }
         return staff.findByResident(context.resident().id())
                 .flatMap(member ->
-                        forAssignedTickets(context, member, deed, certain, meaningfulNote(deed, words, context)));
+                        forAssignedTickets(context, member, command, certain, meaningfulNote(command, words, context)));
     }
 
     private Mono<Input.Event> linkFailed(MessageContext context) {
@@ -160,15 +159,15 @@ class AssigneeCommandParser {
                 .map(bound -> Input.Event.of("invited", Map.of("staff.name", "", "bound", String.valueOf(bound))));
     }
 
-    private static boolean mustBeAcceptedFirst(Ticket ticket, String deed) {
+    private static boolean mustBeAcceptedFirst(Ticket ticket, String command) {
         return ticket.allows(TicketAction.ACCEPT)
-                && ACTIONS.getOrDefault(deed, Set.of(TicketAction.ACCEPT)).stream()
+                && ACTIONS.getOrDefault(command, Set.of(TicketAction.ACCEPT)).stream()
                         .noneMatch(ticket::allows);
     }
 
     /** Returns the text after the command, or an empty string if it is uninformative, so that the dialog asks for a note. */
-    private static String meaningfulNote(String deed, String said, MessageContext context) {
-        String told = deed.equals("explain")
+    private static String meaningfulNote(String command, String said, MessageContext context) {
+        String told = command.equals("explain")
                 ? StandardReasons.expand(
                         said, context.release().config(Routing.class).reasons())
                 : said;
@@ -182,15 +181,15 @@ class AssigneeCommandParser {
 
     /** Builds the event for a command with a ticket number. Stewards can access only tickets that are or were assigned to them. */
     private Mono<Input.Event> forTicketNumber(
-            MessageContext context, StaffMember member, String deed, String number, String said) {
-        Map<String, String> known = variables(context, deed, said);
+            MessageContext context, StaffMember member, String command, String number, String said) {
+        Map<String, String> known = variables(context, command, said);
 
         return Mono.justOrEmpty(TicketNumber.parse(Normalizer.normalize(number, Normalizer.Form.NFKC)))
                 .flatMap(tickets::byNumber)
                 .filterWhen(ticket -> mayAccess(member, ticket))
                 .map(ticket -> {
                     known.putAll(words.scriptVariables(ticket, context.release().notices()));
-                    if (mustBeAcceptedFirst(ticket, deed)) {
+                    if (mustBeAcceptedFirst(ticket, command)) {
                         known.put("deed", "accept-first");
                     }
                     return event(known, List.of());
@@ -203,18 +202,18 @@ class AssigneeCommandParser {
      * chooses.
      */
     private Mono<Input.Event> forAssignedTickets(
-            MessageContext context, StaffMember member, String deed, boolean certain, String said) {
+            MessageContext context, StaffMember member, String command, boolean certain, String said) {
         return tickets.assignedTo(member.id())
-                .filter(ticket ->
-                        !ACTIONS.containsKey(deed) || ACTIONS.get(deed).stream().anyMatch(ticket::allows))
+                .filter(ticket -> !ACTIONS.containsKey(command)
+                        || ACTIONS.get(command).stream().anyMatch(ticket::allows))
                 .collectList()
                 // A sender without a matching ticket says 修好了 as a resident.
                 .filter(fit -> certain || !fit.isEmpty())
                 .map(fit -> {
-                    if (fit.isEmpty() || deed.equals("list")) {
+                    if (fit.isEmpty() || command.equals("list")) {
                         return event(variables(context, "list", ""), List.of());
                     }
-                    return oneOf(fit, deed, said, context);
+                    return oneOf(fit, command, said, context);
                 });
     }
 
@@ -229,9 +228,9 @@ class AssigneeCommandParser {
     }
 
     /** Builds the event for a single ticket, or offers a choice between several. */
-    private Input.Event oneOf(List<Ticket> fit, String deed, String said, MessageContext context) {
+    private Input.Event oneOf(List<Ticket> fit, String command, String said, MessageContext context) {
         NotificationTexts texts = context.release().notices();
-        Map<String, String> known = variables(context, deed, said);
+        Map<String, String> known = variables(context, command, said);
         if (fit.size() > 1) {
             return event(known, words.candidates(fit, texts));
         }
@@ -239,9 +238,9 @@ class AssigneeCommandParser {
         return event(known, List.of());
     }
 
-    private static Map<String, String> variables(MessageContext context, String deed, String said) {
+    private static Map<String, String> variables(MessageContext context, String command, String said) {
         Map<String, String> known = new HashMap<>();
-        known.put("deed", deed);
+        known.put("deed", command);
         known.put("said", said);
         known.put("picture", context.media() == null ? "" : String.valueOf(context.media()));
         known.put(

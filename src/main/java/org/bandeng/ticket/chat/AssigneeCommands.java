@@ -53,7 +53,7 @@ class AssigneeCommands {
     Mono<Input.Outcome> execute(DialogAction.Work work, MessageContext context) {
         return staff.findByResident(context.resident().id())
                 .flatMap(member ->
-                        work.deed().equals("list") ? list(member, context) : executeOnTicket(work, member, context))
+                        work.command().equals("list") ? list(member, context) : executeOnTicket(work, member, context))
                 .defaultIfEmpty(
                         Input.Outcome.of(Map.of("done", "false", "lacks", "", "tickets.count", "0", "tickets", "")));
     }
@@ -94,11 +94,11 @@ class AssigneeCommands {
 
     /** Returns whether a note that others will read is uninformative, such as a bare number or symbol. */
     private static boolean saysTooLittle(DialogAction.Work work, MessageContext context) {
-        return READ_BY_OTHERS.contains(work.deed()) && !AnswerPatterns.isSentence(noteText(work, context));
+        return READ_BY_OTHERS.contains(work.command()) && !AnswerPatterns.isSentence(noteText(work, context));
     }
 
     private static String noteText(DialogAction.Work work, MessageContext context) {
-        return work.deed().equals("explain")
+        return work.command().equals("explain")
                 ? StandardReasons.expand(
                         work.note(), context.release().config(Routing.class).reasons())
                 : work.note();
@@ -107,7 +107,7 @@ class AssigneeCommands {
     /** Returns the updated ticket. Returns empty if the target colleague is unknown or the sender may not add a photo. */
     private Mono<Ticket> apply(DialogAction.Work work, Ticket ticket, StaffMember member, MessageContext context) {
         Actor who = Actor.of(member);
-        return switch (work.deed()) {
+        return switch (work.command()) {
             case "accept" ->
                 change(ticket, TicketCommand.of(TicketAction.ACCEPT, who, "").withAssignee(member.id()));
             case "decline" -> change(ticket, TicketCommand.of(TicketAction.DECLINE, who, work.note()));

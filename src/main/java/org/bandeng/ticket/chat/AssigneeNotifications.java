@@ -133,7 +133,7 @@ class AssigneeNotifications implements TicketListener {
     }
 
     private static Map<String, String> choices(String notice, Ticket ticket) {
-        List<String> deeds =
+        List<String> actions =
                 switch (notice) {
                     case "work-unassigned" -> List.of("accept 接单", "hand-over 转给别人");
                     case "work-offered" -> List.of("accept 接单", "decline 退回", "hand-over 转给别人");
@@ -144,8 +144,8 @@ class AssigneeNotifications implements TicketListener {
                     default -> List.of();
                 };
         Map<String, String> choices = new LinkedHashMap<>();
-        deeds.forEach(deed -> {
-            String[] parts = deed.split(" ", 2);
+        actions.forEach(command -> {
+            String[] parts = command.split(" ", 2);
             choices.put("work:%s:%s".formatted(parts[0], ticket.number()), parts[1]);
         });
         return choices;

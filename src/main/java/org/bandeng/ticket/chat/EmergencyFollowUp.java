@@ -77,10 +77,10 @@ class EmergencyFollowUp {
                 || emergency.since().plus(FOLLOW_UP_WINDOW).isBefore(Instant.now(clock))
                 || command.filter(EmergencyFollowUp::runsDuringEmergency).isPresent()
                 || correctsPlace(context, words)
-                || context.isInDialog() && words.reading().place().named()) {
+                || context.isInDialog() && words.analysis().place().named()) {
             return Mono.empty();
         }
-        String alarm = words.reading().alarm();
+        String alarm = words.analysis().alarm();
         // 喂 and 救命 ask whether anybody is coming.
         Prediction<EmergencyReply> reply = command.isPresent()
                 ? new Prediction<>(EmergencyReply.HURRY, 1)
@@ -95,7 +95,7 @@ class EmergencyFollowUp {
         if (relapse
                 && (otherKind
                         || alarm.isEmpty() && intent.kind() != Intent.UNDONE
-                        || words.reading().place().named())) {
+                        || words.analysis().place().named())) {
             return Mono.empty();
         }
         // Leaving a lift ends the danger. Leaving a flat that smells of gas does not.
@@ -106,7 +106,7 @@ class EmergencyFollowUp {
         boolean answers = !over
                 && context.isInDialog()
                 && wants(reply.kind()).equals(MORE)
-                && DialogEngine.answersPendingQuestion(context.release().scripts(), context.talk(), words);
+                && DialogEngine.answersPendingQuestion(context.release().scripts(), context.dialogState(), words);
         if (answers || sure && reply.kind() == EmergencyReply.OTHER && alarm.isEmpty()) {
             return Mono.empty();
         }
@@ -135,7 +135,8 @@ class EmergencyFollowUp {
                     } else {
                         known.put("alarm", another ? plain : emergency.alarm());
                         // A place such as 2单元 only adds information.
-                        boolean asksForNothing = words.reading().place().named() || ReplyIntent.isArrival(words.text());
+                        boolean asksForNothing =
+                                words.analysis().place().named() || ReplyIntent.isArrival(words.text());
                         known.put(
                                 "wants",
                                 another
@@ -144,7 +145,7 @@ class EmergencyFollowUp {
                                         ? "advice"
                                         : asksForNothing ? MORE : wants(reply.kind()));
                     }
-                    MessageAnalysis located = words.reading().withPlace(narrowerPlace(context, words.text(), ticket));
+                    MessageAnalysis located = words.analysis().withPlace(narrowerPlace(context, words.text(), ticket));
                     return new Input.Event(
                             over ? OVER : REPLY,
                             new Input.Words(words.text(), words.tapped(), located),
@@ -173,22 +174,22 @@ class EmergencyFollowUp {
     private static boolean runsDuringEmergency(Script script) {
         var events = script.head().events();
         return !events.contains("emergency")
-                && (script.isMatter() || script.head().interrupts() || events.contains("thanks"));
+                && (script.opensTicket() || script.head().interrupts() || events.contains("thanks"));
     }
 
     /** Returns whether the message names a different place, such as 3号楼的灯坏了 an hour after a fire in 5号楼. */
     private static boolean isElsewhere(Input.Words words, Ticket ticket) {
-        return words.reading().place().named()
+        return words.analysis().place().named()
                 && !isUnitAlone(words)
                 && ticket.place() != null
-                && words.reading().place().places().stream().noneMatch(place -> place.value()
+                && words.analysis().place().places().stream().noneMatch(place -> place.value()
                         .equals(String.valueOf(ticket.place().value())));
     }
 
     /** Returns whether the message corrects the place. The ticket must then be updated at once. */
     private static boolean correctsPlace(MessageContext context, Input.Words words) {
-        return words.reading().place().named()
-                && !(isUnitAlone(words) && !words.reading().alarm().isEmpty())
+        return words.analysis().place().named()
+                && !(isUnitAlone(words) && !words.analysis().alarm().isEmpty())
                 && (context.interpreter().intent(words.text(), false).kind() == Intent.CORRECT
                         || words.text().startsWith("是")
                                 && new ScriptSelector(context.release(), "").isJustAddress(words.text()));
@@ -196,7 +197,7 @@ class EmergencyFollowUp {
 
     /** A unit without a building is in the building of the emergency. */
     private static boolean isUnitAlone(Input.Words words) {
-        return words.reading().place().places().isEmpty()
+        return words.analysis().place().places().isEmpty()
                 && JUST_UNIT.matcher(words.text()).matches();
     }
 

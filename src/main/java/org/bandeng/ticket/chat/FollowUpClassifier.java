@@ -60,18 +60,18 @@ record FollowUpClassifier(
 
     /** Returns whether the message is a new report rather than a follow-up. */
     boolean isNewReport() {
-        Script matter = release.scripts()
-                .named(input.reading().matter())
-                .filter(Script::isMatter)
+        Script requested = release.scripts()
+                .named(input.analysis().script())
+                .filter(Script::opensTicket)
                 .orElse(null);
-        if (matter == null) {
+        if (requested == null) {
             return false;
         }
         if (latest != null && reportsOtherFault()) {
             return true;
         }
         if (latest != null && matchesPlace(latest)) {
-            return isNewReportAtSamePlace(matter, latest);
+            return isNewReportAtSamePlace(requested, latest);
         }
         if (latest != null
                 && !PlaceSlot.isStatement(input.text())
@@ -80,23 +80,23 @@ record FollowUpClassifier(
             // The other place is a landmark: 靠近3号楼电梯口.
             return false;
         }
-        boolean other = isCertainly(matter)
-                && (intent.kind() == Intent.UNDONE ? isNotReported(matter) : intent.probability() < CLEAR);
+        boolean other = isCertainly(requested)
+                && (intent.kind() == Intent.UNDONE ? isNotReported(requested) : intent.probability() < CLEAR);
         boolean remark = intent.kind() == Intent.ADD
-                || !input.reading().place().named() && FOLLOW_UP_INTENTS.contains(intent.kind());
+                || !input.analysis().place().named() && FOLLOW_UP_INTENTS.contains(intent.kind());
         return other || !remark || isOtherSubjectElsewhere();
     }
 
-    private boolean isNewReportAtSamePlace(Script matter, RecentTicket ticket) {
+    private boolean isNewReportAtSamePlace(Script requested, RecentTicket ticket) {
         FollowUpIntent kind = followUp().kind();
         if (THERE_TOO.matcher(input.text()).matches()) {
             return false;
         }
-        if (matter.answersQuestions() && matter.title().equals(ticket.title())) {
+        if (requested.answersQuestions() && requested.title().equals(ticket.title())) {
             // The same people answer both questions, and they need the first one to understand the second.
             return release.understanding().findFaqEntry(input.text()).isPresent();
         }
-        if (matter.answersQuestions()) {
+        if (requested.answersQuestions()) {
             return kind == FollowUpIntent.QUESTION
                     || kind == FollowUpIntent.REPORT
                     || intent.kind() == Intent.QUESTION
@@ -105,13 +105,13 @@ record FollowUpClassifier(
                                             .findFaqEntry(input.text())
                                             .isPresent());
         }
-        if (matter.title().equals(ticket.title()) && intent.kind() == Intent.UNDONE) {
+        if (requested.title().equals(ticket.title()) && intent.kind() == Intent.UNDONE) {
             return false;
         }
         // A detail does not repeat the address. A resident who was misunderstood is asked to give it.
-        boolean repeatsAddress = input.reading().place().named()
+        boolean repeatsAddress = input.analysis().place().named()
                 && intent.kind() == Intent.REPORT
-                && !matter.title().equals(ticket.title())
+                && !requested.title().equals(ticket.title())
                 && (PlaceSlot.isStatement(input.text()) || !isSurely(FollowUpIntent.DETAIL));
         return kind == FollowUpIntent.QUESTION
                 || repeatsAddress
@@ -123,13 +123,13 @@ record FollowUpClassifier(
         return followUp().kind() != FollowUpIntent.DETAIL
                 && AnswerPatterns.describesProblem(input.text())
                 && release.scripts()
-                        .named(input.reading().matter())
-                        .filter(matter -> matter.asksForPlace() && !matter.answersQuestions())
-                        .filter(matter -> (isCertainly(matter)
+                        .named(input.analysis().script())
+                        .filter(requested -> requested.asksForPlace() && !requested.answersQuestions())
+                        .filter(requested -> (isCertainly(requested)
                                         || intent.kind() == Intent.REPORT
                                                 && isSurely(FollowUpIntent.URGE)
                                                 && input.text().contains("坏了"))
-                                && !reported.contains(matter.title()))
+                                && !reported.contains(requested.title()))
                         .isPresent();
     }
 
@@ -154,7 +154,7 @@ record FollowUpClassifier(
         FollowUpPhrase phrase = FollowUpPhrase.of(text);
         // A ticket without a place takes any place that the resident names.
         boolean secondPlace =
-                latest.placeId() != null && input.reading().place().named() && !namesOtherSubject(latest);
+                latest.placeId() != null && input.analysis().place().named() && !namesOtherSubject(latest);
         boolean holds =
                 switch (phrase) {
                     case ALSO_THERE -> secondPlace && intent.kind() != Intent.DONE && intent.kind() != Intent.CANCEL;
@@ -178,7 +178,7 @@ record FollowUpClassifier(
                         .limit(1)
                         .filter(guess -> guess.probability() >= LIKELY)
                         .flatMap(guess -> release.scripts().named(guess.category()).stream())
-                        .anyMatch(script -> script.isMatter()
+                        .anyMatch(script -> script.opensTicket()
                                 && !script.answersQuestions()
                                 && !script.head().inPassing()
                                 && !script.title().equals(ticket.title()));
@@ -192,8 +192,8 @@ record FollowUpClassifier(
                 && namesOtherSubject(latest)
                 && FollowUpPhrase.of(input.text()) != FollowUpPhrase.CORRECTION
                 && release.scripts()
-                        .named(input.reading().matter())
-                        .filter(script -> script.isMatter() && !reported.contains(script.title()))
+                        .named(input.analysis().script())
+                        .filter(script -> script.opensTicket() && !reported.contains(script.title()))
                         .isPresent();
     }
 
@@ -240,12 +240,12 @@ record FollowUpClassifier(
         // A new place without a new problem corrects the latest report: 歪的那根在中心广场 我记混了.
         boolean moved = kind == ReplyIntent.WORDS
                 && (!certain || IS_AT.matcher(input.text()).matches())
-                && input.reading().place().named()
+                && input.analysis().place().named()
                 && (intent.kind() == Intent.CORRECT && !isSurely(FollowUpIntent.REPORT)
                         || SLIP.matcher(input.text()).find()
                         || latest != null
                                 && latest.placeId() == null
-                                && input.reading().place().isOne()
+                                && input.analysis().place().isOne()
                                 && !isNewReport()
                         || new ScriptSelector(release, "").isJustAddress(input.text()));
         return moved ? ReplyIntent.CORRECT : kind;
@@ -267,7 +267,7 @@ record FollowUpClassifier(
                 .limit(1)
                 .filter(guess -> ticket.own() && denied && guess.isSure())
                 .flatMap(guess -> release.scripts().named(guess.category()).stream())
-                .filter(script -> script.isMatter()
+                .filter(script -> script.opensTicket()
                         && script.asksForPlace()
                         && !script.title().equals(ticket.title()))
                 .findFirst();
@@ -276,8 +276,8 @@ record FollowUpClassifier(
     /** Returns whether the message clearly belongs to one ticket category. */
     private boolean hasCertainCategory() {
         return release.scripts()
-                .named(input.reading().matter())
-                .filter(script -> script.isMatter() && isCertainly(script))
+                .named(input.analysis().script())
+                .filter(script -> script.opensTicket() && isCertainly(script))
                 .isPresent();
     }
 
@@ -285,21 +285,21 @@ record FollowUpClassifier(
      * Returns whether the message names a category that the resident has not reported. 电梯又停了 names the lift; 又吵起来了 names
      * nothing.
      */
-    private boolean isNotReported(Script matter) {
-        return !reported.contains(matter.title())
-                && matter.head().about().stream().anyMatch(input.text()::contains);
+    private boolean isNotReported(Script requested) {
+        return !reported.contains(requested.title())
+                && requested.head().about().stream().anyMatch(input.text()::contains);
     }
 
-    private boolean isCertainly(Script matter) {
+    private boolean isCertainly(Script requested) {
         List<Analysis.Guess> guesses = release.understanding().categories(input.text());
         return !guesses.isEmpty()
-                && guesses.get(0).category().equals(matter.name())
+                && guesses.get(0).category().equals(requested.name())
                 && guesses.get(0).probability() >= CERTAIN;
     }
 
     /** Returns whether the message names the ticket's place or no place. */
     private boolean matchesPlace(RecentTicket ticket) {
-        PlaceMatch place = input.reading().place();
+        PlaceMatch place = input.analysis().place();
         return !place.named()
                 || ticket.placeId() != null
                         && place.places().stream().anyMatch(each -> each.value()

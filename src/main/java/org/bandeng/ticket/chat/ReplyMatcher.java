@@ -61,27 +61,27 @@ public final class ReplyMatcher {
     /**
      * The conversation state when a reply arrives.
      *
-     * @param matters the resident's tickets, latest first
+     * @param tickets the resident's tickets, latest first
      * @param asked when the open dialog asked its question; null if no dialog is open
      * @param answersDialog whether the message clearly answers that question
      * @param shown the ticket numbers last listed, in order; empty if anything was said since
-     * @param newMatter whether the message is clearly a new report
+     * @param newReport whether the message is clearly a new report
      */
     public record Situation(
-            List<RecentTicket> matters,
+            List<RecentTicket> tickets,
             @Nullable Instant asked,
             boolean answersDialog,
             List<String> shown,
-            boolean newMatter,
+            boolean newReport,
             Instant now) {
         public Situation {
-            matters = List.copyOf(matters);
+            tickets = List.copyOf(tickets);
             shown = List.copyOf(shown);
         }
 
         /** Returns a copy restricted to the given tickets. */
         Situation withTickets(List<RecentTicket> some) {
-            return new Situation(some, asked, answersDialog, shown, newMatter, now);
+            return new Situation(some, asked, answersDialog, shown, newReport, now);
         }
     }
 
@@ -89,10 +89,10 @@ public final class ReplyMatcher {
     public sealed interface Decision {
 
         /** The reply refers to this ticket. */
-        record Matched(ReplyIntent kind, RecentTicket matter) implements Decision {}
+        record Matched(ReplyIntent kind, RecentTicket ticket) implements Decision {}
 
         /** The reply refers to one of these tickets. The resident is asked which. */
-        record Ambiguous(ReplyIntent kind, List<RecentTicket> matters) implements Decision {}
+        record Ambiguous(ReplyIntent kind, List<RecentTicket> tickets) implements Decision {}
 
         /** The reply matches no ticket. It goes to the open dialog or is handled as a new message. */
         record Pass() implements Decision {}
@@ -126,14 +126,14 @@ public final class ReplyMatcher {
             case CHOICE -> choice(words, situation);
             case DONE -> matchAmong(kind, words, situation, ticket -> ticket.isOpen() || ticket.surveyAt() != null);
             case UNDONE ->
-                situation.newMatter() && words.length() > SHORT_REPLY_LENGTH
+                situation.newReport() && words.length() > SHORT_REPLY_LENGTH
                         ? matchBySubject(kind, words, situation)
                         : matchOpenOrRecent(kind, words, situation);
             case URGE -> urge(words, situation);
             case CANCEL -> matchWithdrawal(words, situation);
             case CORRECT -> matchCancelOrCorrection(kind, words, situation);
             case THANKS -> PASS;
-            default -> situation.newMatter() ? PASS : matchComment(words, situation);
+            default -> situation.newReport() ? PASS : matchComment(words, situation);
         };
     }
 
@@ -177,7 +177,7 @@ public final class ReplyMatcher {
     }
 
     private static List<RecentTicket> surveyed(Situation situation) {
-        return situation.matters().stream()
+        return situation.tickets().stream()
                 .filter(ticket -> ticket.surveyAt() != null
                         && ticket.surveyAt().isAfter(situation.now().minus(SURVEY_LIFE)))
                 .toList();
@@ -197,7 +197,7 @@ public final class ReplyMatcher {
                 : digit.isEmpty() ? -1 : Character.getNumericValue(digit.charAt(0)) - 1;
         return index < 0 || index >= situation.shown().size()
                 ? Optional.empty()
-                : situation.matters().stream()
+                : situation.tickets().stream()
                         .filter(ticket -> ticket.number()
                                 .toString()
                                 .equals(situation.shown().get(index)))
@@ -218,7 +218,7 @@ public final class ReplyMatcher {
     /** Matches a reply that names its subject, such as 灯又不亮了. Without an earlier ticket on that subject, it is a new report. */
     private static Decision matchBySubject(ReplyIntent kind, String words, Situation situation) {
         Instant since = situation.now().minus(ENDED_TICKET_WINDOW);
-        List<RecentTicket> same = situation.matters().stream()
+        List<RecentTicket> same = situation.tickets().stream()
                 .filter(ticket -> canRelapse(ticket, since))
                 .filter(ticket -> mentions(words, ticket))
                 .toList();
@@ -232,7 +232,7 @@ public final class ReplyMatcher {
     }
 
     private static Decision matchComment(String words, Situation situation) {
-        List<RecentTicket> active = situation.matters().stream()
+        List<RecentTicket> active = situation.tickets().stream()
                 .filter(ticket -> ticket.isOpen() || ticket.surveyAt() != null)
                 .filter(ticket -> ticket.toldAt().isAfter(situation.now().minus(REPLY_WINDOW)))
                 .toList();
@@ -244,7 +244,7 @@ public final class ReplyMatcher {
         Instant since = situation.now().minus(age);
         return latest(
                 kind,
-                situation.matters().stream()
+                situation.tickets().stream()
                         .filter(fits)
                         .filter(ticket -> ticket.toldAt().isAfter(since))
                         .toList(),
@@ -269,7 +269,7 @@ public final class ReplyMatcher {
     private static Decision matchAmong(
             ReplyIntent kind, String words, Situation situation, Predicate<RecentTicket> fits) {
         List<RecentTicket> candidates =
-                situation.matters().stream().filter(fits).toList();
+                situation.tickets().stream().filter(fits).toList();
         return latest(kind, mentionedOrAll(words, candidates), situation);
     }
 
@@ -283,7 +283,7 @@ public final class ReplyMatcher {
     /** Spares the ticket that another clause of the text still asks for: 灯要修 下水不用了. Asks if it is unclear what should end. */
     private static Decision matchWithdrawal(String words, Situation situation) {
         Decision decision = matchCancelOrCorrection(ReplyIntent.CANCEL, words, situation);
-        List<RecentTicket> own = situation.matters().stream()
+        List<RecentTicket> own = situation.tickets().stream()
                 .filter(ticket -> ticket.own()
                         && (ticket.isOpen()
                                 || ticket.toldAt().isAfter(situation.now().minus(A_MOMENT))))
@@ -309,7 +309,7 @@ public final class ReplyMatcher {
     private static Decision matchCancelOrCorrection(ReplyIntent kind, String words, Situation situation) {
         List<RecentTicket> own = mentionedOrAll(
                 words,
-                situation.matters().stream()
+                situation.tickets().stream()
                         .filter(ticket -> ticket.isOpen() && ticket.own())
                         .toList());
         boolean namesAnother = ReplyIntent.withdrawnName(words)
@@ -326,8 +326,8 @@ public final class ReplyMatcher {
                 words, own.stream().map(RecentTicket::words).toList());
         return decision instanceof Decision.Matched to
                         && pointed.isPresent()
-                        && !own.get(pointed.getAsInt()).equals(to.matter())
-                ? which(kind, List.of(to.matter(), own.get(pointed.getAsInt())))
+                        && !own.get(pointed.getAsInt()).equals(to.ticket())
+                ? which(kind, List.of(to.ticket(), own.get(pointed.getAsInt())))
                 : decision;
     }
 
@@ -350,19 +350,19 @@ public final class ReplyMatcher {
         return clear ? new Decision.Matched(kind, latest.get(0)) : which(kind, latest);
     }
 
-    private static Decision which(ReplyIntent kind, List<RecentTicket> matters) {
-        return new Decision.Ambiguous(kind, matters.stream().limit(MAX_CHOICES).toList());
+    private static Decision which(ReplyIntent kind, List<RecentTicket> tickets) {
+        return new Decision.Ambiguous(kind, tickets.stream().limit(MAX_CHOICES).toList());
     }
 
     private static Optional<RecentTicket> byNumber(String words, Situation situation) {
         Matcher number = NUMBER.matcher(words);
         while (number.find()) {
             String digits = number.group(1);
-            Optional<RecentTicket> matter = situation.matters().stream()
+            Optional<RecentTicket> ticket = situation.tickets().stream()
                     .filter(each -> each.number().toString().equals(digits))
                     .findFirst();
-            if (matter.isPresent()) {
-                return matter;
+            if (ticket.isPresent()) {
+                return ticket;
             }
         }
         return Optional.empty();

@@ -97,7 +97,7 @@ class TicketMessageHandler implements RequestHandler {
                 .flatMap(survey -> startSurvey(context, survey.ticket().toString(), tapped.group(2)))
                 .switchIfEmpty(tickets(context)
                         .flatMap(all -> handleText(
-                                context, context.interpreter().interpret(words, "", context.talk()), "", all)));
+                                context, context.interpreter().interpret(words, "", context.dialogState()), "", all)));
     }
 
     @Override
@@ -172,7 +172,7 @@ class TicketMessageHandler implements RequestHandler {
             MessageContext messageContext, Input.Words input, String choice, List<RecentTicket> all) {
         String words = input.text();
         if (messageContext.resident().withStaffSince() != null
-                && input.reading().alarm().isEmpty()
+                && input.analysis().alarm().isEmpty()
                 && BACK_TO_BOT.matcher(words).find()) {
             Optional<Script> bot = messageContext.release().scripts().startedBy("机器人");
             if (bot.isPresent()) {
@@ -194,18 +194,18 @@ class TicketMessageHandler implements RequestHandler {
         Optional<Script> command = messageContext.release().scripts().startedBy(words);
         boolean interrupts =
                 command.filter(script -> script.head().interrupts()).isPresent();
-        boolean first = !input.reading().alarm().isEmpty()
+        boolean first = !input.analysis().alarm().isEmpty()
                 || interrupts && !withdraws(messageContext, input, command, all)
                 || choice.startsWith("answer:");
         if (first) {
             return dialogs.runTurn(messageContext, withLatestTicketPlace(messageContext, input, all));
         }
         Optional<RecentTicket> continued = justReported(all)
-                .filter(latest -> !input.reading().place().named())
+                .filter(latest -> !input.analysis().place().named())
                 .filter(latest ->
                         MisunderstandingDetector.meansEarlierReport(words, reportWithoutPlace(messageContext), latest));
         if (continued.isPresent()) {
-            Input.Words both = new Input.Words(reportWithoutPlace(messageContext) + "，" + words, "", input.reading());
+            Input.Words both = new Input.Words(reportWithoutPlace(messageContext) + "，" + words, "", input.analysis());
             return followUp(
                     messageContext.with(messageContext.before().withoutTop()),
                     both,
@@ -259,7 +259,7 @@ class TicketMessageHandler implements RequestHandler {
     /** Gives an emergency without a place the place of the ticket just reported: 电梯坏了, then 里面有人. */
     private Input.Words withLatestTicketPlace(
             MessageContext messageContext, Input.Words input, List<RecentTicket> all) {
-        MessageAnalysis analysis = input.reading();
+        MessageAnalysis analysis = input.analysis();
         if (analysis.alarm().isEmpty() || analysis.place().named() || isLatestAnEmergency(messageContext, all)) {
             return input;
         }
@@ -278,8 +278,8 @@ class TicketMessageHandler implements RequestHandler {
 
     /** Returns the words of the report whose place the bot is asking for; empty if it asks something else. */
     private static String reportWithoutPlace(MessageContext context) {
-        DialogFrame top = context.talk().top();
-        boolean asksForPlace = DialogEngine.pendingQuestion(context.release().scripts(), context.talk())
+        DialogFrame top = context.dialogState().top();
+        boolean asksForPlace = DialogEngine.pendingQuestion(context.release().scripts(), context.dialogState())
                 .filter(question -> question.kind() instanceof PlaceSlot)
                 .isPresent();
         return top != null && asksForPlace && !top.answers().containsKey("alarm")
@@ -302,7 +302,7 @@ class TicketMessageHandler implements RequestHandler {
         return messageContext
                 .release()
                 .scripts()
-                .named(input.reading().matter())
+                .named(input.analysis().script())
                 .filter(script -> script.head().events().contains("person"))
                 .isPresent();
     }
@@ -318,7 +318,7 @@ class TicketMessageHandler implements RequestHandler {
             MessageContext messageContext, Input.Words input, Optional<Script> command, List<RecentTicket> all) {
         boolean answers = messageContext.isInDialog()
                 && DialogEngine.answersPendingQuestion(
-                        messageContext.release().scripts(), messageContext.talk(), input);
+                        messageContext.release().scripts(), messageContext.dialogState(), input);
         Prediction<Intent> intent = messageContext.interpreter().intent(input.text(), messageContext.isInDialog());
         FollowUpClassifier following = classifier(messageContext, input, intent, all);
         ReplyIntent kind = kind(input, command, following);
@@ -338,7 +338,7 @@ class TicketMessageHandler implements RequestHandler {
         }
         boolean starts = command.isPresent() && kind == ReplyIntent.WORDS;
         boolean chooses = answers
-                && DialogEngine.pendingQuestion(messageContext.release().scripts(), messageContext.talk())
+                && DialogEngine.pendingQuestion(messageContext.release().scripts(), messageContext.dialogState())
                         .filter(question -> question.kind().listed())
                         .isPresent();
         if (starts || chooses) {
@@ -376,8 +376,8 @@ class TicketMessageHandler implements RequestHandler {
         Input.Words report = new Input.Words(
                 "%s（同编号 %s）".formatted(input.text(), first.number()),
                 "",
-                input.reading().withPlace(place));
-        return context.release().scripts().matters().stream()
+                input.analysis().withPlace(place));
+        return context.release().scripts().ticketScripts().stream()
                 .filter(script -> script.title().equals(first.title()) && script.asksForPlace())
                 .findFirst()
                 .filter(script -> !place.isOne() || !place.one().value().equals(before))
@@ -400,7 +400,7 @@ class TicketMessageHandler implements RequestHandler {
     }
 
     private static boolean awaitsPraise(MessageContext context) {
-        DialogFrame top = context.talk().top();
+        DialogFrame top = context.dialogState().top();
         return top != null
                 && top.answers().getOrDefault("low", Answer.NOTHING).value().equals("false");
     }
@@ -413,7 +413,7 @@ class TicketMessageHandler implements RequestHandler {
                         && latest.toldAt().isAfter(clock.instant().minus(ReplyMatcher.REPLY_WINDOW))
                         && WithdrawalParser.takesBack(
                                 input.text(),
-                                rest -> input.reading().place().named()
+                                rest -> input.analysis().place().named()
                                         || context.release()
                                                                 .understanding()
                                                                 .followUp(rest)
@@ -426,7 +426,7 @@ class TicketMessageHandler implements RequestHandler {
     /** 下水那个不用了 ends the drain's ticket, and not the report of a lamp that is being taken. */
     private static Optional<RecentTicket> withdrawnByName(
             MessageContext context, String words, List<RecentTicket> all) {
-        DialogFrame top = context.talk().top();
+        DialogFrame top = context.dialogState().top();
         List<RecentTicket> named = WithdrawalParser.withdrawnName(words)
                 .filter(name -> top == null
                         || !top.opening().text().isEmpty()
@@ -451,7 +451,7 @@ class TicketMessageHandler implements RequestHandler {
 
     /** Returns the tickets among which the resident was asked to choose one to withdraw. */
     private static List<String> offeredForWithdrawal(MessageContext context) {
-        DialogFrame top = context.talk().top();
+        DialogFrame top = context.dialogState().top();
         return top != null
                         && top.answers()
                                 .getOrDefault("reply", Answer.NOTHING)
@@ -464,7 +464,8 @@ class TicketMessageHandler implements RequestHandler {
     /** Registers the words of a withdrawn ticket again, at its place. A withdrawn ticket cannot be reopened. */
     private Mono<TurnResult> reportAgain(MessageContext context, RecentTicket withdrawn) {
         return dialogs.runTurn(
-                context, atPlaceOf(withdrawn, context.interpreter().interpret(withdrawn.words(), "", context.talk())));
+                context,
+                atPlaceOf(withdrawn, context.interpreter().interpret(withdrawn.words(), "", context.dialogState())));
     }
 
     private static Input.Words atPlaceOf(RecentTicket ticket, Input.Words input) {
@@ -473,22 +474,22 @@ class TicketMessageHandler implements RequestHandler {
         }
         Candidate place = new Candidate(String.valueOf(ticket.placeId().value()), ticket.place());
         return new Input.Words(
-                input.text(), input.tapped(), input.reading().withPlace(new PlaceMatch(List.of(place), true, true)));
+                input.text(), input.tapped(), input.analysis().withPlace(new PlaceMatch(List.of(place), true, true)));
     }
 
     private Mono<TurnResult> applyDecision(
             MessageContext messageContext, Input.Words input, ReplyMatcher.Decision decision) {
         if (decision instanceof ReplyMatcher.Decision.Matched to) {
-            String number = to.matter().number().toString();
+            String number = to.ticket().number().toString();
             if (to.kind() == ReplyIntent.CORRECT) {
-                return correct(messageContext, input.text(), to.matter());
+                return correct(messageContext, input.text(), to.ticket());
             }
             return to.kind() == ReplyIntent.MARK
                     ? rate(messageContext, number, input.text())
                     : followUp(messageContext, input, to.kind(), number);
         }
         if (decision instanceof ReplyMatcher.Decision.Ambiguous which) {
-            List<String> numbers = which.matters().stream()
+            List<String> numbers = which.tickets().stream()
                     .map(each -> each.number().toString())
                     .toList();
             if (which.kind() == ReplyIntent.CANCEL && WithdrawalParser.countsAll(input.text(), numbers.size())) {
@@ -500,7 +501,7 @@ class TicketMessageHandler implements RequestHandler {
                             "which-ticket",
                             input,
                             Map.of("reply", which.kind().code()),
-                            which.matters().stream()
+                            which.tickets().stream()
                                     .map(each -> candidate(
                                             each, messageContext.release().notices()))
                                     .toList()));
@@ -513,11 +514,11 @@ class TicketMessageHandler implements RequestHandler {
     /** Answers a known question at once and asks for the place again. An unknown question waits, because it needs a ticket. */
     private Mono<TurnResult> continueDialog(MessageContext context, Input.Words input) {
         Scripts scripts = context.release().scripts();
-        return DialogEngine.pendingQuestion(scripts, context.talk())
+        return DialogEngine.pendingQuestion(scripts, context.dialogState())
                 .filter(question -> question.kind() instanceof PlaceSlot
-                        && !input.reading().place().named()
-                        && input.reading().further().isEmpty())
-                .flatMap(question -> scripts.named(input.reading().matter()))
+                        && !input.analysis().place().named()
+                        && input.analysis().further().isEmpty())
+                .flatMap(question -> scripts.named(input.analysis().script()))
                 .filter(Script::answersQuestions)
                 .flatMap(script -> context.release().answer(input.text(), context.variables(community.name())))
                 .map(entry -> dialogs.say(context, entry.answer()))
@@ -528,7 +529,7 @@ class TicketMessageHandler implements RequestHandler {
     private Mono<TurnResult> correct(MessageContext context, String words, RecentTicket ticket) {
 
         Input.Words input = context.interpreter().correction(words, placeOf(ticket, context));
-        PlaceMatch place = input.reading().place();
+        PlaceMatch place = input.analysis().place();
         if (place.isOne()
                 && ticket.place().startsWith(place.one().name())
                 && FollowUpPhrase.of(words) != FollowUpPhrase.CORRECTION) {
@@ -542,13 +543,13 @@ class TicketMessageHandler implements RequestHandler {
                 .flatMap(changed -> followUp(
                         context,
                         input,
-                        changed && !input.reading().place().named() ? ReplyIntent.CATEGORY : ReplyIntent.CORRECT,
+                        changed && !input.analysis().place().named() ? ReplyIntent.CATEGORY : ReplyIntent.CORRECT,
                         ticket.number().toString()));
     }
 
     /** Replaces the rating that the resident has just given. Returns empty if the text corrects none. */
     private Mono<TurnResult> correctRating(MessageContext context, String words) {
-        DialogFrame top = context.talk().top();
+        DialogFrame top = context.dialogState().top();
         boolean justRated = top != null && top.answers().containsKey("low");
         MessageContext outside = justRated ? context.with(context.before().withoutTop()) : context;
         return Mono.justOrEmpty(RatingParser.correction(words, justRated))
@@ -566,8 +567,8 @@ class TicketMessageHandler implements RequestHandler {
                         && SubjectChangeDetector.hasConnective(rest.text())
                         && context.release()
                                 .scripts()
-                                .named(rest.reading().matter())
-                                .filter(script -> script.isMatter() && script.asksForPlace())
+                                .named(rest.analysis().script())
+                                .filter(script -> script.opensTicket() && script.asksForPlace())
                                 .isPresent()
                 ? rated.flatMap(first -> dialogs.runTurn(context.with(first.after()), rest)
                         .map(second -> second.precededBy(first.reply())))

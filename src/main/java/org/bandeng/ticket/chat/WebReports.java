@@ -65,24 +65,24 @@ public class WebReports {
     public Mono<Ticket> open(Resident resident, String words, String where, @Nullable Long picture) {
         return places.directory()
                 .map(directory -> newTicket(resident, words, where, directory))
-                .flatMap(matter -> transaction.transactional(residents
+                .flatMap(newTicket -> transaction.transactional(residents
                         .lock(resident.id())
                         .thenMany(tickets.reportedBy(resident.id(), 1))
                         .next()
-                        .filter(last -> isDuplicate(last, matter))
+                        .filter(last -> isDuplicate(last, newTicket))
                         // A resubmission may carry another picture, so attach it.
                         .flatMap(last -> attachPicture(resident, last, picture).thenReturn(last))
-                        .switchIfEmpty(Mono.defer(
-                                () -> ticketService.open(matter, Actor.RESIDENT).flatMap(ticket -> addToTranscript(
-                                                resident, ticket, words, picture)
+                        .switchIfEmpty(Mono.defer(() -> ticketService
+                                .open(newTicket, Actor.RESIDENT)
+                                .flatMap(ticket -> addToTranscript(resident, ticket, words, picture)
                                         .thenReturn(ticket))))))
                 .flatMap(opened -> live.publish(resident.id()).thenReturn(opened));
     }
 
-    private boolean isDuplicate(Ticket last, NewTicket matter) {
+    private boolean isDuplicate(Ticket last, NewTicket newTicket) {
         return last.status().isOpen()
-                && last.words().equals(matter.words())
-                && last.placeText().equals(matter.placeText())
+                && last.words().equals(newTicket.words())
+                && last.placeText().equals(newTicket.placeText())
                 && last.openedAt().plus(DUPLICATE_WINDOW).isAfter(clock.instant());
     }
 
@@ -126,13 +126,13 @@ public class WebReports {
 
     /** Returns the script of the most probable category. The resident is not asked; staff correct mistakes. */
     private static Script mostLikelyScript(DialogRelease release, Analysis analysis) {
-        List<Script> matters =
-                release.scripts().all().stream().filter(Script::isMatter).toList();
+        List<Script> ticketScripts =
+                release.scripts().all().stream().filter(Script::opensTicket).toList();
         return analysis.guesses().stream()
                 .map(Analysis.Guess::category)
                 .flatMap(category ->
-                        matters.stream().filter(script -> script.name().equals(category)))
+                        ticketScripts.stream().filter(script -> script.name().equals(category)))
                 .findFirst()
-                .orElseGet(() -> matters.get(0));
+                .orElseGet(() -> ticketScripts.get(0));
     }
 }

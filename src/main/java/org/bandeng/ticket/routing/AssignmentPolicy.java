@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param communityOffice the fallback when no place's office is responsible
  */
 public record AssignmentPolicy(
-        Deadlines deadlines, PlaceDirectory directory, RoleAssignments crew, String communityOffice, Instant now) {
+        Deadlines deadlines, PlaceDirectory directory, RoleAssignments roles, String communityOffice, Instant now) {
 
     /** The ticket attributes that routing depends on. */
     public record RoutingCriteria(String category, @Nullable PlaceId place, boolean urgent) {
@@ -33,38 +33,38 @@ public record AssignmentPolicy(
     }
 
     /** A new assignment and its reason. */
-    public record RoutingDecision(Assignment promise, ChangeReason cause) {}
+    public record RoutingDecision(Assignment assignment, ChangeReason cause) {}
 
     /** Returns the assignment to the community's dispatchers, which applies until the ticket is dispatched. */
-    public Assignment atDispatchers(RoutingCriteria matter) {
-        Routing.Limits limits = matter.urgent()
+    public Assignment atDispatchers(RoutingCriteria criteria) {
+        Routing.Limits limits = criteria.urgent()
                 ? routing().urgent()
                 : routing().settingsOf(Level.COMMUNITY).limits();
         Assignment assignment =
-                new Assignment(Level.COMMUNITY, office(Level.COMMUNITY, matter), null, null, null, null);
-        return deadlines.assigned(assignment, limits, matter.urgent(), now);
+                new Assignment(Level.COMMUNITY, office(Level.COMMUNITY, criteria), null, null, null, null);
+        return deadlines.assigned(assignment, limits, criteria.urgent(), now);
     }
 
     /** Returns the assignment under the routing rules, or empty if no rule matches. */
-    public Optional<RoutingDecision> byRule(RoutingCriteria matter) {
-        return route(matter).flatMap(route -> {
-            Optional<Assignment> here = atLevel(route.level(), matter, Set.of());
+    public Optional<RoutingDecision> byRule(RoutingCriteria criteria) {
+        return route(criteria).flatMap(route -> {
+            Optional<Assignment> here = atLevel(route.level(), criteria, Set.of());
             return here.isPresent()
                     ? here.map(assignment -> new RoutingDecision(assignment, ChangeReason.ROUTED))
-                    : above(route.level(), matter)
+                    : above(route.level(), criteria)
                             .map(assignment -> new RoutingDecision(assignment, ChangeReason.NOBODY_ON_DUTY));
         });
     }
 
     /** Assigns the next candidate at the same level. Returns empty if there is none. */
     public Optional<Assignment> next(Ticket ticket, Set<StaffId> asked) {
-        RoutingCriteria matter = RoutingCriteria.of(ticket);
-        return atLevel(ticket.level(), matter, asked)
+        RoutingCriteria criteria = RoutingCriteria.of(ticket);
+        return atLevel(ticket.level(), criteria, asked)
                 .filter(assignment -> assignment.assignee() != null)
                 .map(assignment -> deadlines.reassigned(
                         assignment.withDeadlines(null, null, ticket.assignment().resolveBy()),
-                        limits(ticket.level(), matter),
-                        matter.urgent(),
+                        limits(ticket.level(), criteria),
+                        criteria.urgent(),
                         now));
     }
 
@@ -80,9 +80,9 @@ public record AssignmentPolicy(
 
     /** Dispatches the ticket again at its level, preferring staff who have not declined it. */
     public Assignment redispatch(Ticket ticket, Set<StaffId> declined) {
-        RoutingCriteria matter = RoutingCriteria.of(ticket);
-        return atLevelAvoiding(ticket.level(), matter, declined)
-                .orElseGet(() -> above(ticket.level(), matter).orElseGet(() -> atDispatchers(matter)));
+        RoutingCriteria criteria = RoutingCriteria.of(ticket);
+        return atLevelAvoiding(ticket.level(), criteria, declined)
+                .orElseGet(() -> above(ticket.level(), criteria).orElseGet(() -> atDispatchers(criteria)));
     }
 
     /**
@@ -90,20 +90,20 @@ public record AssignmentPolicy(
      * assignee, the ticket goes to the level's staff or office.
      */
     public Assignment manual(Ticket ticket, @Nullable Level level, @Nullable StaffId assignee) {
-        RoutingCriteria matter = RoutingCriteria.of(ticket);
+        RoutingCriteria criteria = RoutingCriteria.of(ticket);
         Level which = level == null ? ticket.level() : level;
         boolean same = which == ticket.level();
         if (assignee == null && (!same || which == Level.BUILDING)) {
-            return (same ? next(ticket, Set.of()) : atLevel(which, matter, Set.of()))
-                    .or(() -> above(which, matter))
-                    .orElseGet(() -> atDispatchers(matter));
+            return (same ? next(ticket, Set.of()) : atLevel(which, criteria, Set.of()))
+                    .or(() -> above(which, criteria))
+                    .orElseGet(() -> atDispatchers(criteria));
         }
-        String office = same && which != Level.BUILDING ? ticket.office() : office(which, matter);
+        String office = same && which != Level.BUILDING ? ticket.office() : office(which, criteria);
         Instant resolveBy = same ? ticket.assignment().resolveBy() : null;
         return deadlines.reassigned(
                 new Assignment(which, office, assignee, null, null, resolveBy),
-                limits(which, matter),
-                matter.urgent(),
+                limits(which, criteria),
+                criteria.urgent(),
                 now);
     }
 
@@ -124,19 +124,19 @@ public record AssignmentPolicy(
 
     /** Returns the possible assignees for the ticket's place, nearest first. */
     public List<StaffMember> candidates(Ticket ticket) {
-        return crew.staffCovering(place(RoutingCriteria.of(ticket)), directory);
+        return roles.staffCovering(place(RoutingCriteria.of(ticket)), directory);
     }
 
-    private Optional<Assignment> above(Level level, RoutingCriteria matter) {
-        return above(level, matter, Set.of());
+    private Optional<Assignment> above(Level level, RoutingCriteria criteria) {
+        return above(level, criteria, Set.of());
     }
 
-    private Optional<Assignment> above(Level level, RoutingCriteria matter, Set<StaffId> declined) {
+    private Optional<Assignment> above(Level level, RoutingCriteria criteria, Set<StaffId> declined) {
         Optional<Level> higher = routing().above(level);
         while (higher.isPresent()) {
-            Optional<Assignment> promise = atLevelAvoiding(higher.get(), matter, declined);
-            if (promise.isPresent()) {
-                return promise;
+            Optional<Assignment> assignment = atLevelAvoiding(higher.get(), criteria, declined);
+            if (assignment.isPresent()) {
+                return assignment;
             }
             higher = routing().above(higher.get());
         }
@@ -144,17 +144,17 @@ public record AssignmentPolicy(
     }
 
     /** Assigns a level, preferring staff who have not declined. */
-    private Optional<Assignment> atLevelAvoiding(Level level, RoutingCriteria matter, Set<StaffId> declined) {
-        return atLevel(level, matter, declined)
+    private Optional<Assignment> atLevelAvoiding(Level level, RoutingCriteria criteria, Set<StaffId> declined) {
+        return atLevel(level, criteria, declined)
                 .filter(assignment -> assignment.assignee() != null)
-                .or(() -> atLevel(level, matter, Set.of()));
+                .or(() -> atLevel(level, criteria, Set.of()));
     }
 
     /** Returns the assignment at a level, or empty if it has neither an available assignee nor an office. */
-    private Optional<Assignment> atLevel(Level level, RoutingCriteria matter, Set<StaffId> asked) {
-        Place place = place(matter);
-        String role = role(level, matter);
-        List<StaffMember> people = role.isEmpty() ? List.of() : crew.onDutyFor(role, place, directory, local());
+    private Optional<Assignment> atLevel(Level level, RoutingCriteria criteria, Set<StaffId> asked) {
+        Place place = place(criteria);
+        String role = role(level, criteria);
+        List<StaffMember> people = role.isEmpty() ? List.of() : roles.onDutyFor(role, place, directory, local());
         StaffId assignee = people.stream()
                 .map(StaffMember::id)
                 .filter(each -> !asked.contains(each))
@@ -167,29 +167,29 @@ public record AssignmentPolicy(
         if (assignee == null && !hasOffice) {
             return Optional.empty();
         }
-        Assignment assignment = new Assignment(level, office(level, matter), assignee, null, null, null);
-        return Optional.of(deadlines.assigned(assignment, limits(level, matter), matter.urgent(), now));
+        Assignment assignment = new Assignment(level, office(level, criteria), assignee, null, null, null);
+        return Optional.of(deadlines.assigned(assignment, limits(level, criteria), criteria.urgent(), now));
     }
 
-    private String role(Level level, RoutingCriteria matter) {
-        return route(matter)
+    private String role(Level level, RoutingCriteria criteria) {
+        return route(criteria)
                 .filter(route -> route.level() == level && !route.role().isEmpty())
                 .map(Routing.Route::role)
                 .orElseGet(() -> routing().settingsOf(level).role());
     }
 
-    private Routing.Limits limits(Level level, RoutingCriteria matter) {
-        if (matter.urgent()) {
+    private Routing.Limits limits(Level level, RoutingCriteria criteria) {
+        if (criteria.urgent()) {
             return routing().urgent();
         }
-        return route(matter)
+        return route(criteria)
                 .filter(route -> route.level() == level)
                 .map(Routing.Route::limits)
                 .orElseGet(() -> routing().settingsOf(level).limits());
     }
 
-    private Optional<Routing.Route> route(RoutingCriteria matter) {
-        Place place = place(matter);
+    private Optional<Routing.Route> route(RoutingCriteria criteria) {
+        Place place = place(criteria);
         List<String> around = place == null
                 ? List.of()
                 : directory.selfAndAncestors(place).stream()
@@ -197,26 +197,28 @@ public record AssignmentPolicy(
                         .toList();
         return routing()
                 .route(
-                        matter.category(),
+                        criteria.category(),
                         around,
-                        matter.urgent(),
+                        criteria.urgent(),
                         deadlines.calendar().isOpen(local()));
     }
 
-    private String office(Level level, RoutingCriteria matter) {
-        Routing.LevelSettings rung = routing().settingsOf(level);
-        Place place = place(matter);
+    private String office(Level level, RoutingCriteria criteria) {
+        Routing.LevelSettings levelSettings = routing().settingsOf(level);
+        Place place = place(criteria);
         String fallback =
                 switch (level) {
-                    case BUILDING -> role(level, matter).isEmpty() ? communityOffice : role(level, matter);
+                    case BUILDING -> role(level, criteria).isEmpty() ? communityOffice : role(level, criteria);
                     case COMPOUND -> place == null || place.office().isEmpty() ? communityOffice : place.office();
                     case COMMUNITY, STREET -> communityOffice;
                 };
-        return rung.office().isEmpty() ? fallback : rung.office();
+        return levelSettings.office().isEmpty() ? fallback : levelSettings.office();
     }
 
-    private @Nullable Place place(RoutingCriteria matter) {
-        return matter.place() == null ? null : directory.place(matter.place()).orElse(null);
+    private @Nullable Place place(RoutingCriteria criteria) {
+        return criteria.place() == null
+                ? null
+                : directory.place(criteria.place()).orElse(null);
     }
 
     private LocalDateTime local() {

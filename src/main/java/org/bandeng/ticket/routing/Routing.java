@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The dispatch (派单) rules from {@code routing.yaml}: routes, time limits and escalation levels.
  *
- * @param rungs the configured levels
+ * @param levels the configured levels
  * @param urgent each level's limits for urgent tickets, in elapsed time rather than working time
  * @param remindPercent the percentage of a time limit after which a reminder is sent
  * @param routes the rules; the first match wins
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param longestWait the maximum length of a hold
  */
 public record Routing(
-        Map<Level, LevelSettings> rungs,
+        Map<Level, LevelSettings> levels,
         Limits urgent,
         int remindPercent,
         List<Route> routes,
@@ -48,7 +48,7 @@ public record Routing(
             Duration.ofDays(10));
 
     public Routing {
-        rungs = new EnumMap<>(rungs);
+        levels = new EnumMap<>(levels);
         routes = List.copyOf(routes);
         reasons = List.copyOf(reasons);
         photo = Set.copyOf(photo);
@@ -126,12 +126,12 @@ public record Routing(
     /** Returns the next higher configured level, or empty if there is none. */
     public Optional<Level> above(Level level) {
         return Stream.of(Level.values())
-                .filter(higher -> higher.compareTo(level) > 0 && rungs.containsKey(higher))
+                .filter(higher -> higher.compareTo(level) > 0 && levels.containsKey(higher))
                 .findFirst();
     }
 
     LevelSettings settingsOf(Level level) {
         return Objects.requireNonNull(
-                rungs.getOrDefault(level, rungs.getOrDefault(Level.COMMUNITY, DEFAULT.rungs.get(Level.COMMUNITY))));
+                levels.getOrDefault(level, levels.getOrDefault(Level.COMMUNITY, DEFAULT.levels.get(Level.COMMUNITY))));
     }
 }

@@ -39,7 +39,7 @@ public final class RoutingFile {
     private static final Duration MAX_WORKING_DURATION = Duration.ofHours(200);
 
     private final Collection<String> categories;
-    private final Map<Level, Routing.LevelSettings> rungs = new EnumMap<>(Level.class);
+    private final Map<Level, Routing.LevelSettings> settingsByLevel = new EnumMap<>(Level.class);
 
     private RoutingFile(Collection<String> categories) {
         this.categories = categories;
@@ -64,7 +64,7 @@ public final class RoutingFile {
         top.map("levels").ifPresentOrElse(this::levels, () -> top.problem("\"levels\" is missing"));
         Routing standard = Routing.DEFAULT;
         return new Routing(
-                rungs,
+                settingsByLevel,
                 top.map("urgent").map(each -> limits(each, List.of())).orElse(standard.urgent()),
                 percent(top, "remind", standard.remindPercent()),
                 routes(top),
@@ -77,7 +77,7 @@ public final class RoutingFile {
     private void levels(YamlMap levels) {
         levels.allowOnly(LEVELS);
         for (Level level : Level.values()) {
-            levels.map(level.code()).ifPresent(each -> rungs.put(level, levelSettings(level, each)));
+            levels.map(level.code()).ifPresent(each -> settingsByLevel.put(level, levelSettings(level, each)));
         }
         if (!levels.has(Level.COMMUNITY.code())) {
             levels.problem("the level \"community\" is missing; its dispatchers get what no rule fits");
@@ -142,8 +142,9 @@ public final class RoutingFile {
         Level level = level(map);
         Routing.@Nullable Limits limits = null;
         if (map.has("accept") || map.has("resolve")) {
-            Routing.Limits usual =
-                    rungs.getOrDefault(level, Routing.DEFAULT.settingsOf(level)).limits();
+            Routing.Limits usual = settingsByLevel
+                    .getOrDefault(level, Routing.DEFAULT.settingsOf(level))
+                    .limits();
             limits = new Routing.Limits(
                     optionalSpan(map, "accept", "mh").orElse(usual.accept()),
                     optionalSpan(map, "resolve", "mh").orElse(usual.resolve()));
@@ -186,7 +187,7 @@ public final class RoutingFile {
     private Level level(YamlMap map) {
         String code = map.text("level");
         Optional<Level> level = Level.of(code);
-        if (!code.isEmpty() && level.filter(rungs::containsKey).isEmpty()) {
+        if (!code.isEmpty() && level.filter(settingsByLevel::containsKey).isEmpty()) {
             map.problemAt(
                     "level",
                     "there is no level \"%s\" under \"levels\"; did you mean \"%s\"?"
@@ -194,7 +195,7 @@ public final class RoutingFile {
                                     code,
                                     ClosestName.to(
                                             code,
-                                            rungs.keySet().stream()
+                                            settingsByLevel.keySet().stream()
                                                     .map(Level::code)
                                                     .toList())));
         }

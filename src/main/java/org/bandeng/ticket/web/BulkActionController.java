@@ -96,7 +96,7 @@ class BulkActionController {
     /** Returns the chosen action; empty if the form lacks what it needs. */
     private Mono<TicketAction> action(Form form) {
         boolean hasWords = form.has("words") && form.value("words").length() <= ManualActions.MAX_NOTE_LENGTH;
-        return Mono.justOrEmpty(Coded.find(TicketAction.class, form.value("deed")))
+        return Mono.justOrEmpty(Coded.find(TicketAction.class, form.value("command")))
                 .filterWhen(action -> switch (action) {
                     case DISPATCH ->
                         staff.isActive(new StaffId(form.number("assignee"))).map(active -> active && hasWords);

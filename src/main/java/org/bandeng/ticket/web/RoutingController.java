@@ -92,12 +92,12 @@ class RoutingController {
     private void routing(DialogRelease release, Locale language, Model model) {
         Routing routing = release.config(Routing.class);
         List<Limit> limits = new ArrayList<>();
-        routing.rungs()
-                .forEach((level, rung) -> limits.add(new Limit(
+        routing.levels()
+                .forEach((level, levelSettings) -> limits.add(new Limit(
                         level(level, language),
-                        rung.role().isEmpty() ? rung.office() : rung.role(),
-                        formatDuration(rung.limits().accept(), language),
-                        formatDuration(rung.limits().resolve(), language))));
+                        levelSettings.role().isEmpty() ? levelSettings.office() : levelSettings.role(),
+                        formatDuration(levelSettings.limits().accept(), language),
+                        formatDuration(levelSettings.limits().resolve(), language))));
         model.addAttribute("limits", limits);
         model.addAttribute(
                 "urgent",

@@ -168,7 +168,7 @@ class TicketController {
                 .addAttribute("actions", outlook.map(ahead -> actions(user, ticket, ahead)))
                 .addAttribute("officeAbove", outlook.map(TicketService.Outlook::officeAbove))
                 .addAttribute("longestWait", routing.longestWait().toDays())
-                .addAttribute("levels", routing.rungs().keySet())
+                .addAttribute("levels", routing.levels().keySet())
                 .addAttribute("reasons", routing.reasons())
                 .addAttribute("recategorizable", ticket.allows(TicketAction.RECATEGORIZE))
                 .addAttribute("relocatable", ticket.allows(TicketAction.RELOCATE))

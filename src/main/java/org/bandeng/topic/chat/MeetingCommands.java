@@ -254,14 +254,14 @@ class MeetingCommands implements ChatFeature {
                 .flatMap(poll -> service.closePoll(poll.id()))
                 .then(meetings.end(topic.id()))
                 .then(meetings.resolutions(topic, chair))
-                .flatMap(measures -> measures.isEmpty()
+                .flatMap(actionItems -> actionItems.isEmpty()
                         ? counting("meeting-ended", topic)
                         : polls.ofTopic(topic.id())
                                 .next()
                                 .filter(Poll::binding)
                                 .flatMap(polls::tally)
                                 .doOnNext(tally -> ValidationException.require(tally.approved(), "poll-open", ""))
-                                .then(service.decide(topic.id(), "", measures, Actor.of(chair)))
+                                .then(service.decide(topic.id(), "", actionItems, Actor.of(chair)))
                                 .flatMap(decided -> counting("meeting-decided", decided))
                                 .onErrorResume(
                                         ValidationException.class, pollOpen -> counting("meeting-awaits-poll", topic)));

@@ -78,7 +78,7 @@ class TopicCommands implements ChatFeature {
                 typed("(?<words>.{2,8}?)(?:归谁管|谁负责|归谁负责)[啊呀呢]?", (arguments, context) -> Mono.justOrEmpty(
                                 notices.forums().responsibleFor(arguments.words()))
                         .map(found -> Notice.of("topic-responsibility")
-                                .with("text", found.matter())
+                                .with("text", found.subject())
                                 .with("name", found.who()))));
     }
 

@@ -61,10 +61,10 @@ class PublicTopicController {
             @Nullable String words) {}
 
     @GetMapping("/r/measures")
-    String measures(@RequestParam Optional<Integer> year, Model model) {
+    String actionItems(@RequestParam Optional<Integer> year, Model model) {
         int shown = year.orElse(times.today().getYear());
         model.addAttribute("year", shown)
-                .addAttribute("measures", topics.measuresOf(shown))
+                .addAttribute("measures", topics.actionItemsOf(shown))
                 .addAttribute("forums", notices.forums());
         return "topic/public-measures";
     }

@@ -17,7 +17,7 @@ import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.PlannedTicketService;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketRepository;
-import org.bandeng.topic.Measure;
+import org.bandeng.topic.ActionItem;
 import org.bandeng.topic.MeetingService;
 import org.bandeng.topic.ParticipantRepository;
 import org.bandeng.topic.Topic;
@@ -75,7 +75,7 @@ class TopicController {
                 .contains(ticket.place()));
     }
     /** The decision form starts with what the meeting resolved, else with what the last poll passed. */
-    private Mono<List<Measure.Draft>> drafts(Topic topic, StaffMember me) {
+    private Mono<List<ActionItem.Draft>> drafts(Topic topic, StaffMember me) {
         return meetings.resolutions(topic, me)
                 .filter(resolved -> !resolved.isEmpty() || topic.status() != Topic.Status.OPEN)
                 .switchIfEmpty(polls.ofTopic(topic.id())
@@ -85,7 +85,7 @@ class TopicController {
                         .flatMapIterable(tally -> tally.poll().captions(tally.passed()))
                         .filter(option -> !option.matches("(?:不|反对|同意|赞成).*"))
                         .map(option ->
-                                new Measure.Draft(option, me, times.today().plusWeeks(2)))
+                                new ActionItem.Draft(option, me, times.today().plusWeeks(2)))
                         .collectList());
     }
 
@@ -167,7 +167,7 @@ class TopicController {
                         .flatMap(assignees -> service.decide(
                                 publicId(topic),
                                 form.optional("rule", 300),
-                                forms.measures(form, assignees),
+                                forms.actionItems(form, assignees),
                                 Actor.staff(form.user().id()))),
                 topic,
                 "decision");

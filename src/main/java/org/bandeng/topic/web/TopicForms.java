@@ -15,8 +15,8 @@ import org.bandeng.community.PlaceId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.nlu.PersonalData;
 import org.bandeng.poll.Poll;
+import org.bandeng.topic.ActionItem;
 import org.bandeng.topic.Forum;
-import org.bandeng.topic.Measure;
 import org.bandeng.topic.Topic;
 import org.bandeng.topic.TopicNotifications;
 import org.bandeng.ui.Form;
@@ -87,13 +87,13 @@ class TopicForms {
                 false);
     }
 
-    List<Measure.Draft> measures(Form form, List<StaffMember> assignees) {
+    List<ActionItem.Draft> actionItems(Form form, List<StaffMember> assignees) {
         return IntStream.range(0, MOST_MEASURES)
                 .filter(row -> form.has("measure" + row))
                 .mapToObj(row -> {
                     LocalDate due = form.parsed("due" + row, LocalDate::parse);
                     require(!due.isBefore(LocalDate.now(clock)), "past", "due" + row);
-                    return new Measure.Draft(
+                    return new ActionItem.Draft(
                             form.text("measure" + row, 100), form.staff("assignee" + row, assignees), due);
                 })
                 .toList();

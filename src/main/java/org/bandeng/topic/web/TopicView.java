@@ -6,7 +6,7 @@ import org.bandeng.nlu.PersonalData;
 import org.bandeng.poll.Poll;
 import org.bandeng.poll.PollRepository;
 import org.bandeng.poll.Tally;
-import org.bandeng.topic.Measure;
+import org.bandeng.topic.ActionItem;
 import org.bandeng.topic.Participant;
 import org.bandeng.topic.ParticipantRepository;
 import org.bandeng.topic.Topic;
@@ -25,19 +25,20 @@ record TopicView(
         List<TopicEntry> allEntries,
         List<Participant> allParticipants,
         List<Tally> tallies,
-        List<Measure> measures) {
+        List<ActionItem> actionItems) {
 
     static Mono<TopicView> load(
             Topic topic, TopicRepository topics, ParticipantRepository participants, PollRepository polls) {
         return topics.entries(topic.id())
                 .collectList()
-                .flatMap(entries -> participants.of(topic.id()).collectList().flatMap(people -> polls.ofTopic(
-                                topic.id())
-                        .concatMap(polls::tally)
-                        .collectList()
-                        .zipWith(
-                                topics.measures(topic.id()).collectList(),
-                                (tallies, measures) -> new TopicView(topic, entries, people, tallies, measures))));
+                .flatMap(
+                        entries -> participants.of(topic.id()).collectList().flatMap(people -> polls.ofTopic(topic.id())
+                                .concatMap(polls::tally)
+                                .collectList()
+                                .zipWith(
+                                        topics.actionItems(topic.id()).collectList(),
+                                        (tallies, actionItems) ->
+                                                new TopicView(topic, entries, people, tallies, actionItems))));
     }
     /** @param kinds names of {@link TopicEntry.Kind} with blanks between them */
     public List<TopicEntry> entries(String kinds) {
@@ -76,9 +77,9 @@ record TopicView(
     public String rule() {
         return topic.decision()
                 .lines()
-                .filter(line -> measures.stream()
-                        .noneMatch(measure ->
-                                line.startsWith(measure.publicContent()) && line.contains(measure.responsible())))
+                .filter(line -> actionItems.stream()
+                        .noneMatch(actionItem ->
+                                line.startsWith(actionItem.publicContent()) && line.contains(actionItem.responsible())))
                 .collect(Collectors.joining("\n"));
     }
 }

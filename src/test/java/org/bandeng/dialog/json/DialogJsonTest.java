@@ -49,8 +49,8 @@ class DialogJsonTest {
     @Test
     void readsStatesStoredBeforeFurtherRequestsExisted() {
         assertThat(DialogJson.readState("""
-    {"stack": [], "drafts": [], "turns": 1, "asides": [{"kind": "words", "text": "灯坏了", "tapped": "", "reading":
-      {"place": {"places": [], "complete": false, "named": false, "wide": false}, "matter": "", "alarm": ""}}]}
-    """).asides()).containsExactly(Input.Words.of("灯坏了"));
+    {"stack": [], "paused": [], "turns": 1, "queued": [{"kind": "words", "text": "灯坏了", "tapped": "", "analysis":
+      {"place": {"places": [], "complete": false, "named": false, "wide": false}, "script": "", "alarm": ""}}]}
+    """).queued()).containsExactly(Input.Words.of("灯坏了"));
     }
 }

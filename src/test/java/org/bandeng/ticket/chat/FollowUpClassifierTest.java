@@ -67,7 +67,7 @@ class FollowUpClassifierTest {
         FollowUpClassifier following = new FollowUpClassifier(
                 RELEASE, input, INTERPRETER.intent(words, false), lamp(), Set.of(lamp().title()));
 
-        String found = !input.reading().alarm().isEmpty() ? "danger" : following.isNewReport() ? "new" : "remark";
+        String found = !input.analysis().alarm().isEmpty() ? "danger" : following.isNewReport() ? "new" : "remark";
 
         assertThat(found).isEqualTo(expected);
     }

@@ -79,7 +79,7 @@ class ReplyMatcherTest {
 
     private static String words(ReplyMatcher.Decision decision) {
         if (decision instanceof ReplyMatcher.Decision.Matched to) {
-            return "to %s %s".formatted(to.kind().code(), to.matter().number());
+            return "to %s %s".formatted(to.kind().code(), to.ticket().number());
         }
         return decision instanceof ReplyMatcher.Decision.Ambiguous which
                 ? "which " + which.kind().code()
@@ -114,9 +114,9 @@ class ReplyMatcherTest {
                                 && RELEASE.scripts()
                                         .named(INTERPRETER
                                                 .interpret(words, "", ConversationState.EMPTY)
-                                                .reading()
-                                                .matter())
-                                        .filter(Script::isMatter)
+                                                .analysis()
+                                                .script())
+                                        .filter(Script::opensTicket)
                                         .isPresent(),
                 NOW);
     }

@@ -60,10 +60,10 @@ public class IssueBenchmark {
         database.sql("insert into resident (open_id, account) select 'o' || i, '' from generate_series(1, 2000) i")
                 .then()
                 .block();
-        List<Script> matters =
-                dialogs.scripts().all().stream().filter(Script::isMatter).toList();
-        int each = tickets / matters.size() / SENTENCES + 1;
-        for (Script matter : matters) {
+        List<Script> ticketScripts =
+                dialogs.scripts().all().stream().filter(Script::opensTicket).toList();
+        int each = tickets / ticketScripts.size() / SENTENCES + 1;
+        for (Script matter : ticketScripts) {
             for (String words :
                     matter.head().examples().stream().limit(SENTENCES).toList()) {
                 database.sql("""

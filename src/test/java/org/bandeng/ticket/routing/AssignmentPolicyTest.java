@@ -94,7 +94,7 @@ class AssignmentPolicyTest {
         RoutingDecision decision = policy.byRule(new RoutingCriteria("noise", placeId(where), false))
                 .orElseThrow();
 
-        assertThat(decision.promise())
+        assertThat(decision.assignment())
                 .extracting(Assignment::level, Assignment::office)
                 .containsExactly(level, office);
         assertThat(decision.cause()).isEqualTo(reason);
@@ -104,7 +104,7 @@ class AssignmentPolicyTest {
     void aRuleOverridesTheRoleAndLimits() {
         assertThat(policy.byRule(new RoutingCriteria("elevator", placeId("2单元"), false))
                         .orElseThrow()
-                        .promise())
+                        .assignment())
                 .extracting(Assignment::assignee, Assignment::dueAt)
                 .containsExactly(ZHOU.id(), at("11-23 10:30"));
     }

@@ -82,7 +82,7 @@ class MentionsIT {
                 "waiting", "parts",
                 "until", LocalDate.now().plusDays(2).toString(),
                 "category", "sanitation",
-                "deed", "note",
+                "command", "note",
                 "shown", number + ":" + ticket.get("version"),
                 "visibleToResidents", "true"));
         for (String field : List.of("text", "note", "words", "reason", "name", "office", "tags", "place")) {

@@ -13,7 +13,7 @@ import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffMember.Role;
 import org.bandeng.poll.Poll;
 import org.bandeng.support.SampleTown;
-import org.bandeng.topic.Measure;
+import org.bandeng.topic.ActionItem;
 import org.bandeng.topic.Topic;
 import org.bandeng.ui.Form;
 import org.bandeng.web.SampleUsers;
@@ -84,8 +84,8 @@ class TopicFormsTest {
 
     @Test
     void readsMeasuresAfterABlankRow() {
-        assertThat(forms.measures(form("measure0=&measure1=装灯&assignee1=7&due1=2026-11-23"), List.of(LI)))
-                .containsExactly(new Measure.Draft("装灯", LI, LocalDate.of(2026, 11, 23)));
+        assertThat(forms.actionItems(form("measure0=&measure1=装灯&assignee1=7&due1=2026-11-23"), List.of(LI)))
+                .containsExactly(new ActionItem.Draft("装灯", LI, LocalDate.of(2026, 11, 23)));
     }
 
     @ParameterizedTest
@@ -95,7 +95,7 @@ class TopicFormsTest {
             assignee2=8&due2=2026-11-30 | required assignee2
             """)
     void aMeasureNeedsAnAssigneeAndDeadline(String fields, String problem) {
-        assertThatThrownBy(() -> forms.measures(form("measure2=装灯&" + fields), List.of(LI)))
+        assertThatThrownBy(() -> forms.actionItems(form("measure2=装灯&" + fields), List.of(LI)))
                 .hasMessage(problem);
     }
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param struck why it is no longer done; empty: it stands
  */
-public record Measure(
+public record ActionItem(
         long topicId,
         String topicTitle,
         String content,

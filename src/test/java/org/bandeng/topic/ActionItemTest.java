@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class MeasureTest {
+class ActionItemTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -25,16 +25,16 @@ class MeasureTest {
             """)
     void theStateFollowsTheTicketUnlessStruck(
             TicketStatus status, Resolution outcome, LocalDate today, String state, String struck) {
-        assertThat(measure(status, outcome, struck).state(today)).isEqualTo(state);
+        assertThat(actionItem(status, outcome, struck).state(today)).isEqualTo(state);
     }
 
     @Test
     void thePublicSeesNoPhoneNumber() {
-        assertThat(measure(TicketStatus.ACCEPTED, null, "").publicContent()).isEqualTo("询价，电话138****5678");
+        assertThat(actionItem(TicketStatus.ACCEPTED, null, "").publicContent()).isEqualTo("询价，电话138****5678");
     }
 
-    private static Measure measure(TicketStatus status, Resolution outcome, String struck) {
-        return new Measure(
+    private static ActionItem actionItem(TicketStatus status, Resolution outcome, String struck) {
+        return new ActionItem(
                 1,
                 "加装车棚",
                 "询价，电话13812345678",

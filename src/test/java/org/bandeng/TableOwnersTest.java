@@ -54,15 +54,11 @@ class TableOwnersTest {
         assertThat(foreign.entrySet())
                 .map(Object::toString)
                 .containsExactly(
-                        "conversation=[delivery, staff, ticket, ticket_follower]",
+                        "conversation=[delivery, ticket, ticket_follower]",
                         "inbox=[conversation_wait, dialog_turn, home_visit_task, media, message, resident, staff, survey, ticket, ticket_event, ticket_follower, ticket_mention, ticket_task]",
-                        "media=[message]",
                         "ops=[ticket]",
-                        "poll=[resident]",
                         "privacy=[message, ticket]",
-                        "ticket=[media, message, resident, staff]",
-                        "topic=[ticket]",
-                        "volunteer=[resident]");
+                        "ticket=[media, message, resident, staff]");
     }
 
     private static Map<String, Set<String>> featuresByTable(Pattern use) throws IOException {

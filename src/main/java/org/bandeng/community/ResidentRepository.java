@@ -2,9 +2,11 @@ package org.bandeng.community;
 
 import java.time.Clock;
 import java.time.Instant;
+import java.util.List;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.data.Sql;
 import org.bandeng.data.SqlParameters;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -80,6 +82,23 @@ public class ResidentRepository {
     public Mono<ResidentId> tryLock(ResidentId id) {
         return sql.queryFirst(
                 ResidentId.class, "select id from resident where id = $1 for no key update skip locked", id);
+    }
+
+    /** Returns the followers who live within a place; null is the whole community. */
+    public Flux<ResidentId> followersWithin(@Nullable PlaceId place) {
+        return sql.query(ResidentId.class, """
+                select id from resident
+                where followed and erased_at is null and ($1::bigint is null or home_id in (select places_within($1)))""", new Object[] {place});
+    }
+
+    /** Returns those of the given residents who follow the account and live in a scope. */
+    public Flux<ResidentId> followersAmong(List<ResidentId> residents, Scope scope) {
+        return sql.query(
+                ResidentId.class,
+                "select id from resident where id = any($1::bigint[]) and followed and ($2 or home_id = any($3))",
+                residents,
+                scope.isEverywhere(),
+                scope.ids());
     }
 
     /** Hands the conversation over to staff. */

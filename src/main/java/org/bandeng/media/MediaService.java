@@ -105,16 +105,11 @@ public class MediaService {
                         select file from gone where file is not null""", resident).concatMap(store::delete).then();
     }
 
-    /** Deletes those of the given media that no message refers to, rows before files. */
-    public Mono<Void> deleteUnused(List<Long> ids) {
-        return ids.isEmpty()
-                ? Mono.empty()
-                : sql.query(String.class, """
-                                with gone as (
-                                    delete from media where id = any($1::bigint[])
-                                        and not exists (select 1 from message m where m.media_id = media.id)
-                                    returning file)
-                                select file from gone where file is not null""", ids).concatMap(store::delete).then();
+    /** Deletes media that no message refers to any more, rows before files. */
+    public Mono<Void> delete(List<Long> ids) {
+        return sql.query(String.class, """
+                        with gone as (delete from media where id = any($1::bigint[]) returning file)
+                        select file from gone where file is not null""", ids).concatMap(store::delete).then();
     }
 
     /** Fetches pending media. The work is deferred, because Spring calls this once and subscribes repeatedly. */

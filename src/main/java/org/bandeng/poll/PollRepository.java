@@ -86,13 +86,13 @@ public class PollRepository implements PersonalDataStore, ParticipationSource {
                 poll.closesAt());
     }
 
-    Flux<ResidentId> draw(Poll poll, int samplesAMonth) {
+    /** Draws the poll's sample at random, among the candidates who were not asked too often in the last 30 days. */
+    Flux<ResidentId> draw(Poll poll, List<ResidentId> candidates, int samplesAMonth) {
         return sql.query(
                 ResidentId.class, """
-                insert into poll_sample select $1, r.id, $2 from resident r
-                where r.followed and r.erased_at is null and ($3::bigint is null or r.home_id in (select places_within($3)))
-                    and (select count(*) from poll_sample s where s.resident_id = r.id and s.at > $2 - interval '30 days') < $4
-                order by random() limit $5 returning resident_id""", poll.id(), clock.instant(), poll.placeId(), samplesAMonth, poll.electorate());
+                insert into poll_sample select $1, r.id, $2 from unnest($3::bigint[]) r(id)
+                where (select count(*) from poll_sample s where s.resident_id = r.id and s.at > $2 - interval '30 days') < $4
+                order by random() limit $5 returning resident_id""", poll.id(), clock.instant(), candidates, samplesAMonth, poll.electorate());
     }
     /** Finds the resident's own answer, else that of the home. */
     Mono<Voter> voter(Poll poll, String household, @Nullable ResidentId resident) {

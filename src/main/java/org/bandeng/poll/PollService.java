@@ -14,6 +14,7 @@ import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Resident;
+import org.bandeng.community.ResidentRepository;
 import org.bandeng.data.ValidationException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
@@ -32,6 +33,7 @@ public class PollService {
 
     private final PollRepository polls;
     private final PlaceRepository places;
+    private final ResidentRepository residents;
     private final PollProperties properties;
     private final Clock clock;
 
@@ -62,7 +64,10 @@ public class PollService {
         return polls.insert(topic, draft)
                 .switchIfEmpty(ValidationException.error("poll-open"))
                 .delayUntil(poll -> sample
-                        ? polls.draw(poll, properties.samplesAMonth())
+                        ? residents
+                                .followersWithin(poll.placeId())
+                                .collectList()
+                                .flatMapMany(candidates -> polls.draw(poll, candidates, properties.samplesAMonth()))
                                 .switchIfEmpty(ValidationException.error("nobody-to-ask"))
                         : Mono.empty());
     }

@@ -92,12 +92,11 @@ public class RetentionJob {
     }
 
     private Mono<Void> deleteMessages(Long[] ids) {
-        return sql.query(
-                        Long.class,
-                        "select distinct media_id from message where id = any($1::bigint[]) and media_id is not null",
-                        List.of(ids))
+        return sql.query(Long.class, """
+                        select distinct media_id from message m where id = any($1::bigint[]) and media_id is not null
+                          and not exists (select 1 from message kept where kept.media_id = m.media_id and kept.id <> all($1::bigint[]))""", List.of(ids))
                 .collectList()
-                .delayUntil(used -> Flux.fromIterable(stores).concatMap(store -> store.eraseMessages(ids)))
-                .flatMap(media::deleteUnused);
+                .delayUntil(unused -> Flux.fromIterable(stores).concatMap(store -> store.eraseMessages(ids)))
+                .flatMap(media::delete);
     }
 }

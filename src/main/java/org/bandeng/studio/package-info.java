@@ -1,4 +1,4 @@
-/** Tools that check scripts and play their stories without a server. */
+/** Tools for script authors: the editor, stories, replays, diagrams and evaluation. */
 @ApplicationModule(
         allowedDependencies = {
             "chinese",

@@ -2,6 +2,8 @@ package org.bandeng.ticket;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import lombok.RequiredArgsConstructor;
@@ -9,6 +11,7 @@ import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.Sql;
 import org.bandeng.data.StatusCount;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -35,6 +38,24 @@ public class TicketRepository {
 
     public Mono<Ticket> find(TicketId id) {
         return sql.queryFirst(Ticket.class, "select " + COLUMNS + "from ticket where id = $1", id);
+    }
+
+    /**
+     * How far a ticket has come. A merged ticket is as far as the one that goes on for it.
+     *
+     * @param outcome null until the ticket is resolved
+     */
+    public record Progress(
+            TicketNumber number,
+            Instant openedAt,
+            TicketStatus status,
+            @Nullable Resolution outcome) {}
+
+    /** Returns the progress of tickets, by their number. */
+    public Mono<Map<TicketNumber, Progress>> progressOf(List<TicketNumber> numbers) {
+        return sql.query(Progress.class, """
+                        select own.number, own.opened_at, t.status, t.outcome from ticket own join ticket t on t.id = coalesce(own.merged_into, own.id)
+                        where own.number = any($1::bigint[])""", numbers).collectMap(Progress::number);
     }
 
     /** The tickets that the resident reported, latest first. */

@@ -1,8 +1,10 @@
 package org.bandeng.topic;
 
 import java.time.Clock;
+import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.Resident;
@@ -13,6 +15,7 @@ import org.bandeng.data.Sql;
 import org.bandeng.data.ValidationException;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.TicketRepository;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
@@ -26,13 +29,11 @@ public class TopicRepository {
     private static final String ENTRIES =
             "select *, row_number() over (partition by kind, author order by at, id) as round from topic_entry ";
 
-    /** A ticket that was merged is as far as the one that goes on for it. */
-    private static final String ACTION_ITEMS = """
-                select m.*, p.title as topic_title, t.status, t.outcome from topic_action_item m join topic p on p.id = m.topic_id
-                join ticket own on own.number = m.ticket_number join ticket t on t.id = coalesce(own.merged_into, own.id)
-                """;
+    private static final String ACTION_ITEMS =
+            "select m.*, p.title as topic_title from topic_action_item m join topic p on p.id = m.topic_id ";
 
     private final Sql sql;
+    private final TicketRepository tickets;
     private final Clock clock;
 
     public Mono<Topic> find(long id) {
@@ -217,14 +218,49 @@ public class TopicRepository {
     }
 
     public Flux<ActionItem> actionItems(long topic) {
-        return sql.query(ActionItem.class, ACTION_ITEMS + "where p.id = $1 order by ticket_number", topic);
+        return withProgress(
+                sql.query(ActionItemRow.class, ACTION_ITEMS + "where p.id = $1 order by ticket_number", topic),
+                ticket -> true);
     }
-    /** Returns the measures that were decided or are due in a year. */
+
+    /** Returns the action items that were decided or are due in a year. */
     public Flux<ActionItem> actionItemsOf(int year) {
-        return sql.query(
-                ActionItem.class,
-                ACTION_ITEMS
-                        + "where $1 between extract(year from own.opened_at) and extract(year from due_on) order by p.id desc, ticket_number",
-                year);
+        return withProgress(
+                sql.query(
+                        ActionItemRow.class,
+                        ACTION_ITEMS + "where extract(year from due_on) >= $1 order by p.id desc, ticket_number",
+                        year),
+                ticket -> ticket.openedAt().atZone(clock.getZone()).getYear() <= year);
+    }
+
+    private Flux<ActionItem> withProgress(Flux<ActionItemRow> found, Predicate<TicketRepository.Progress> wanted) {
+        return found.collectList().flatMapMany(rows -> tickets.progressOf(
+                        rows.stream().map(ActionItemRow::ticketNumber).toList())
+                .flatMapMany(progress -> Flux.fromIterable(rows)
+                        .concatMap(row -> Mono.justOrEmpty(progress.get(row.ticketNumber))
+                                .filter(wanted)
+                                .map(row::with))));
+    }
+
+    private record ActionItemRow(
+            long topicId,
+            String topicTitle,
+            String content,
+            String responsible,
+            LocalDate dueOn,
+            TicketNumber ticketNumber,
+            String struck) {
+        ActionItem with(TicketRepository.Progress ticket) {
+            return new ActionItem(
+                    topicId,
+                    topicTitle,
+                    content,
+                    responsible,
+                    dueOn,
+                    ticketNumber,
+                    ticket.status(),
+                    ticket.outcome(),
+                    struck);
+        }
     }
 }

@@ -1,9 +1,11 @@
 package org.bandeng.volunteer;
 
 import java.time.Clock;
+import java.util.stream.Collectors;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ParticipationSource;
 import org.bandeng.community.ResidentId;
+import org.bandeng.community.ResidentRepository;
 import org.bandeng.community.Scope;
 import org.bandeng.data.PersonalDataStore;
 import org.bandeng.data.Sql;
@@ -22,13 +24,17 @@ public class VolunteerRepository implements PersonalDataStore, ParticipationSour
             "select a.*, coalesce(v.name, '') as name from volunteer_assignment a left join volunteer v using (resident_id) ";
 
     private final Sql sql;
+    private final ResidentRepository residents;
     private final Clock clock;
 
     /** Returns the volunteers who live in a scope: new ones first, then those who were asked least. */
     public Flux<Volunteer> all(Scope scope) {
         return sql.query(Volunteer.class, """
-                select v.* from volunteer v join resident r on r.id = v.resident_id where r.followed and ($1 or r.home_id = any($2))
-                order by confirmed, (select count(*) from volunteer_assignment a where a.resident_id = r.id), r.id""", scope.isEverywhere(), scope.ids());
+                        select * from volunteer v
+                        order by confirmed, (select count(*) from volunteer_assignment a where a.resident_id = v.resident_id), resident_id""").collectList().flatMapMany(all -> residents
+                .followersAmong(all.stream().map(Volunteer::residentId).toList(), scope)
+                .collect(Collectors.toSet())
+                .flatMapMany(inScope -> Flux.fromIterable(all).filter(each -> inScope.contains(each.residentId()))));
     }
 
     public Flux<Volunteer> confirmed(Scope scope) {

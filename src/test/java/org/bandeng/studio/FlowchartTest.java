@@ -33,7 +33,7 @@ class FlowchartTest {
     @CsvSource(delimiter = '|', textBlock = """
             say: '{lamp}坏了，对吧' | SAY | 〔哪盏灯〕坏了，对吧
             confirm: 对吗？ | ASK | 请过目：对吗？
-            { ticket: open, summary: '{detail}' } | DEED | 开工单：〔情况〕
+            { ticket: open, summary: '{detail}' } | ACTION | 开工单：〔情况〕
             call: address | WAY | 先做“address”，再接着
             """)
     void stepsAreDescribedWithLabelsForPlaceholders(String step, Flowchart.BoxType look, String text) {

@@ -60,8 +60,11 @@ public record ChatCommand(String name, @Nullable Pattern line, Set<Flag> flags, 
     }
     /** Creates a command for typed text. The regex must match the whole line; its group {@code words} becomes the argument. */
     public static ChatCommand typed(String regex, Action action, Flag... flags) {
-        return new ChatCommand(
-                "", Pattern.compile("(?:" + regex + ")[。.!！?？~\\s]{0,9}", Pattern.DOTALL), Set.of(flags), action);
+        Pattern line = Pattern.compile("(?:" + regex + ")[。.!！?？~\\s]{0,9}", Pattern.DOTALL);
+        if (line.matcher("").groupCount() > 0 && !regex.contains("(?<words>")) {
+            throw new IllegalArgumentException("Name the group (?<words>…), or write (?:…) in " + regex);
+        }
+        return new ChatCommand("", line, Set.of(flags), action);
     }
 
     boolean hasFlag(Flag flag) {

@@ -6,7 +6,9 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
 import lombok.RequiredArgsConstructor;
+import lombok.With;
 import org.bandeng.community.StaffId;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.data.Sql;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +24,7 @@ import reactor.core.publisher.Mono;
 public class DialogVersionRepository {
 
     private final Sql sql;
+    private final StaffRepository staff;
     private final Clock clock;
 
     /**
@@ -30,10 +33,16 @@ public class DialogVersionRepository {
      * @param staff who published it on a page; empty if it was saved in the folder
      */
     public record Version(
-            long id, String file, String revision, String content, Instant at, String staff, String note) {}
+            long id,
+            String file,
+            String revision,
+            String content,
+            Instant at,
+            @With String staff,
+            String note) {}
 
     /** Stores the texts, by file name, that differ from their latest versions. Returns how many were stored. */
-    public Mono<Long> storeIfChanged(Map<String, String> texts, @Nullable StaffId staff, String note) {
+    public Mono<Long> storeIfChanged(Map<String, String> texts, @Nullable StaffId publisher, String note) {
         Map<String, String> ordered = new TreeMap<>(texts);
         return sql.update(
                 """
@@ -44,16 +53,18 @@ public class DialogVersionRepository {
                 ordered.values().stream().map(DialogFiles::revision).toList(),
                 ordered.values(),
                 clock.instant(),
-                staff,
+                publisher,
                 note);
     }
 
     /** The versions of a file, the latest first. */
     public Flux<Version> findByFile(String file, int limit) {
-        return sql.query(Version.class, """
-                        select v.*, v.published_at as at, coalesce(s.name, '') as staff from dialog_version v left join staff s on s.id = v.staff_id
-                        where v.file = $1 order by v.id desc limit $2""", file, limit);
+        return staff.names().flatMapMany(names -> sql.query(Row.class, """
+                        select v.*, v.published_at as at, '' as staff from dialog_version v where v.file = $1 order by v.id desc limit $2""", file, limit)
+                .map(row -> row.version.withStaff(names.getOrDefault(row.staffId, ""))));
     }
+
+    private record Row(Version version, @Nullable StaffId staffId) {}
 
     /** Returns the versions that open conversations may still use, latest first. */
     Flux<Version> activeSince(Instant since) {

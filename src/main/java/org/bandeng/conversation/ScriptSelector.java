@@ -281,8 +281,8 @@ public record ScriptSelector(DialogRelease release, String opinion) {
     }
 
     private static boolean isInformative(String words, Prediction<Intent> intent) {
-        boolean dialogState = intent.kind() == Intent.CHATTER || intent.kind() == Intent.THANKS;
-        return !dialogState && letters(words) >= MIN_INFORMATIVE_LETTERS;
+        boolean smallTalk = intent.kind() == Intent.CHATTER || intent.kind() == Intent.THANKS;
+        return !smallTalk && letters(words) >= MIN_INFORMATIVE_LETTERS;
     }
 
     private static long letters(String words) {

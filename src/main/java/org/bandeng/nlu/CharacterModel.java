@@ -29,6 +29,9 @@ final class CharacterModel {
 
     private static final double TOLERANCE = 0.01;
 
+    /** One new example among thousands changes the gradient by less than {@link #TOLERANCE}, so the solver would not take a step. */
+    private static final double RETRAINING_TOLERANCE = 0.001;
+
     private final List<String> labels;
     private final LinearModel margins;
 
@@ -48,8 +51,7 @@ final class CharacterModel {
     }
 
     /**
-     * Trains a new model, starting from this model's weights. If most examples are unchanged, this gives the same result in a
-     * quarter of the time.
+     * Trains a new model, starting from this model's weights. If most examples are unchanged, this is faster.
      *
      * @param examples sentences by label
      */
@@ -101,7 +103,8 @@ final class CharacterModel {
             problem.y = targets.stream()
                     .mapToDouble(target -> target == label ? 1 : -1)
                     .toArray();
-            Parameter parameter = new Parameter(SolverType.L2R_LR, cost, TOLERANCE);
+            Parameter parameter =
+                    new Parameter(SolverType.L2R_LR, cost, start == null ? TOLERANCE : RETRAINING_TOLERANCE);
             parameter.setWeights(new double[] {weights[label], two ? weights[1] : 1}, new int[] {1, -1});
             if (start != null && start.labels.size() > 2 && !two) {
                 parameter.setInitSol(start.margins.weightsFor(terms, start.labels.indexOf(labels.get(label))));

@@ -3,9 +3,11 @@ package org.bandeng.nlu;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.bandeng.conversation.release.DialogRelease;
 import org.junit.jupiter.api.Test;
 
 /** Tests retraining, which starts from the weights of an existing model. */
@@ -33,6 +35,17 @@ class CharacterModelTest {
                     .allSatisfy((label, probability) ->
                             assertThat(probability).as(label).isCloseTo(expected.get(label), within(0.05)));
         }
+    }
+
+    @Test
+    void oneCorrectionCountsAmongAllShippedExamples() {
+        LearnedExamples correction =
+                new LearnedExamples(List.of(new LearnedExamples.Example("那头老黄牛又歇菜了", "parking")), List.of());
+
+        DialogRelease release = DialogRelease.read(Path.of("dialogs")).withLearned(correction);
+
+        assertThat(release.understanding().categories("老黄牛又歇菜三天").get(0))
+                .matches(guess -> guess.category().equals("parking") && guess.probability() > 0.5);
     }
 
     @Test

@@ -57,4 +57,10 @@ class NumberSlotTest {
         assertThat(parse(DAYS, "记不清了", OPTIONAL)).isEqualTo(SlotMatch.SKIPPED);
         assertThat(parse(DAYS, "记不清了", REQUIRED)).isEqualTo(SlotMatch.NONE);
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"配件要两三天", "得等2-3天", "还要1.5天", "坏了45天了", "3号楼坏了好几天"})
+    void takesNoDaysFromASentenceWithoutAnExactNumberInRange(String words) {
+        assertThat(DAYS.extractMentioned(Input.Words.of(words))).isEmpty();
+    }
 }

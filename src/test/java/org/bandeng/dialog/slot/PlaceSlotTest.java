@@ -69,4 +69,59 @@ class PlaceSlotTest {
         Input position = new Input.Position("便民菜场", "112.9,28.2", PlaceMatch.NOWHERE);
         assertThat(answerOf(PLACE.parse(position, REQUIRED))).isEqualTo(new Answer("", "便民菜场"));
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"等一下", "稍等，我去看看", "我问一下", "赶紧来", "坏三天了", "晚上特别黑", "等一下我看看啊"})
+    void asksAgainWhileTheResidentPutsOffTheAnswer(String words) {
+        assertThat(parse(PLACE, words, ASKED_AGAIN)).isEqualTo(SlotMatch.NONE);
+        assertThat(parse(PLACE, words, new ParseContext(2, List.of(), Answer.NOTHING, false)))
+                .isEqualTo(SlotMatch.SKIPPED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"就是15号楼啊, 15号楼", "我说了就在老槐树, 老槐树", "都说了水泵房！, 水泵房", "就在喷水池旁边。, 喷水池旁边"})
+    void storesARepeatedPlaceWithoutTheImpatience(String words, String place) {
+        assertThat(answerOf(parse(PLACE, words, ASKED_AGAIN)).text()).isEqualTo(place);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "邻居家有电, true",
+        "应该是楼上漏的, true",
+        "坏三天了, true",
+        "我不知道, false",
+        "老槐树, false",
+        "有个快递柜的旁边, false",
+        "太平街, false"
+    })
+    void tellsARemarkFromAPlace(String words, boolean remark) {
+        assertThat(PlaceSlot.isRemark(words)).isEqualTo(remark);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "东门的井盖没了, true",
+        "车库里一股臭味, true",
+        "5号楼下水堵, true",
+        "3号楼垃圾桶旁边那个, false",
+        "就是不亮的那盏, false",
+        "离东门不远, false",
+        "3号楼2单元, false"
+    })
+    void tellsANewProblemFromPointingAtAPlace(String words, boolean statement) {
+        assertThat(PlaceSlot.isStatement(words)).isEqualTo(statement);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "3号楼2单元，灯坏了, true",
+        "幸福里五号楼 漏水了, true",
+        "东门口，车堵着, true",
+        "3-2-501 没电, true",
+        "灯坏了，3号楼2单元, false",
+        "3号楼的狗又叫了, false"
+    })
+    void recognisesAnAddressBeforeAPause(String words, boolean address) {
+        assertThat(PlaceSlot.beginsWithAddress(words)).isEqualTo(address);
+    }
 }

@@ -25,7 +25,7 @@ steps:
     options:
       leak: { label: 漏水, words: [滴水, 漏雨, 渗水, 爆管] }
       gas: { label: 燃气, words: [天然气, 煤气] }
-      other: { label: 其他 }
+      other: { label: 其他, words: [一滴水] }
 
   - ask: place
     accept: place

@@ -66,6 +66,10 @@ public enum ReplyIntent implements Coded {
     private static final Pattern NOT_SOLVED = Pattern.compile(
             "[不没未](?:[太大够有人法给能]|怎么|完全|是很)?(?:[好亮通行用]了(?<!不用了)|解决|恢复|正常)|(?:解决|恢复)不|可能坏|(?:地上|地面|[边道])有水|又[坏漏堵不]|不亮$|赶紧|尽快|什么时候|[?？]$");
 
+    /** Matches a wish for later: 修好了告诉我一声. */
+    private static final Pattern ONCE_FIXED = Pattern.compile(
+            "(?:[好完通]了?|解决了?)(?:[以之]?后|的话)?[，,\\s]?(?:请|麻烦|记得|你们?|就|再){0,3}(?:(?:告诉|通知|联系|[叫喊])一?下?我|[跟和给]我(?:说|讲|回|打|发))");
+
     private static final Pattern REPAIRED = Pattern.compile("(?:修|换|弄|处理|解决)好|(?<![让叫用])师傅");
 
     private static final Pattern TRAILING_PUNCTUATION = Pattern.compile("[\\s。！!？?~～.、…]+$");
@@ -132,7 +136,7 @@ public enum ReplyIntent implements Coded {
         if (said != MARK && callsOff(words, intent)) {
             return CANCEL;
         }
-        if (isArrival(words)) {
+        if (isArrival(words) || ONCE_FIXED.matcher(words).find() && !isUndone(words)) {
             return WORDS;
         }
         if (said == MARK || said == CHOICE || intent.probability() < PROBABLE) {

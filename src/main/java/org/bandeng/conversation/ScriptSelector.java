@@ -4,12 +4,14 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Script;
 import org.bandeng.nlu.Analysis;
 import org.bandeng.nlu.Intent;
+import org.bandeng.nlu.PersonalData;
 import org.bandeng.nlu.Prediction;
 
 /**
@@ -36,6 +38,11 @@ public record ScriptSelector(DialogRelease release, String opinion) {
     /** Matches texts that only announce a question, such as 想问下充电的事. */
     private static final Pattern SUBJECT_ALONE = Pattern.compile(
             "(?:你好|您好)?[，,\\s]*我?[想要]?(?:问|咨询|打听|了解)(?:一?下|个)?.{0,6}(?:的?事|的?问题|的?情况)儿?[。.!！~]?|我?[想要]?请?(?:问问?|打听)(?:一?下)?[。.!！~]?");
+
+    /** Matches a text that only says who writes or for whom: 我是6号楼的王秀兰，今年78了. */
+    private static final Pattern INTRODUCTION = Pattern.compile(
+            "(?:[你您]好[，,\\s]?)?(?:我[是叫](?:[0-9一二三四五六七八九十号楼栋幢单元室-]{2,14}的?)?(?<name>\\p{IsHan}{2,3})(?:[，,\\s]我?(?:今年)?[0-9六七八九十多]{2,4}岁?了?)?"
+                    + "|我?是?[帮替]我?(?:妈妈?|爸爸?|婆婆|公公|爷爷|奶奶|姥[姥爷]|外[公婆]|老人|邻居|朋友|儿子|女儿|闺女)(?:报|反映|问)(?:个修|修|一?下|个事|的)?)[啊。！!]?");
 
     private static final Pattern POLITE =
             Pattern.compile("(?:谢谢|多谢|感谢|谢了|谢啦|辛苦|麻烦|劳驾|师傅|你们|您们|大家|领导|物业|社区|您|你|哈|啊|[，,。.！!、\\s])++");
@@ -83,6 +90,9 @@ public record ScriptSelector(DialogRelease release, String opinion) {
         if (inDialog
                 && (AnswerPatterns.isRefusal(words)
                         || ABOUT_OUR_QUESTION.matcher(words).matches())) {
+            return "";
+        }
+        if (!inDialog && isIntroduction(words)) {
             return "";
         }
         Optional<Script> category = byKeyword(words)
@@ -186,6 +196,15 @@ public record ScriptSelector(DialogRelease release, String opinion) {
                 .filter(script -> script.isNamedIn(words))
                 .toList();
         return named.size() == 1 ? Optional.of(named.get(0)) : Optional.empty();
+    }
+
+    /** 我是3号楼的没水了 has the same form, but names no person. */
+    private static boolean isIntroduction(String words) {
+        Matcher introduction = INTRODUCTION.matcher(words);
+        return introduction.matches()
+                && (introduction.group("name") == null
+                        || !PersonalData.remove("我叫" + introduction.group("name"))
+                                .contains(introduction.group("name")));
     }
 
     /** Returns whether a text only says thanks. 师傅辛苦 路灯不亮 also reports something. */

@@ -44,7 +44,7 @@ public final class ExampleUnderstanding implements Understanding {
 
     /** Matches an opening that says for whom the resident writes: 帮邻居报个修 is not about a quarrel with a neighbour. */
     private static final Pattern ON_BEHALF = Pattern.compile(
-            "^我?是?[帮替给](?:我|家里|楼[上下]|隔壁)?的?(?:妈妈?|爸爸?|爸妈|父母|[父母]亲|婆婆|公公|爷爷|奶奶|姥[姥爷]|外[公婆]|老人|邻居|朋友|别人|儿子|女儿)(?:报个?修?|反映|问问?)(?:一?下|的)?[，,。\\s]*+(?=.{4})");
+            "^我?是?[帮替给](?:我|家里|楼[上下]|隔壁)?的?(?:妈妈?|爸爸?|爸妈|父母|[父母]亲|婆婆|公公|爷爷|奶奶|姥[姥爷]|外[公婆]|老人|邻居|朋友|别人|儿子|女儿)(?:报个?修|报(?=一?下|的)|反映|问问?)(?:一?下|的)?[，,。\\s]*+(?=.{4})");
 
     private static final Cache<UUID, Models> LEARNED =
             Caffeine.newBuilder().weakValues().build();

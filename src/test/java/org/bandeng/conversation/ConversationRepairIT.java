@@ -85,6 +85,56 @@ class ConversationRepairIT {
         assertThat(herTickets("place_text")).containsExactly("幸福里11号楼3单元");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"我是11号楼的王秀兰，今年78了", "我帮我婆婆报一下"})
+    void anIntroductionIsNoReport(String words) {
+        assertThat(auntLi.says(words)).contains("具体是什么情况");
+
+        assertThat(herTickets("open")).isEmpty();
+    }
+
+    @Test
+    void thanksAreNoPlace() {
+        auntLi.says("楼上天天半夜拖椅子 吵死了");
+        auntLi.says("2单元101");
+
+        assertThat(auntLi.says("谢谢你啊同志")).doesNotContain("谢谢你啊同志");
+
+        assertThat(herTickets("place_text")).doesNotContain("谢谢你啊同志");
+    }
+
+    @Test
+    void neitherAnEmergencyNumberNorAGuessedFloorBecomesPartOfTheAddress() {
+        auntLi.says("着火了！11号楼有一家阳台冒黑烟");
+        auntLi.says("3单元，大概七八楼，119打了");
+
+        assertThat(herTickets("place_text")).containsExactly("幸福里11号楼3单元");
+    }
+
+    @Test
+    void aWishToBeToldIsNoNewsThatItIsFixed() {
+        auntLi.reports("11号楼3单元电梯坏了");
+
+        assertThat(auntLi.says("修好了告诉我一声")).contains("已经记到").doesNotContain("办结");
+    }
+
+    @Test
+    void aSecondReportNextToTheFirstTakesItsPlace() {
+        auntLi.reports("健身园的漫步机坏了");
+        auntLi.reports("旁边的长椅也断了一根木条");
+
+        assertThat(herTickets("place_text")).containsExactly("幸福里健身园", "幸福里健身园");
+    }
+
+    @Test
+    void sheCanSayThatARepairIsNoDispute() {
+        auntLi.reports("11号楼3单元隔壁老跟我家吵架");
+
+        auntLi.says("不是纠纷，就是对讲机不响了，要人来修");
+
+        assertThat(herTickets("category")).containsExactly("facilities");
+    }
+
     @Test
     void aRemarkIsNoPartOfHerAddress() {
         auntLi.says("我是11号楼的业主");
@@ -93,7 +143,8 @@ class ConversationRepairIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"11号楼3单元 我住502 是602", "我住11-3-502 就是楼上602", "11号楼3单元 我家502，楼上602天天吵"})
+    @ValueSource(
+            strings = {"11号楼3单元 我住502 是602", "11号楼3单元 我住502 是602，麻烦了", "我住11-3-502 就是楼上602", "11号楼3单元 我家502，楼上602天天吵"})
     void noiseIsRegisteredAtItsSourceAndNotAtHerFlat(String answer) {
         auntLi.says("楼上天天半夜拖椅子 吵死了");
         auntLi.says(answer);
@@ -122,16 +173,28 @@ class ConversationRepairIT {
                 .containsExactly("半夜吵得睡不着觉，" + protest);
     }
 
-    @Test
-    void aWithdrawalSparesTheTicketThatSheStillWants() {
+    @ParameterizedTest
+    @ValueSource(strings = {"灯要修 下水不用了", "下水不用了", "下水那个不用了"})
+    void aRepeatedWithdrawalSparesHerOtherTicket(String words) {
         auntLi.reports("11号楼3单元601我家厨房下水堵了");
         auntLi.reports("另外11号楼3单元楼道的灯也不亮");
         auntLi.says("下水那个不用了");
 
-        assertThat(auntLi.says("灯要修 下水不用了")).contains("已经撤回了");
+        auntLi.says(words);
 
         assertThat(herTickets("category || ' ' || open"))
                 .containsExactlyInAnyOrder("road-drainage false", "lighting true");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"灯要修 下水不用了", "灯继续修，下水不用了", "灯还没好，下水不用了", "灯要修但是下水不用了", "灯还是不亮，要修下水的那单撤了吧"})
+    void aWithdrawalSparesTheLampThatSheStillWants(String words) {
+        auntLi.reports("11号楼3单元601我家厨房下水堵了");
+        auntLi.reports("另外11号楼3单元楼道的灯也不亮");
+
+        auntLi.says(words);
+
+        assertThat(herTickets("category || ' ' || open")).contains("lighting true");
     }
 
     @ParameterizedTest

@@ -54,6 +54,9 @@ public record PlaceSlot(boolean home) implements SlotType {
     private static final Pattern WAIT =
             Pattern.compile("(?:等一?[下等会]儿?|稍等|快点?来?|赶紧的?来?|[，,啊\\s]){0,4}(?:我去?(?:看看|看一?下|问问|问一?下).{0,4})?");
 
+    private static final Pattern THANKS =
+            Pattern.compile("(?:好的?|[，,\\s])*+(?:谢谢|多谢|感谢|辛苦|麻烦)(?:[你您们了啊啦哈，,。！!\\s]|同志|师傅){0,8}");
+
     private static final int SHORTEST = 2;
 
     /** 不知道哪个门 says nothing, but 不知道几单元，最西边 does. */
@@ -143,6 +146,7 @@ public record PlaceSlot(boolean home) implements SlotType {
     /** Whether the text is never stored as a place, however often it is sent: 是, 2, 我不知道. */
     private static boolean isNoPlace(String words) {
         return postponesAnswer(words)
+                || THANKS.matcher(words).matches()
                 || AnswerPatterns.isYes(words)
                 || AnswerPatterns.isNo(words)
                 || AnswerPatterns.ordinal(words) > 0

@@ -26,7 +26,8 @@ record YesNoSlot(boolean joins) implements SlotType {
             "(?<![是要用])不(?:是|用|一样)(?:的|了|吧)?$|^(?:[嗯哦](?=不是|不用|不一样)|[嗯哦是](?=另|别|两))?(不(?!错|好意思|记得|想说|知道|太?清楚|太?确定|晓得|好说)|没(?!错|问题|听|注意|看清)|别|否|错|两回事|两码事|另外|另一|我说的是)");
 
     /** A resident who cannot tell gets a ticket of their own. Staff can merge two tickets, but would miss a lost report. */
-    private static final Pattern OWN_TICKET = Pattern.compile("(?<!不用|别)(?:单独|另外?|重新)(?:给我)?[报登开]|(?:哪|怎么|咋|不)知道[他她]");
+    private static final Pattern OWN_TICKET =
+            Pattern.compile("(?<!(?:不[用要必]|别)(?:再|给我)?)(?:单独|另外?|重新)(?:给我)?[报登开]|(?:哪|怎么|咋|不)知道[他她]");
 
     /** 嗯 是同一个灯, 就是那几盏. */
     private static final Pattern YES_IN_OWN_WORDS = Pattern.compile(

@@ -29,6 +29,9 @@ final class PlaceNames {
     /** Address characters, which never count as homophones: 2栋门口 is not 东门口. */
     private static final String NUMBERING = "栋幢号楼单期层";
 
+    /** Words whose end sounds like the start of a gate's name: 电动门 is not 东门. */
+    private static final Pattern SOUND_ALIKE_WORDS = Pattern.compile("[电自手活移滑推不]动|[楼门]洞|冷冻|[冲清]洗|休息|[困很太]难|[后靠]背");
+
     /** A shorter name is part of too many words. */
     private static final int SHORTEST_BASE = 3;
 
@@ -162,10 +165,17 @@ final class PlaceNames {
             if (matchesAt(text, at, name)
                     && !text.startsWith("舞", to)
                     && !text.startsWith("间", to)
-                    && !isOtherPhase(text, at, name)) {
+                    && !isOtherPhase(text, at, name)
+                    && !isEndOfOtherWord(text, at, name)) {
                 found.add(new NameMatch(List.copyOf(places), at, to, base));
             }
         }
+    }
+
+    private static boolean isEndOfOtherWord(String text, int at, String name) {
+        return at > 0
+                && text.charAt(at) != name.charAt(0)
+                && SOUND_ALIKE_WORDS.matcher(text).region(at - 1, text.length()).lookingAt();
     }
 
     private static boolean isOtherPhase(String text, int at, String name) {

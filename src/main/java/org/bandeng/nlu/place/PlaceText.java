@@ -29,6 +29,9 @@ final class PlaceText {
     private static final Pattern DATE = Pattern.compile(
             "[0-9]{4}\\s*[-./年]\\s*[0-9]{1,2}\\s*[-./月]\\s*[0-9]{1,2}[日号]?|[0-9一二三四五六七八九十]{1,3}月[0-9一二三四五六七八九十]{1,3}[日号]");
 
+    /** 七八楼 is the seventh or the eighth floor, and not the 78th. */
+    private static final Pattern APPROXIMATE_FLOOR = Pattern.compile("十?(?:[二两]三|三四|四五|五六|六七|七八|八九)(?=[楼层])");
+
     /** A count of buildings rather than a building number. */
     private static final Pattern QUANTITY =
             Pattern.compile("[一两几整每这那哪全]\\s*[栋幢]\\s*[楼房](?!\\s*" + NUMBER + "{1,2}\\s*(?:单元|门|-))|[两几]\\s*[栋幢]");
@@ -93,6 +96,7 @@ final class PlaceText {
         text = PersonalData.PLATE.matcher(text).replaceAll(" ");
         text = SPACES.matcher(simplify(text)).replaceAll("");
         text = QUANTITY.matcher(DATE.matcher(text).replaceAll("")).replaceAll("");
+        text = APPROXIMATE_FLOOR.matcher(text).replaceAll("几");
         text = DASHES.matcher(text).replaceAll("-");
         text = DASHED_UNIT.matcher(text).replaceAll("$1号楼");
         text = SEPARATED.matcher(text).replaceAll("$1-$3-$4");

@@ -280,26 +280,23 @@ public final class ReplyMatcher {
         return named.isEmpty() ? candidates : named;
     }
 
-    /** Spares the ticket that another clause of the text still asks for: 灯要修 下水不用了. Asks if it is unclear what should end. */
+    /** Asks before it withdraws anything if the text speaks of two jobs, or still wants one: 灯要修 下水不用了. */
     private static Decision matchWithdrawal(String words, Situation situation) {
-        Decision decision = matchCancelOrCorrection(ReplyIntent.CANCEL, words, situation);
-        List<RecentTicket> own = situation.tickets().stream()
-                .filter(ticket -> ticket.own()
-                        && (ticket.isOpen()
-                                || ticket.toldAt().isAfter(situation.now().minus(A_MOMENT))))
+        List<RecentTicket> own =
+                situation.tickets().stream().filter(RecentTicket::own).toList();
+        List<RecentTicket> open = own.stream().filter(RecentTicket::isOpen).toList();
+        List<RecentTicket> named = own.stream()
+                .filter(ticket -> ticket.isOpen()
+                        || ticket.toldAt().isAfter(situation.now().minus(REPLY_WINDOW)))
+                .filter(ticket -> ticket.about().stream().anyMatch(words::contains))
                 .toList();
-        List<String> reports = own.stream().map(RecentTicket::words).toList();
-        WithdrawalParser.Clauses clauses = WithdrawalParser.clauses(words);
-        OptionalInt kept = SharedCharacters.uniqueMatch(clauses.kept(), reports);
-        if (own.size() < 2 || kept.isEmpty()) {
-            return decision;
+        boolean twoJobs = named.stream().map(RecentTicket::title).distinct().count() > 1;
+        if (!open.isEmpty() && (twoJobs || WithdrawalParser.keepsAJob(words))) {
+            return which(ReplyIntent.CANCEL, open);
         }
-        OptionalInt withdrawn = SharedCharacters.uniqueMatch(clauses.withdrawn(), reports);
-        return withdrawn.isPresent()
-                        && !withdrawn.equals(kept)
-                        && mentions(clauses.withdrawn(), own.get(withdrawn.getAsInt()))
-                ? new Decision.Matched(ReplyIntent.CANCEL, own.get(withdrawn.getAsInt()))
-                : which(ReplyIntent.CANCEL, own);
+        return !named.isEmpty() && named.stream().allMatch(ticket -> ticket.status() == TicketStatus.WITHDRAWN)
+                ? new Decision.Matched(ReplyIntent.CANCEL, named.get(0))
+                : matchCancelOrCorrection(ReplyIntent.CANCEL, words, situation);
     }
 
     /**

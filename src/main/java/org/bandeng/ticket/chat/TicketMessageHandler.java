@@ -70,6 +70,9 @@ class TicketMessageHandler implements RequestHandler {
     private static final Pattern SAME_PLACE = Pattern.compile(
             "[就还也是在]{0,3}(?:(?:刚才|刚刚)说?的?那?个?|同一个?|这个|老)(?:单元|地方|位置|地址)(?:楼下|门口)?[啊呀。]?|就是?(?:刚才|刚刚)说?的?那个[啊呀。]?|同上");
 
+    /** Matches a second report at the place of the first: 旁边的长椅也断了. */
+    private static final Pattern NEXT_TO_IT = Pattern.compile("(?:还有|另外|对了|[，,\\s]){0,3}(?:它?旁边|边上|这[里儿]|同一个?地方)");
+
     private static final int SHOWN_WORDS = 16;
 
     private final DialogRunner dialogs;
@@ -227,7 +230,7 @@ class TicketMessageHandler implements RequestHandler {
         Optional<RecentTicket> joined = all.stream()
                 .filter(each -> !each.own() && each.isOpen() && MisunderstandingDetector.wantsOwnTicket(words))
                 .findFirst();
-        if (joined.isPresent()) {
+        if (joined.isPresent() && justReported(all).isEmpty()) {
             // The note tells staff of the second problem, even if the resident does not describe it again.
             return handover.unlessStaff(messageContext, () -> followUp(
                             messageContext,
@@ -352,7 +355,19 @@ class TicketMessageHandler implements RequestHandler {
                 command.isPresent() || isPersonAskedFor(messageContext, input) || following.isNewReport(),
                 Instant.now(clock));
         ReplyMatcher.Decision decision = ReplyMatcher.decide(input.text(), kind, situation);
-        return applyDecision(messageContext, input, decision);
+        boolean nextToLatest = decision instanceof ReplyMatcher.Decision.Pass
+                && !messageContext.isInDialog()
+                && !input.analysis().place().named()
+                && NEXT_TO_IT.matcher(input.text()).lookingAt();
+        return applyDecision(
+                messageContext,
+                justReported(all)
+                        .filter(latest -> nextToLatest
+                                && latest.place()
+                                        .equals(messageContext.directory().nameOf(latest.placeId())))
+                        .map(latest -> atPlaceOf(latest, input))
+                        .orElse(input),
+                decision);
     }
 
     /** Answers a phrase about the ticket just reported. Returns null if the classifier should decide. */

@@ -1,7 +1,6 @@
 package org.bandeng.ticket.chat;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -29,22 +28,13 @@ final class WithdrawalParser {
             "(\\p{IsHan}{1,3}?)的?那[个件单条](?:不用[修管来]?了|取消[了吧]?|撤了吧?)(?:[，,。\\s]\\p{IsHan}{1,4}?还?[得要]修的?)?[。！!]?");
     private static final Pattern POSITIONS = Pattern.compile("[1-9](?:[和跟与、，,\\s]{1,2}[1-9])+");
 
-    private static final Pattern KEPT =
-            Pattern.compile("(?!.*(?:[不没别]|自己|本来|反正)).*(?:[要得]你?们?来?(?:修|换|弄|处理|管)|留着|保留|照常).*");
+    private static final Pattern KEPT = Pattern.compile("(?<![不没别必需]|本来|不是|自己)(?:[要得]你?们?来?(?:修|处理)|继续[修办]|留着|保留|照常)");
 
     private WithdrawalParser() {}
 
-    /**
-     * The two halves of a text such as 灯要修 下水不用了.
-     *
-     * @param kept the clauses that still ask for a job; empty if there are none
-     */
-    record Clauses(String withdrawn, String kept) {}
-
-    static Clauses clauses(String words) {
-        Map<Boolean, String> byKept = CLAUSE.splitAsStream(words)
-                .collect(Collectors.partitioningBy(KEPT.asMatchPredicate(), Collectors.joining(" ")));
-        return new Clauses(byKept.getOrDefault(false, ""), byKept.getOrDefault(true, ""));
+    /** Returns whether a withdrawal also asks for a job: 灯要修 下水不用了. */
+    static boolean keepsAJob(String words) {
+        return KEPT.matcher(words).find();
     }
 
     /**

@@ -59,4 +59,16 @@ class YesNoSlotTest {
     void aRefusalSkipsAnOptionalQuestion(String words) {
         assertThat(parse(YES_NO, words, OPTIONAL)).isEqualTo(SlotMatch.SKIPPED);
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"单独给我报一个", "还是另外登记吧", "重新报", "我哪知道他报的是哪个", "我怎么知道她说的啥"})
+    void whoAsksForATicketOrCannotTellDoesNotJoin(String words) {
+        assertThat(answerOf(parse(SlotType.joins(), words, REQUIRED)).value()).isEqualTo("false");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"是的，不用单独报", "对，别另外登记了", "一样的 不用重新报", "是的，不用再单独报了", "对，不要另外报"})
+    void whoDeclinesASeparateTicketJoins(String words) {
+        assertThat(answerOf(parse(SlotType.joins(), words, REQUIRED)).value()).isEqualTo("true");
+    }
 }

@@ -71,4 +71,18 @@ class WithdrawalParserTest {
         assertThat(String.join(" ", WithdrawalParser.several(answer, List.of("1010", "1029", "1032"))))
                 .isEqualTo(selected);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "灯要修 下水不用了, true",
+        "门禁取消吧！电梯那个留着, true",
+        "灯不亮还得修, true",
+        "灯不要修了, false",
+        "灯没必要修了, false",
+        "本来要修的 现在好了, false",
+        "下水那个别留着了, false"
+    })
+    void aWithdrawalMayStillAskForAJob(String words, boolean keeps) {
+        assertThat(WithdrawalParser.keepsAJob(words)).isEqualTo(keeps);
+    }
 }

@@ -7,6 +7,9 @@ on: [follow-up, which-ticket]
 steps:
   - when: ticket.number == ""
     then:
+      - when: reply == "cancel"
+        then:
+          - say: 撤回以后就不派人了。
       - ask: which
         accept: ticket
         optional: true

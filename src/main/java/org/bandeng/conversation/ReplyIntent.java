@@ -132,11 +132,16 @@ public enum ReplyIntent implements Coded {
      * @param intent the classifier's prediction
      */
     public static ReplyIntent of(String words, Prediction<Intent> intent) {
+        ReplyIntent kind = classify(words, intent);
+        return kind == DONE && ONCE_FIXED.matcher(words).find() ? WORDS : kind;
+    }
+
+    private static ReplyIntent classify(String words, Prediction<Intent> intent) {
         ReplyIntent said = of(words);
         if (said != MARK && callsOff(words, intent)) {
             return CANCEL;
         }
-        if (isArrival(words) || ONCE_FIXED.matcher(words).find() && !isUndone(words)) {
+        if (isArrival(words)) {
             return WORDS;
         }
         if (said == MARK || said == CHOICE || intent.probability() < PROBABLE) {

@@ -119,6 +119,27 @@ class ConversationRepairIT {
     }
 
     @Test
+    void aReportAboutTheNextUnitIsNotFiledAtTheFirst() {
+        auntLi.reports("11号楼3单元电梯坏了");
+
+        auntLi.says("旁边单元的门禁也坏了");
+
+        assertThat(herTickets("place_text")).containsExactly("幸福里11号楼3单元");
+    }
+
+    @Test
+    void aWithdrawalOfTwoJobsSparesAThird() {
+        auntLi.reports("11号楼3单元601我家厨房下水堵了");
+        auntLi.says("下水那个不用了");
+        auntLi.reports("11号楼3单元楼道的灯不亮");
+        auntLi.reports("另外11号楼3单元电梯坏了");
+
+        auntLi.says("灯和下水两个都不用了");
+
+        assertThat(herTickets("category || ' ' || open")).contains("elevator true");
+    }
+
+    @Test
     void aSecondReportNextToTheFirstTakesItsPlace() {
         auntLi.reports("健身园的漫步机坏了");
         auntLi.reports("旁边的长椅也断了一根木条");

@@ -39,14 +39,14 @@ record PlaceParts(String building, String unit, String floor, String room, Strin
 
     /** 119打了 names no flat. */
     private static final String NUMBER =
-            "(?!1(?:10|19|20)(?:[也都]|已经|马上|还没)?[打报叫来说到])([0-9]{3,4}[a-eg-z]?|[0-9]{1,2}[a-eg-z](?![a-z]))";
+            "(?!1(?:10|19|20)(?:[也都]|已经|马上|还没)?(?:[打叫说到]|报(?!个?修)|来(?![个人看修])))([0-9]{3,4}[a-eg-z]?|[0-9]{1,2}[a-eg-z](?![a-z]))";
 
     private static final String NO_ROOM = "(?![0-9]|户人|[年月日天元块路点度平斤米次人分兆胶瓦多个])";
 
     /** Matches the flat that a resident names after their own, where the problem comes from: 我住502 是602. */
     private static final Pattern OTHER_FLAT = Pattern.compile(
             "我(?:家?[住是在]|家)[^, ]{0,14}[0-9]{3}室?的?[, ]*(?:(?:吵的|声音)?就?是(?:楼[上下]|隔壁|对门)?|(?:楼[上下]|隔壁|对门)(?=.{3,8}(?:吵|噪音)))"
-                    + "的?([0-9]{1,2}0[1-9])[室家的]{0,2}(?:[, 。!]|$|.{0,4}(?:吵|噪音))");
+                    + "的?([0-9]{1,2}0[1-9])[室家的]{0,2}(?:[, 。!]|$|[^也都被嫌说]{0,4}(?:吵|噪音))");
 
     /** Patterns for a room number, the most reliable first. */
     private static final List<Pattern> ROOMS = Stream.of(

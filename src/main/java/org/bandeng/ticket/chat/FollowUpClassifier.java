@@ -50,9 +50,6 @@ record FollowUpClassifier(
     /** Matches a text that says no more than where the problem also is: 电梯里也有 is not about the lift. */
     private static final Pattern THERE_TOO = Pattern.compile("[^，,\\s]{1,6}[里上边口]也(?:是|有|一样)[啊呢。]?");
 
-    /** Matches the denial of a word in the ticket's title: 不是纠纷. */
-    private static final Pattern DENIED_WORD = Pattern.compile("^(?:这|我这)?不是(\\p{IsHan}{2,4})[，,\\s]");
-
     private static final Pattern SLIP = Pattern.compile("(?:上一?条|刚才|刚刚)(?:手滑|手误|[打写说]错)");
 
     private static final double LIKELY = 0.48;
@@ -265,9 +262,7 @@ record FollowUpClassifier(
     static Optional<Script> correctedCategory(String words, RecentTicket ticket, DialogRelease release) {
         String meant = CorrectionParser.withoutNegatedPart(words);
         boolean denied = ticket.about().stream().anyMatch(words::contains)
-                        && ticket.about().stream().noneMatch(meant::contains)
-                || DENIED_WORD.matcher(words).results().anyMatch(word -> ticket.title()
-                        .contains(word.group(1)));
+                && ticket.about().stream().noneMatch(meant::contains);
         return release.understanding().categories(meant).stream()
                 .limit(1)
                 .filter(guess -> ticket.own() && denied && guess.isSure())

@@ -291,8 +291,19 @@ public final class ReplyMatcher {
                 .filter(ticket -> ticket.about().stream().anyMatch(words::contains))
                 .toList();
         boolean twoJobs = named.stream().map(RecentTicket::title).distinct().count() > 1;
-        if (!open.isEmpty() && (twoJobs || WithdrawalParser.keepsAJob(words))) {
-            return which(ReplyIntent.CANCEL, open);
+        boolean keeps = WithdrawalParser.keepsAJob(words);
+        if (twoJobs || keeps) {
+            List<RecentTicket> namedOpen =
+                    named.stream().filter(RecentTicket::isOpen).toList();
+            Optional<RecentTicket> ended =
+                    named.stream().filter(ticket -> !ticket.isOpen()).findFirst();
+            List<RecentTicket> choices = keeps || namedOpen.isEmpty() ? open : namedOpen;
+            if (keeps && ended.isPresent() && open.size() <= 1) {
+                return new Decision.Matched(ReplyIntent.CANCEL, ended.get());
+            }
+            if (!choices.isEmpty()) {
+                return which(ReplyIntent.CANCEL, choices);
+            }
         }
         return !named.isEmpty() && named.stream().allMatch(ticket -> ticket.status() == TicketStatus.WITHDRAWN)
                 ? new Decision.Matched(ReplyIntent.CANCEL, named.get(0))

@@ -71,7 +71,8 @@ class TicketMessageHandler implements RequestHandler {
             "[就还也是在]{0,3}(?:(?:刚才|刚刚)说?的?那?个?|同一个?|这个|老)(?:单元|地方|位置|地址)(?:楼下|门口)?[啊呀。]?|就是?(?:刚才|刚刚)说?的?那个[啊呀。]?|同上");
 
     /** Matches a second report at the place of the first: 旁边的长椅也断了. */
-    private static final Pattern NEXT_TO_IT = Pattern.compile("(?:还有|另外|对了|[，,\\s]){0,3}(?:它?旁边|边上|这[里儿]|同一个?地方)");
+    private static final Pattern NEXT_TO_IT = Pattern.compile(
+            "(?:还有|另外|对了|[，,\\s]){0,3}(?:它?旁边|边上|同一个?地方)(?!的?那?[个一]?(?:[0-9一二三四五六七八九十]|单元|楼|栋|幢|家|户|邻居|小区))");
 
     private static final int SHOWN_WORDS = 16;
 

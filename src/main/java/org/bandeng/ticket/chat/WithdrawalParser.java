@@ -28,7 +28,8 @@ final class WithdrawalParser {
             "(\\p{IsHan}{1,3}?)的?那[个件单条](?:不用[修管来]?了|取消[了吧]?|撤了吧?)(?:[，,。\\s]\\p{IsHan}{1,4}?还?[得要]修的?)?[。！!]?");
     private static final Pattern POSITIONS = Pattern.compile("[1-9](?:[和跟与、，,\\s]{1,2}[1-9])+");
 
-    private static final Pattern KEPT = Pattern.compile("(?<![不没别必需]|本来|不是|自己)(?:[要得]你?们?来?(?:修|处理)|继续[修办]|留着|保留|照常)");
+    private static final Pattern KEPT =
+            Pattern.compile("(?<![不没别必]|[不无]需|本来|不是|自己)(?:[要得]你?们?来?(?:修|换|弄|处理|管)|继续[修办]|留着|保留|照常)");
 
     private WithdrawalParser() {}
 

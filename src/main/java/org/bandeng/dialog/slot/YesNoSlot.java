@@ -31,7 +31,7 @@ record YesNoSlot(boolean joins) implements SlotType {
 
     /** 嗯 是同一个灯, 就是那几盏. */
     private static final Pattern YES_IN_OWN_WORDS = Pattern.compile(
-            "^(?!.*(?:吗|哪|多久|多少))(嗯|当然|没问题|对(?![不面门了])|是(?!不)|就是|没错|不错|好(?!像)|可以|行(?!不)|愿意|要(?!不)|一样|一回事|同一|应该是|同意|[中得]$)");
+            "^(?!.*(?:吗|哪|多久|多少))(嗯|当然|没问题|对(?!不(?![用要必])|[面门了])|是(?!不)|就是|没错|不错|好(?!像)|可以|行(?!不)|愿意|要(?!不)|一样|一回事|同一|应该是|同意|[中得]$)");
 
     @Override
     public String name() {

@@ -127,7 +127,7 @@ public final class TestResident {
     /** Returns the webhook path, signed with the current time. */
     public String path() {
         String timestamp = String.valueOf(clock.instant().getEpochSecond());
-        String nonce = UUID.randomUUID().toString().substring(0, 8);
+        String nonce = String.valueOf(nextMsgId());
         return "/wechat?signature=%s&timestamp=%s&nonce=%s&openid=%s"
                 .formatted(MessageSignature.of(TOKEN, timestamp, nonce), timestamp, nonce, openId);
     }

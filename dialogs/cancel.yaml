@@ -12,7 +12,7 @@ steps:
     then:
       - say: 好的，现在没有正在登记的事。
       - end:
-  - when: cancelled.matter
+  - when: cancelled.request
     then:
       - say: 好的，{cancelled}不登记了。以后有需要随时告诉我。
     otherwise:

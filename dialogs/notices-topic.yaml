@@ -41,9 +41,9 @@ topic-adviser: |-
   {name}在商量“{title}”，想请您来指导。
   {time}，{place}。
   <a href="{page}">点这里看情况、说说您的意见</a>
-topic-measure-line: "{text}（{name}负责，{due}前）"
-topic-measure-title: 议定的事
-topic-measure-summary: "{text}。这是议题 {number}“{title}”定下的，{due}前办好。"
+topic-action-item-line: "{text}（{name}负责，{due}前）"
+topic-action-item-title: 议定的事
+topic-action-item-summary: "{text}。这是议题 {number}“{title}”定下的，{due}前办好。"
 
 # 居民提议、查看、评价
 topic-what: 您想跟大家商量什么事？用一两句话说就行。

@@ -1,7 +1,7 @@
 stories:
   - case: 看手上的任务，一件也没有
     given:
-      deed: list
+      command: list
       said: ""
     outcome:
       tickets.count: "0"
@@ -13,7 +13,7 @@ stories:
 
   - case: 看手上的任务
     given:
-      deed: list
+      command: list
       said: ""
     outcome:
       tickets.count: "1"
@@ -29,7 +29,7 @@ stories:
 
   - case: 点一下接单
     given:
-      deed: accept
+      command: accept
       said: ""
       ticket.number: "1013"
     turns:
@@ -40,7 +40,7 @@ stories:
 
   - case: 已经给了别人的单接不了
     given:
-      deed: accept
+      command: accept
       said: ""
       ticket.number: "1013"
     outcome:
@@ -53,7 +53,7 @@ stories:
 
   - case: 手上有两单，问是哪一单
     given:
-      deed: accept
+      command: accept
       said: ""
     offered:
       1013: 编号 1013 照明报修
@@ -72,7 +72,7 @@ stories:
 
   - case: 开始办
     given:
-      deed: start
+      command: start
       said: ""
       ticket.number: "1013"
     turns:
@@ -83,7 +83,7 @@ stories:
 
   - case: 没接单就开始不行
     given:
-      deed: start
+      command: start
       said: ""
       ticket.number: "1013"
     outcome:
@@ -96,7 +96,7 @@ stories:
 
   - case: 写进展
     given:
-      deed: note
+      command: note
       said: ""
       ticket.number: "1013"
     turns:
@@ -110,7 +110,7 @@ stories:
 
   - case: 写不了进展
     given:
-      deed: note
+      command: note
       said: 配件明天到
       ticket.number: "1013"
     outcome:
@@ -123,7 +123,7 @@ stories:
 
   - case: 退回
     given:
-      deed: decline
+      command: decline
       said: ""
       ticket.number: "1013"
     turns:
@@ -137,7 +137,7 @@ stories:
 
   - case: 退不了
     given:
-      deed: decline
+      command: decline
       said: 在外地
       ticket.number: "1013"
     outcome:
@@ -150,7 +150,7 @@ stories:
 
   - case: 转给别人
     given:
-      deed: "hand-over"
+      command: "hand-over"
       said: ""
       ticket.number: "1013"
     turns:
@@ -167,7 +167,7 @@ stories:
 
   - case: 没有这个人
     given:
-      deed: "hand-over"
+      command: "hand-over"
       said: 今天要去医院
       ticket.number: "1013"
     outcome:
@@ -183,7 +183,7 @@ stories:
 
   - case: 办结
     given:
-      deed: resolve
+      command: resolve
       said: ""
       ticket.number: "1013"
     turns:
@@ -197,7 +197,7 @@ stories:
 
   - case: 还没有接单，办结不了
     given:
-      deed: resolve
+      command: resolve
       said: 换了新灯泡
       ticket.number: "1013"
     outcome:
@@ -210,7 +210,7 @@ stories:
 
   - case: 办不了，说明原因
     given:
-      deed: explain
+      command: explain
       said: ""
       ticket.number: "1013"
       reasons: "1. 这是自家屋里的"
@@ -227,7 +227,7 @@ stories:
 
   - case: 办结缺现场照片，补一张
     given:
-      deed: resolve
+      command: resolve
       said: 垃圾清走了
       ticket.number: "1013"
     outcome:
@@ -245,7 +245,7 @@ stories:
 
   - case: 说给居民的话里叫了同事
     given:
-      deed: note
+      command: note
       said: "@王芳 配件到了"
       ticket.number: "1013"
     outcome:
@@ -259,7 +259,7 @@ stories:
 
   - case: 别的单位还没办完
     given:
-      deed: resolve
+      command: resolve
       said: 灯换好了
       ticket.number: "1013"
     outcome:
@@ -273,7 +273,7 @@ stories:
 
   - case: 现场照片暂时没有，先不办结
     given:
-      deed: resolve
+      command: resolve
       said: 垃圾清走了
       ticket.number: "1013"
     outcome:
@@ -290,7 +290,7 @@ stories:
 
   - case: 别人的编号
     given:
-      deed: list
+      command: list
       said: "1029"
     turns:
       - resident: 办结 1029 修好了
@@ -299,7 +299,7 @@ stories:
 
   - case: 跟居民说明，没有说明成
     given:
-      deed: explain
+      command: explain
       said: 这不归我们管
       ticket.number: "1013"
     outcome:
@@ -313,7 +313,7 @@ stories:
 
   - case: 等配件
     given:
-      deed: wait-parts
+      command: wait-parts
       said: ""
       ticket.number: "1013"
     turns:
@@ -330,7 +330,7 @@ stories:
 
   - case: 等居民在家
     given:
-      deed: wait-resident
+      command: wait-resident
       said: 等您在家
       ticket.number: "1013"
     turns:
@@ -344,7 +344,7 @@ stories:
 
   - case: 没接单就等不了
     given:
-      deed: wait-office
+      command: wait-office
       said: 等自来水公司
       ticket.number: "1013"
     outcome:
@@ -360,7 +360,7 @@ stories:
 
   - case: 结果没说清楚
     given:
-      deed: resolve
+      command: resolve
       said: ""
       ticket.number: "1013"
     turns:
@@ -381,7 +381,7 @@ stories:
 
   - case: 还没接单就办结
     given:
-      deed: "accept-first"
+      command: "accept-first"
       said: 换了灯泡
       ticket.number: "1013"
     turns:
@@ -391,7 +391,7 @@ stories:
 
   - case: 没有这条原因
     given:
-      deed: explain
+      command: explain
       said: "9"
       ticket.number: "1013"
       reasons: "1. 这是自家屋里的"
@@ -408,7 +408,7 @@ stories:
 
   - case: 直接发来一张现场照片
     given:
-      deed: photo
+      command: photo
       said: ""
       ticket.number: "1013"
     turns:
@@ -419,7 +419,7 @@ stories:
 
   - case: 照片记不上
     given:
-      deed: photo
+      command: photo
       said: ""
       ticket.number: "1013"
     outcome:

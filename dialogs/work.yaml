@@ -6,7 +6,7 @@ purpose: 让办单的人不用电脑，在微信里点几下就能接、能办�
 owner: 社区服务中心
 on: work
 steps:
-  - when: deed == "list"
+  - when: command == "list"
     then:
       - when: said != ""
         then:
@@ -29,7 +29,7 @@ steps:
         text: 您说的是哪一单？
       - work: find
         number: which
-  - when: deed == "accept"
+  - when: command == "accept"
     then:
       - work: accept
       - when: done
@@ -38,7 +38,7 @@ steps:
         otherwise:
           - say: 这一单现在不能接：{ticket.line}
       - end:
-  - when: deed == "start"
+  - when: command == "start"
     then:
       - work: start
       - when: done
@@ -47,11 +47,11 @@ steps:
         otherwise:
           - say: 这一单现在不能这样办：{ticket.line}
       - end:
-  - when: deed == "accept-first"
+  - when: command == "accept-first"
     then:
       - say: 编号 {ticket.number} 还没有接单，先回复“接单 {ticket.number}”。
       - end:
-  - when: deed == "photo"
+  - when: command == "photo"
     then:
       - work: photo
       - when: done
@@ -62,35 +62,35 @@ steps:
       - end:
   - when: said == ""
     then:
-      - when: deed == "resolve"
+      - when: command == "resolve"
         then:
           - ask: words
             accept: text
             sentence: true
             again: 这句话别人要看，请用一句话说清楚，例如：换了新灯泡。
             text: 编号 {ticket.number} 是怎么办好的？说一句，居民会看到，例如：换了新灯泡。
-      - when: deed == "note"
+      - when: command == "note"
         then:
           - ask: words
             accept: text
             sentence: true
             again: 这句话别人要看，请用一句话说清楚，例如：换了新灯泡。
             text: 编号 {ticket.number} 有什么进展？说一句，居民会看到。
-      - when: deed == "wait-resident" || deed == "wait-parts" || deed == "wait-office"
+      - when: command == "wait-resident" || command == "wait-parts" || command == "wait-office"
         then:
           - ask: words
             accept: text
             sentence: true
             again: 这句话别人要看，请用一句话说清楚，例如：换了新灯泡。
             text: 编号 {ticket.number} 在等什么？说一句，居民会看到，例如：灯罩要到厂里订。
-      - when: deed == "decline" || deed == "hand-over"
+      - when: command == "decline" || command == "hand-over"
         then:
           - ask: words
             accept: text
             sentence: true
             again: 这句话别人要看，请用一句话说清楚，例如：换了新灯泡。
             text: 编号 {ticket.number} 为什么要换人办？说一句，接着办的人要知道。
-      - when: deed == "explain"
+      - when: command == "explain"
         then:
           - ask: reason
             accept: text
@@ -100,7 +100,7 @@ steps:
     otherwise:
       - set: words
         to: said
-  - when: deed == "note"
+  - when: command == "note"
     then:
       - work: note
         note: "{words}"
@@ -108,7 +108,7 @@ steps:
         then:
           - say: 记下了，已经告诉居民。
           - end:
-  - when: deed == "wait-resident" || deed == "wait-parts" || deed == "wait-office"
+  - when: command == "wait-resident" || command == "wait-parts" || command == "wait-office"
     then:
       - ask: days
         accept: number
@@ -117,17 +117,17 @@ steps:
         unit: 天
         text: 大概要等几天？最多 10 天，到时我提醒您。
         again: 请说一个 1 到 10 的数字，单位是天。
-      - when: deed == "wait-resident"
+      - when: command == "wait-resident"
         then:
           - work: wait-resident
             days: days
             note: "{words}"
-      - when: deed == "wait-parts"
+      - when: command == "wait-parts"
         then:
           - work: wait-parts
             days: days
             note: "{words}"
-      - when: deed == "wait-office"
+      - when: command == "wait-office"
         then:
           - work: wait-office
             days: days
@@ -136,7 +136,7 @@ steps:
         then:
           - say: 记下了，编号 {ticket.number} 最晚等到{ticket.due}，已经告诉居民。能接着办了就回复“接着办”。
           - end:
-  - when: deed == "decline"
+  - when: command == "decline"
     then:
       - work: decline
         note: "{words}"
@@ -144,7 +144,7 @@ steps:
         then:
           - say: 好的，编号 {ticket.number} 退回了，现在由{ticket.office}接着派。
           - end:
-  - when: deed == "hand-over"
+  - when: command == "hand-over"
     then:
       - ask: who
         accept: text
@@ -158,7 +158,7 @@ steps:
           - end:
       - say: 没有转成：“{who}”还没有绑定微信，或者没有这位同事。编号 {ticket.number} 还在您手上，说“转派”再换一位，或者回复“退回”请系统找下一位。
       - end:
-  - when: deed == "explain"
+  - when: command == "explain"
     then:
       - work: explain
         note: "{reason}{words}"
@@ -172,7 +172,7 @@ steps:
         then:
           - say: 编号 {ticket.number} 已经跟居民说明了，辛苦您。
           - end:
-  - when: deed == "resolve"
+  - when: command == "resolve"
     then:
       - work: resolve
         note: "{words}"

@@ -4,8 +4,8 @@ import { showPane } from './workbench.js';
 
 export function write(mode) {
   if (!one('#composer')) { return; }
-  one('#matter').dataset.mode = mode;
-  showPane('talk');
+  one('#detail').dataset.mode = mode;
+  showPane('conversation');
   document.getElementById(mode).focus();
 }
 on('click', '[data-set-mode]', button => write(button.dataset.setMode));

@@ -7,6 +7,6 @@ import './composer.js';
 import './keyboard.js';
 import './alerts.js';
 
-const page = one('#matter') ? '' : location.pathname.split('/')[2];
+const page = one('#detail') ? '' : location.pathname.split('/')[2];
 const entries = all('.top-nav a');
 (entries.find(entry => entry.dataset.pages.split(' ').includes(page)) ?? entries.pop())?.setAttribute('aria-current', 'page');

@@ -1,7 +1,7 @@
 // Shortcuts, and the palette of Ctrl K.
 import { all, on, one, parse, request, suggest } from './dom.js';
 import { write } from './composer.js';
-import { neighbour, openMatter, showPane, unfold } from './workbench.js';
+import { neighbour, openDetail, showPane, unfold } from './workbench.js';
 
 function move(step) {
   const link = neighbour(step);
@@ -32,7 +32,7 @@ function offer(field) {
     const found = all('.entry', parse(await (await request(`/inbox/rows?${new URLSearchParams({ text })}`)).text())).map(row => {
       const path = one('.entry-title', row).getAttribute('href');
       one('.visually-hidden', row)?.remove();
-      return choice(`${one('.entry-facts', row).textContent} · ${one('.entry-title', row).textContent}`, () => one('#matter') ? openMatter(path) : location.assign(path));
+      return choice(`${one('.entry-facts', row).textContent} · ${one('.entry-title', row).textContent}`, () => one('#detail') ? openDetail(path) : location.assign(path));
     });
     if (found.length && one('#palette').open && field.value.trim() === text) { suggest(field, [...commands, ...found]); }
   }, 200);
@@ -50,7 +50,7 @@ const KEYS = {
   a: () => unfold('accept-form'),
   d: () => unfold('more-dispatch'),
   e: () => unfold('more-resolve'),
-  b: () => { if (one('#matter')) { showPane('queue'); neighbour(0)?.focus(); } },
+  b: () => { if (one('#detail')) { showPane('queue'); neighbour(0)?.focus(); } },
   '?': () => showDialog('keys')
 };
 on('keydown', 'body', (body, event) => {

@@ -20,7 +20,7 @@
   document.addEventListener('load', toBottom, true);
 
   // The workbench's first stream tells by itself whether the page has missed something.
-  let first = !!document.getElementById('matter');
+  let first = !!document.getElementById('detail');
   function connect(url) {
     const lost = document.getElementById('lost');
     const source = new EventSource(first ? url + '?age=' + Math.ceil(performance.now() + 200) : url);

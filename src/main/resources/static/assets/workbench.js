@@ -1,8 +1,8 @@
-// The workbench: the queue stays while matters open beside it. Every matter is also a page of its own.
+// The workbench: the queue stays while a ticket or resident opens in the detail pane. Each is also a page of its own.
 import { all, create, on, one, parse, request, reveal, toast } from './dom.js';
 
-const matter = one('#matter');
-const MATTER = /^\/inbox\/(tickets\/\d+|residents\/\d+|report)$/;
+const detail = one('#detail');
+const DETAIL = /^\/inbox\/(tickets\/\d+|residents\/\d+|report)$/;
 const hasMouse = matchMedia('(min-width: 801px)');
 const failed = () => toast(one('#toast').dataset.failed);
 
@@ -45,7 +45,7 @@ function markRows() {
   }
 }
 
-/** The row after or before the open matter; the first row if none is open. */
+/** The row after or before the open one; the first row if none is open. */
 export function neighbour(step) {
   const links = all('.entry-title');
   const at = links.findIndex(link => link.pathname === location.pathname);
@@ -64,25 +64,25 @@ function refreshQueue() {
   }, 150);
 }
 
-// The matter
+// The detail pane
 
 let shown = location.pathname;
-let matterRequest = 0;
+let detailRequest = 0;
 const changedMeanwhile = new Set();
 let sending = Promise.resolve();
 
-// What was typed and not sent waits for its matter, also through a reload. Each entry has the fields of one form.
+// What was typed and not sent waits for its page, also through a reload. Each entry has the fields of one form.
 const unsent = new Map(JSON.parse(sessionStorage.getItem('unsent')));
 const formId = form => `${form.getAttribute('action')} ${form.id}`;
 const fieldsOf = form => all('input:not([type=hidden]), select, textarea', form);
 
 function keepUnsent() {
-  all('form[data-live-ignore]:not([data-replaces])', matter).filter(form => fieldsOf(form).length && !form.sending)
+  all('form[data-live-ignore]:not([data-replaces])', detail).filter(form => fieldsOf(form).length && !form.sending)
     .forEach(form => unsent.set(formId(form), fieldsOf(form).map(({ value, checked, files }) => ({ value, checked, files }))));
 }
 
 function restoreUnsent() {
-  for (const form of all('form', matter).filter(each => unsent.get(formId(each))?.length === fieldsOf(each).length)) {
+  for (const form of all('form', detail).filter(each => unsent.get(formId(each))?.length === fieldsOf(each).length)) {
     fieldsOf(form).forEach((field, i) => {
       const { value, checked, files } = unsent.get(formId(form))[i];
       if (files instanceof FileList) {
@@ -96,25 +96,25 @@ function restoreUnsent() {
     unsent.delete(formId(form));
     reveal(form);
   }
-  matter.dataset.mode = one('#note')?.value ? 'note' : 'reply';
+  detail.dataset.mode = one('#note')?.value ? 'note' : 'reply';
 }
 
-function refreshMatter() {
-  if (changedMeanwhile.has('0') || changedMeanwhile.has(one('#matter-head')?.dataset.resident)) { htmx.trigger(document.body, 'matter-changed'); }
+function refreshDetail() {
+  if (changedMeanwhile.has('0') || changedMeanwhile.has(one('#detail-head')?.dataset.resident)) { htmx.trigger(document.body, 'detail-changed'); }
 }
 
-function replaceMatter(page, path) {
+function replaceDetail(page, path) {
   keepUnsent();
   shown = path;
   document.title = page.title;
-  htmx.swap(matter, one('#matter', page).innerHTML, { swapStyle: 'innerHTML', settleDelay: 0 });
+  htmx.swap(detail, one('#detail', page).innerHTML, { swapStyle: 'innerHTML', settleDelay: 0 });
   restoreUnsent();
-  showPane(one('#matter', page).dataset.pane);
-  refreshMatter();
+  showPane(one('#detail', page).dataset.pane);
+  refreshDetail();
 }
 
 export function showPane(pane) {
-  matter.dataset.pane = pane;
+  detail.dataset.pane = pane;
   htmx.trigger(document.body, 'rendered');
 }
 
@@ -128,36 +128,36 @@ export function unfold(id) {
   if (hasMouse.matches) { one('textarea, button, select, input:not([type])', part)?.focus(); }
 }
 
-export async function openMatter(address) {
+export async function openDetail(address) {
   await sending;
   const url = new URL(address, location);
-  const own = ++matterRequest;
+  const own = ++detailRequest;
   if (url.pathname !== location.pathname) { history.pushState(null, '', url.pathname); }
   try {
     if (url.pathname === shown && !one('#problem')) {
-      showPane(one('#panel') ? 'talk' : 'queue');
+      showPane(one('#panel') ? 'conversation' : 'queue');
     } else {
       // Nothing may be sent to the resident who is about to leave the screen.
-      matter.inert = true;
+      detail.inert = true;
       changedMeanwhile.clear();
       const page = parse(await (await request(url.pathname)).text());
-      if (own !== matterRequest) { return; }
-      replaceMatter(page, url.pathname);
+      if (own !== detailRequest) { return; }
+      replaceDetail(page, url.pathname);
       one('.entry-title[aria-current]')?.parentElement.classList.remove('is-unread');
     }
   } catch {
-    if (own !== matterRequest) { return; }
+    if (own !== detailRequest) { return; }
     history.replaceState(null, '', shown);
     failed();
   }
-  matter.inert = false;
+  detail.inert = false;
   unfold(url.hash.slice(1));
 }
 
 async function submit(form, button) {
   const fields = new FormData(form, button);
-  const own = matterRequest;
-  const inMatter = matter.contains(form);
+  const own = detailRequest;
+  const inDetail = detail.contains(form);
   const next = neighbour(1) ?? neighbour(-1);
   const texts = all('textarea', form).map(field => [field, field.value]);
   changedMeanwhile.clear();
@@ -166,31 +166,31 @@ async function submit(form, button) {
   const page = parse(await response.text());
   const path = new URL(response.url).pathname;
   const problem = one('#problem', page);
-  if (!one('#matter', page)) { location.href = response.url; return; }
-  if (!inMatter) { button?.blur(); }
+  if (!one('#detail', page)) { location.href = response.url; return; }
+  if (!inDetail) { button?.blur(); }
   loadQueue();
-  if (own !== matterRequest || problem && inMatter && path !== shown) {
+  if (own !== detailRequest || problem && inDetail && path !== shown) {
     if (problem) { toast(problem.textContent); }
     return;
   }
   const focused = document.activeElement;
   const typedSince = texts.filter(([field, sent]) => field.value !== sent).map(([field, sent]) => [field, field.value.replace(sent, '')]);
-  if (problem) { form.dataset.liveIgnore = ''; } else { clear(form, inMatter); }
-  if (!inMatter) { delete form.dataset.liveIgnore; }
+  if (problem) { form.dataset.liveIgnore = ''; } else { clear(form, inDetail); }
+  if (!inDetail) { delete form.dataset.liveIgnore; }
   if (path === shown) {
-    morph(matter, one('#matter', page).innerHTML);
-    if (!inMatter) { showPane('talk'); }
-    refreshMatter();
+    morph(detail, one('#detail', page).innerHTML);
+    if (!inDetail) { showPane('conversation'); }
+    refreshDetail();
   } else {
     history.pushState(null, '', path);
-    replaceMatter(page, path);
+    replaceDetail(page, path);
   }
   if (problem) { return; }
   typedSince.forEach(([field, rest]) => { field.value = rest; form.dataset.liveIgnore = ''; });
   if (form.closest('#composer') && form.contains(focused)) { one('textarea', form)?.focus(); }
   if (form.dataset.done) {
     toast(form.dataset.done, ' ', one('#undo-form', page) ? undoButton(one('#undo-form', page)) : '');
-    if (!hasMouse.matches) { showPane('queue'); } else if (next) { openMatter(next.href); }
+    if (!hasMouse.matches) { showPane('queue'); } else if (next) { openDetail(next.href); }
   }
 }
 
@@ -208,13 +208,13 @@ function undoButton(form) {
   });
 }
 
-if (matter) {
+if (detail) {
   on('click', 'a[href]', (link, event) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey || link.origin !== location.origin) { return; }
-    if (MATTER.test(link.pathname)) {
+    if (DETAIL.test(link.pathname)) {
       event.preventDefault();
       if (link.closest('.entry-actions')) { link.blur(); }
-      openMatter(link.href);
+      openDetail(link.href);
     } else if (link.pathname === '/inbox' && link.closest('#views, #list-end, .queue-filter .chips') && !one('.is-set')) {
       event.preventDefault();
       const wanted = new URLSearchParams(link.search);
@@ -231,7 +231,7 @@ if (matter) {
     sending = submit(form, event.submitter).catch(failed).finally(() => { form.sending = false; });
   });
   on('click', '[data-set-pane]', button => showPane(button.dataset.setPane));
-  addEventListener('popstate', () => openMatter(location.href));
+  addEventListener('popstate', () => openDetail(location.href));
 
   let typing;
   const search = (field, event) => {
@@ -255,7 +255,7 @@ if (matter) {
   on('rendered', 'body', markRows);
   on('changed', 'body', (body, { detail: { resident } }) => {
     changedMeanwhile.add(resident);
-    if (resident === '0' || resident === one('#matter-head')?.dataset.resident) { htmx.trigger(body, 'matter-changed'); }
+    if (resident === '0' || resident === one('#detail-head')?.dataset.resident) { htmx.trigger(body, 'detail-changed'); }
     refreshQueue();
   });
   // Waiting times grow, and deadlines pass, without any event.
@@ -266,7 +266,7 @@ if (matter) {
     keepUnsent();
     sessionStorage.setItem('unsent', JSON.stringify([...unsent]));
   });
-  on('submit', '[action="/logout"]', () => { matter.replaceChildren(); unsent.clear(); });
+  on('submit', '[action="/logout"]', () => { detail.replaceChildren(); unsent.clear(); });
   on('click', '.editable > summary, #save-view > summary', summary => setTimeout(() => fieldsOf(summary.parentElement)[0].focus()));
   on('change', '#words, #report-words', async ({ form, value }) => {
     const suggested = await (await request(`/inbox/report-suggestion?${new URLSearchParams({ words: value.slice(0, 200) })}`)).json();

@@ -118,9 +118,9 @@ class OfficialAccountTourIT {
             desk.press("发送");
             desk.awaitWords("#thread", "等居民下次说话时再发");
             desk.go(program.address() + "/inbox");
-            desk.click("[data-reason=DOORSTEP] a");
-            desk.awaitWords(".doorstep", "请存水");
-            desk.photograph("inbox-doorstep-desktop");
+            desk.click("[data-reason=HOME_VISIT] a");
+            desk.awaitWords(".home-visit", "请存水");
+            desk.photograph("inbox-home-visit-desktop");
 
             phone.click("input[value='window-closed']");
             phone.says("在吗");

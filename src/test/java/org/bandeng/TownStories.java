@@ -68,7 +68,7 @@ public abstract class TownStories {
                         "--bandeng.session.longest=3650d",
                         "--bandeng.robot.url=" + weChat.address() + "/robot/send?access_token=T",
                         "--bandeng.robot.secret=SEC0",
-                        "--bandeng.conversation.most-at-once=1000",
+                        "--bandeng.conversation.rate-limit=1000",
                         "--bandeng.dialogs.path=" + dialogs));
         started.bean(DirectoryImportService.class)
                 .importFiles(List.of(new DirectoryImportService.NamedFile("people.csv", """

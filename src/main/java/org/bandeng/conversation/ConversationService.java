@@ -214,7 +214,7 @@ public class ConversationService {
                 .flatMap(each -> fallbackClassification
                         .classify(each, turn.state(), directory)
                         .map(opinion -> new Recognized(each, opinion, 0)));
-        int tooMany = turn.pace() - properties.mostAtOnce();
+        int tooMany = turn.pace() - properties.rateLimit();
         return tooMany <= 0
                 ? classified
                 : Mono.defer(() -> isRateLimited(inboundMessage, turn)

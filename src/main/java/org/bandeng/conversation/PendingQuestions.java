@@ -49,7 +49,7 @@ class PendingQuestions {
         Instant now = Instant.now(clock);
         return new Change(
                 after.pendingMessageId(),
-                reminded ? now.plus(properties.putByAfter()) : postponeToDaytime(now.plus(properties.remindAfter())),
+                reminded ? now.plus(properties.pauseAfter()) : postponeToDaytime(now.plus(properties.remindAfter())),
                 reminded,
                 false);
     }

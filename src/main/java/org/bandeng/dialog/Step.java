@@ -151,7 +151,7 @@ public sealed interface Step {
         public Flow runIn(ScriptRunner runner) {
             DialogStackRunner.Cancelled cancelled = runner.cancelOther();
             runner.setAnswer("cancelled", Answer.of(cancelled.title()));
-            runner.setAnswer("cancelled.matter", Answer.of(String.valueOf(cancelled.opensTicket())));
+            runner.setAnswer("cancelled.request", Answer.of(String.valueOf(cancelled.opensTicket())));
             return runner.next();
         }
     }

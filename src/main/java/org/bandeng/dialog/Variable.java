@@ -54,7 +54,7 @@ public record Variable(String name, ValueType type, String from, int longest, Li
         register("look up", "answer", ValueType.TEXT, 370, "查到的回答，没查到是空的");
         register("look up", "answer.source", ValueType.TEXT, 60, "回答的出处");
         register("cancel", "cancelled", ValueType.TEXT, 20, "取消了什么，没有就是空的");
-        register("cancel", "cancelled.matter", ValueType.FLAG, 2, "取消的是要登记的事");
+        register("cancel", "cancelled.request", ValueType.FLAG, 2, "取消的是要登记的事");
         register("rate", "low", ValueType.FLAG, 2, "分数低，居民不满意");
         register("ticket: reopen", "reopened", ValueType.FLAG, 2, "真的重新打开了");
         register("ticket: withdraw", "withdrawn", ValueType.FLAG, 2, "真的撤回了");
@@ -69,7 +69,7 @@ public record Variable(String name, ValueType type, String from, int longest, Li
         register("on: invited", "bound", ValueType.FLAG, 2, "以前已经绑定过了");
         registerEnum(
                 "on: work",
-                "deed",
+                "command",
                 "list accept accept-first decline hand-over start note wait-resident wait-parts wait-office photo resolve explain",
                 "要办什么：list 看任务、accept 接单、accept-first 还没接单就要办别的、decline 退回、hand-over 转给别人、start 开始、note 写进展、wait-resident 等居民、wait-parts 等配件、wait-office 等别的单位、photo 发来一张照片、resolve 办结、explain 办不了");
         register("on: work", "said", ValueType.TEXT, 300, "编号后面说的话，没说就是空的");

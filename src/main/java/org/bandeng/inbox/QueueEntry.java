@@ -43,7 +43,7 @@ public record QueueEntry(
         LATE,
         SOON,
         MENTIONED,
-        DOORSTEP,
+        HOME_VISIT,
         CALLBACK,
         NONE,
         TALKING,

@@ -69,11 +69,11 @@ public class QueueRepository {
                     select t.id as ticket_id, c.id as resident_id, c.reason, c.since, c.began, coalesce(c.staff_id, t.assignee_id) as owner_id from (
                         select id, case when waits then 'waiting' else 'talking' end as reason, since, began - interval '30 minutes' as began, staff_id
                             from with_staff where waits or since > $5 - interval '1 day'
-                        union all select r.id, 'doorstep', d.created_at, null, null from home_visit_task d join residents r on r.id = resident_id where done_at is null
+                        union all select r.id, 'home_visit', d.created_at, null, null from home_visit_task d join residents r on r.id = resident_id where done_at is null
                         union all select r.id, 'mentioned', at, null, $3 from resident_note join residents r on r.id = resident_id where unread_by <> '{}' and $3 = any(unread_by)
                         union all select r.id, 'unfinished', turn.at, turn.at - interval '10 seconds', null
                             from ((select resident_id from conversation_wait order by due_at desc limit 200)
-                                union (select resident_id from dialog_turn where ending = 'put-by' and at > $5 - interval '1 day' order by at desc limit 200)) asked
+                                union (select resident_id from dialog_turn where ending = 'paused' and at > $5 - interval '1 day' order by at desc limit 200)) asked
                             join residents r on r.id = asked.resident_id
                             join lateral (select at from dialog_turn where resident_id = r.id and first order by id desc limit 1) turn on true
                             where not exists (select 1 from ticket where resident_id = r.id and updated_at >= turn.at - interval '10 seconds')
@@ -129,7 +129,7 @@ public class QueueRepository {
                         join tickets on id = ticket_id where %1$s),
                 page as (
                     select *, null as title, row_number() over (order by rank, case when reason <> 'none' then since end, since desc, ticket_id desc) as position
-                    from (select distinct on (ticket_id, resident_id) *, array_position($7::text[], reason) as rank from candidates order by ticket_id, resident_id, rank) matters
+                    from (select distinct on (ticket_id, resident_id) *, array_position($7::text[], reason) as rank from candidates order by ticket_id, resident_id, rank) entries
                     order by position limit $6)
                 """.formatted(view.condition) + ENTRIES,
                 limit,

@@ -65,8 +65,8 @@ public class TicketActions {
     }
 
     /** Withdraws a learned correction. */
-    public Mono<Boolean> withdrawCorrection(long lesson, StaffId staff) {
-        return staffCorrections.withdraw(lesson, staff).doOnNext(withdrawn -> learnInBackground());
+    public Mono<Boolean> withdrawCorrection(long correction, StaffId staff) {
+        return staffCorrections.withdraw(correction, staff).doOnNext(withdrawn -> learnInBackground());
     }
 
     /** Learning takes several seconds, so the request does not wait for it. */

@@ -40,19 +40,19 @@ public record LearnedExamples(List<Example> examples, List<Alias> aliases) {
 
     /** Adds the learned examples to the scripts' examples, replacing those with the same text. */
     Map<String, List<String>> applyTo(Map<String, List<String>> scripts) {
-        Map<String, Example> lessons = new LinkedHashMap<>();
+        Map<String, Example> corrections = new LinkedHashMap<>();
         examples.stream()
                 .filter(example -> scripts.containsKey(example.category()))
-                .forEach(example -> lessons.put(PlainText.withoutAddress(example.words()), example));
+                .forEach(example -> corrections.put(PlainText.withoutAddress(example.words()), example));
         Map<String, List<String>> all = new HashMap<>();
         scripts.forEach((category, sentences) -> all.put(
                 category,
                 new ArrayList<>(sentences.stream()
-                        .filter(sentence -> !lessons.containsKey(PlainText.withoutAddress(sentence)))
+                        .filter(sentence -> !corrections.containsKey(PlainText.withoutAddress(sentence)))
                         .toList())));
-        lessons.values().forEach(lesson -> {
+        corrections.values().forEach(correction -> {
             for (int i = 0; i < WEIGHT; i++) {
-                all.getOrDefault(lesson.category(), new ArrayList<>()).add(lesson.words());
+                all.getOrDefault(correction.category(), new ArrayList<>()).add(correction.words());
             }
         });
         return all;

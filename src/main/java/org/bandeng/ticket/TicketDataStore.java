@@ -30,7 +30,7 @@ public class TicketDataStore implements PersonalDataStore {
     public Mono<Void> erase(long resident) {
         return sql.executeEach(
                 resident,
-                "delete from lesson where ticket_id in (select id from ticket where resident_id = $1)",
+                "delete from staff_correction where ticket_id in (select id from ticket where resident_id = $1)",
                 "delete from ticket_follower where resident_id = $1",
                 "update survey set comment = null where resident_id = $1");
     }

@@ -27,7 +27,7 @@ public final class MeetingLines {
             Pattern.compile("\\G([^,，、;；。:：\\s]+?)的?有?[:：\\s]*" + COUNT + "(?:[,，、;；。\\s]+|$|(?=反对|弃权|不))");
 
     private MeetingLines() {}
-    /** Returns the measures that a line decides; none if it is no decision. */
+    /** Returns the action items that a line decides; none if it is no decision. */
     public static List<String> resolutions(String line) {
         Matcher decides = DECIDES.matcher(line.strip());
         return !decides.matches() || line.matches(".*[吗?？]")

@@ -85,14 +85,14 @@ public class MeetingService implements JobHandler {
                 .concatMap(name -> participants.add(id, Participant.Role.ATTENDEE, null, name))
                 .then();
     }
-    /** Returns the measures that the minutes have resolved and that are not handed out yet. */
+    /** Returns the action items that the minutes have resolved and that are not handed out yet. */
     public Mono<List<ActionItem.Draft>> resolutions(Topic topic, StaffMember chair) {
         return people(topic).flatMap(people -> topics.entries(topic.id(), TopicEntry.Kind.RESOLUTION)
                 .map(entry -> MeetingLines.actionItem(
                         entry.content(), people, chair, LocalDate.ofInstant(entry.at(), clock.getZone())))
                 .collectList());
     }
-    /** Returns everybody who can be given a measure and would hear of it. */
+    /** Returns everybody who can be given an action item and would hear of it. */
     public Flux<StaffMember> assignees() {
         return staff.findActive().filter(member -> member.isReachable() && member.role() != StaffMember.Role.VIEWER);
     }

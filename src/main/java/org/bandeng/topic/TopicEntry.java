@@ -30,7 +30,7 @@ public record TopicEntry(
         AGAINST,
         COMMENT,
         MINUTES,
-        /** A line of the minutes that becomes a measure when the meeting ends. */
+        /** A line of the minutes that becomes an action item when the meeting ends. */
         RESOLUTION,
         PROGRESS,
         /** What a resident says about the result. */

@@ -143,9 +143,9 @@ public class TopicNotifications {
         return ChineseDates.format(LocalDateTime.ofInstant(time, clock.getZone()));
     }
 
-    /** Words a measure as residents read it. */
+    /** Words an action item as residents read it. */
     public String line(ActionItem.Draft actionItem) {
-        return notifications.text(Notice.of("topic-measure-line")
+        return notifications.text(Notice.of("topic-action-item-line")
                 .with("text", PersonalData.mask(actionItem.content()))
                 .with("name", actionItem.assignee().name())
                 .with("due", ChineseDates.format(actionItem.dueOn())));

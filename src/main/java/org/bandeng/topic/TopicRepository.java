@@ -70,7 +70,7 @@ public class TopicRepository {
                 select * from topic where status in ('open', 'decided') and (chair_id is not null or abs(extract(epoch from meeting_at - $1)) < 43200)
                 order by chair_id is null, abs(extract(epoch from meeting_at - $1))""", clock.instant());
     }
-    /** Finds the topic that one of the tickets is a report or a measure of. */
+    /** Finds the topic that one of the tickets is a report or an action item of. */
     public Mono<Topic> ofTickets(List<TicketNumber> numbers) {
         return sql.queryFirst(Topic.class, """
                 select * from topic where id in (select topic_id from topic_report where ticket_number = any($1::bigint[])

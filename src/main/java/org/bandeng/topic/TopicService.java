@@ -124,13 +124,13 @@ public class TopicService implements JobHandler {
                 .flatMap(count -> topics.addEntry(id, kind, resident, option, words, null));
     }
     /**
-     * Decides a topic, or adds measures to its decision. Each measure becomes a ticket. This ends the meeting.
+     * Decides a topic, or adds action items to its decision. Each action item becomes a ticket. This ends the meeting.
      *
      * @param rule what was decided that is no task, such as opening hours; may be empty
      */
     @Transactional
     public Mono<Topic> decide(long id, String rule, List<ActionItem.Draft> actionItems, Actor actor) {
-        require(!rule.isEmpty() || !actionItems.isEmpty(), "decision", "measure0");
+        require(!rule.isEmpty() || !actionItems.isEmpty(), "decision", "actionItem0");
         return topics.lock(id, OPEN, DECIDED)
                 .delayUntil(topic -> polls.openOf(id)
                         .doOnNext(poll -> require(!poll.binding(), "poll-open", ""))
@@ -158,14 +158,14 @@ public class TopicService implements JobHandler {
     }
 
     private Mono<Void> handOut(Topic topic, ActionItem.Draft actionItem, Actor actor) {
-        String summary = notifications.text(notices.notice("topic-measure-summary", topic)
+        String summary = notifications.text(notices.notice("topic-action-item-summary", topic)
                 .with("text", actionItem.content())
                 .with("due", ChineseDates.format(actionItem.dueOn())));
         return plannedTickets
                 .open(
                         new PlannedTicketService.Plan(
                                 notices.forums().nameOf(topic.forum()),
-                                notifications.text(Notice.of("topic-measure-title")),
+                                notifications.text(Notice.of("topic-action-item-title")),
                                 summary,
                                 topic.placeId(),
                                 actionItem.assignee().id(),
@@ -173,7 +173,7 @@ public class TopicService implements JobHandler {
                         actor)
                 .flatMap(ticket -> topics.addActionItem(topic.id(), actionItem, ticket.number()));
     }
-    /** Strikes a measure for a public reason, and withdraws its ticket. */
+    /** Strikes an action item for a public reason, and withdraws its ticket. */
     @Transactional
     public Mono<Void> strike(long id, long ticket, String reason, StaffId staff) {
         return topics.actionItems(id)
@@ -220,7 +220,7 @@ public class TopicService implements JobHandler {
 
     private Mono<Topic> end(Topic topic, Topic.Status status, String result) {
         return topics.actionItems(topic.id())
-                .doOnNext(actionItem -> require(!actionItem.isOpen(), "measures-open", ""))
+                .doOnNext(actionItem -> require(!actionItem.isOpen(), "action-items-open", ""))
                 .then(polls.openOf(topic.id()))
                 .flatMap(poll -> closePoll(poll.id()))
                 .then(topics.setResult(topic.id(), status, result));

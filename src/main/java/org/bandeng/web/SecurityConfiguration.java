@@ -76,7 +76,12 @@ class SecurityConfiguration {
 
     /** Pages that need the dispatcher role, such as phone reports and bot training. */
     private static final String[] DISPATCHERS = {
-        "/inbox/report", "/inbox/lessons/**", "/inbox/answers/**", "/inbox/faq", "/inbox/bulk/**", "/inbox/visits/**"
+        "/inbox/report",
+        "/inbox/corrections/**",
+        "/inbox/answers/**",
+        "/inbox/faq",
+        "/inbox/bulk/**",
+        "/inbox/visits/**"
     };
 
     private static final String[] DISPATCHERS_FORMS = {

@@ -188,8 +188,8 @@ class DialogEngineTest {
     }
 
     private List<String> say(String words, PlaceMatch place) {
-        String matter = state.stack().isEmpty() ? "lamp" : "";
-        return turn(new Input.Words(words, new MessageAnalysis(place, null, matter, "")))
+        String script = state.stack().isEmpty() ? "lamp" : "";
+        return turn(new Input.Words(words, new MessageAnalysis(place, null, script, "")))
                 .replies();
     }
 

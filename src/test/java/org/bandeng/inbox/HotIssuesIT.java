@@ -92,7 +92,7 @@ class HotIssuesIT {
                 Map.of("category", "lighting"));
 
         await().atMost(SOON).untilAsserted(() -> assertThat(same(two)).contains(one.toString()));
-        clerk.takesLessonsBack();
+        clerk.withdrawsCorrections();
     }
 
     @Test

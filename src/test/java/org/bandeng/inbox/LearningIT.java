@@ -38,7 +38,7 @@ class LearningIT {
 
     @AfterEach
     void allIsForgotten() throws Exception {
-        clerk.takesLessonsBack();
+        clerk.withdrawsCorrections();
     }
 
     @Test
@@ -53,14 +53,16 @@ class LearningIT {
         awaitCategory("老黄牛又歇菜三天", true);
         assertThat(TestResident.of(program).says("6号楼2单元老黄牛又歇菜三天")).contains("电梯");
 
-        Document lessons = page("/inbox/lessons");
-        assertThat(lessons.select(".lesson-words").first().text())
+        Document corrections = page("/inbox/corrections");
+        assertThat(corrections.select(".correction-words").first().text())
                 .as("who said it is nobody's business")
                 .contains("老黄牛又歇菜了")
                 .doesNotContain("李桂芳", "13800138000");
-        clerk.submit(lessons, lessons.selectFirst("form[action$=/withdraw]").attr("action"), Map.of());
+        clerk.submit(
+                corrections, corrections.selectFirst("form[action$=/withdraw]").attr("action"), Map.of());
         awaitCategory("老黄牛又歇菜三天", false);
-        assertThat(page("/inbox/lessons").select(".lesson-withdrawn").text()).contains("已撤回");
+        assertThat(page("/inbox/corrections").select(".correction-withdrawn").text())
+                .contains("已撤回");
     }
 
     @Test
@@ -101,7 +103,8 @@ class LearningIT {
                         .headers()
                         .firstValue("location"))
                 .hasValueSatisfying(location -> assertThat(location).contains("problem=changed"));
-        assertThat(page("/inbox/lessons").select(".lesson-words").eachText()).doesNotContain("3号楼2单元楼道灯坏了");
+        assertThat(page("/inbox/corrections").select(".correction-words").eachText())
+                .doesNotContain("3号楼2单元楼道灯坏了");
     }
 
     private TicketNumber reportsWhatIsNotUnderstood(String words) {

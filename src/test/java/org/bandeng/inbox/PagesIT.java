@@ -73,7 +73,7 @@ class PagesIT {
         pages.put("issues", "/inbox?view=hot");
         pages.put("figures", "/inbox/figures");
         pages.put("week", "/inbox/figures/week");
-        pages.put("lessons", "/inbox/lessons");
+        pages.put("corrections", "/inbox/corrections");
         pages.put("answers", "/inbox/answers");
         pages.put("hours", "/inbox/hours");
         pages.put("routing", "/inbox/routing");

@@ -106,7 +106,7 @@ class QueueIT extends TownStories {
                 .contains("社区服务中心");
         sends(path(number), "/category", "category=illegal-building");
         assertThat(ticket(number).office()).isEqualTo("社区服务中心");
-        clerk.takesLessonsBack();
+        clerk.withdrawsCorrections();
     }
 
     @Test

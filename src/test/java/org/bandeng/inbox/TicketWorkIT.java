@@ -159,7 +159,7 @@ class TicketWorkIT {
         wangFang.does(TicketAction.RESOLVE, number, "换了灯泡");
         org.awaitility.Awaitility.await()
                 .until(() -> Jsoup.parse(clerk.get("/inbox/tickets/" + number).body())
-                        .select(".doorstep")
+                        .select(".home-visit")
                         .text()
                         .contains("编号 " + number + "（照明报修）已办结"));
 

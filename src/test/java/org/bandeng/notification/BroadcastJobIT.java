@@ -49,7 +49,7 @@ class BroadcastJobIT {
         program = TestProgram.start(
                 DATA,
                 List.of(Time.class),
-                TestEnvironment.arguments("--bandeng.job-interval=1h", "--bandeng.conversation.tell-until=21:00"));
+                TestEnvironment.arguments("--bandeng.job-interval=1h", "--bandeng.conversation.broadcast-until=21:00"));
         program.bean(OutboxRelay.class).stop();
 
         program.rows("""

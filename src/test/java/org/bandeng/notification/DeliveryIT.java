@@ -188,15 +188,15 @@ class DeliveryIT {
         weChat.answersSending(45015, "response out of time limit");
         wangFang.writesImportantly(number, "明天上午停水，请存水");
         awaitDelivery("held", null);
-        await("somebody to go there").until(() -> doorstepTasks() == 1);
+        await("somebody to go there").until(() -> homeVisitTasks() == 1);
 
         weChat.works();
         auntLi.says("在吗");
         weChat.awaitPush(auntLi.openId(), "请存水");
-        await("nobody has to go there").until(() -> doorstepTasks() == 0);
+        await("nobody has to go there").until(() -> homeVisitTasks() == 0);
     }
 
-    private long doorstepTasks() {
+    private long homeVisitTasks() {
         return (Long) program.value(
                 "select count(*) from home_visit_task d join resident r on r.id = d.resident_id where d.done_at is null and r.open_id = '%s'"
                         .formatted(auntLi.openId()));

@@ -43,16 +43,16 @@ class DialogsTourIT {
         try (Browser phone = Browser.open(Browser.DESKTOP)) {
             phone.go(program.address() + "/simulator");
             phone.awaitWords("#chat", "小板凳");
-            phone.awaitWords(".mind", "现在没有正在登记的事");
+            phone.awaitWords(".simulator-trace", "现在没有正在登记的事");
             phone.says("报修灯");
             phone.awaitWords("#chat", "几号楼几单元");
-            phone.awaitWords(".mind", "正在：照明报修");
+            phone.awaitWords(".simulator-trace", "正在：照明报修");
             phone.says("3号楼2单元");
-            phone.awaitWords(".mind", "幸福里3号楼2单元");
-            phone.awaitWords(".mind", "想做什么");
-            phone.photograph("simulator-mind-desktop");
+            phone.awaitWords(".simulator-trace", "幸福里3号楼2单元");
+            phone.awaitWords(".simulator-trace", "想做什么");
+            phone.photograph("simulator-trace-desktop");
             phone.awaitWords("#chat", "有进展我告诉您");
-            phone.awaitWords(".mind", "现在没有正在登记的事");
+            phone.awaitWords(".simulator-trace", "现在没有正在登记的事");
 
             String story = (String)
                     phone.script(

@@ -84,10 +84,10 @@ public final class Clerk {
     }
 
     /** Withdraws all staff corrections, because other tests share the application. */
-    public void takesLessonsBack() throws Exception {
-        Document lessons = Jsoup.parse(get("/inbox/lessons").body());
-        for (Element form : lessons.select("form[action$=/withdraw]")) {
-            submit(lessons, form.attr("action"), Map.of());
+    public void withdrawsCorrections() throws Exception {
+        Document corrections = Jsoup.parse(get("/inbox/corrections").body());
+        for (Element form : corrections.select("form[action$=/withdraw]")) {
+            submit(corrections, form.attr("action"), Map.of());
         }
         program.bean(DialogPublisher.class).learn().block();
     }

@@ -46,7 +46,7 @@ public final class TestProgram implements AutoCloseable {
                 // A long deadline keeps replies in the webhook response, even on a busy machine.
                 "--bandeng.wechat.reply-within=14s",
                 // Raises the rate limit, because tests send messages faster than people.
-                "--bandeng.conversation.most-at-once=100",
+                "--bandeng.conversation.rate-limit=100",
                 "--bandeng.admin.initial-password=" + Staff.PASSWORD));
         for (String argument : arguments) {
             all.removeIf(each -> each.startsWith(argument.substring(0, argument.indexOf('=') + 1)));

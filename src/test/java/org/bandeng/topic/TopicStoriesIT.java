@@ -47,9 +47,9 @@ class TopicStoriesIT extends TownStories {
         assertThat(hears(auntLi, "街事会想听您的意见")).contains("15:00在东门开会");
         assertThat(auntLi.says("同意装，晚上走路害怕")).contains("您选的是：同意装");
         sends(topic, "/poll/count", "hands1=8", "hands2=1", "close=true");
-        sends(topic, "/decision", "measure0=装六盏太阳能灯", "assignee0=" + staffId("赵师傅"), "due0=" + today().plusDays(20));
+        sends(topic, "/decision", "actionItem0=装六盏太阳能灯", "assignee0=" + staffId("赵师傅"), "due0=" + today().plusDays(20));
         TicketNumber lamps = TestResident.numberIn(hears(fitterZhao, "装六盏太阳能灯"));
-        assertThat(tries(topic, "/result", "result=都亮了")).contains("measures-open");
+        assertThat(tries(topic, "/result", "result=都亮了")).contains("action-items-open");
         fitterZhao.says("接单 " + lamps);
         fitterZhao.says("办结 " + lamps + " 六盏都装好了");
         sends(topic, "/result", "result=六盏灯今晚点亮", "solved=" + street);
@@ -65,7 +65,7 @@ class TopicStoriesIT extends TownStories {
         assertThat(ticket(stairwell).status().isOpen()).isTrue();
         assertThat(heard(auntLi, "^(topic|poll)")).hasSize(3);
         assertThat(publicText(topic)).contains("同意装 9 票", "晚上走路害怕", "办好了", "居民评分 5.0");
-        assertThat(publicText("/r/measures?year=" + today().getYear())).contains("装六盏太阳能灯");
+        assertThat(publicText("/r/action-items?year=" + today().getYear())).contains("装六盏太阳能灯");
         assertThat(auntLi.says("我参加过什么")).contains("反映：编号 " + stairwell, "投票：东门外", "评价：东门外");
         assertThat(shown(phoneOf(auntLi), "/r/me").text()).contains("投票：东门外").doesNotContain("发言：东门外");
         assertThat(program.rows("select 1 from home_visit_task"))
@@ -137,7 +137,7 @@ class TopicStoriesIT extends TownStories {
     }
 
     @Test
-    void fourMeasuresAreDecidedAtOnce() throws Exception {
+    void fourActionItemsAreDecidedAtOnce() throws Exception {
         TestResident auntLi = livingAt("7号楼1单元101");
         TestResident zhou = livingAt("7号楼1单元102");
         TestResident sun = livingAt("7号楼1单元201");
@@ -159,7 +159,7 @@ class TopicStoriesIT extends TownStories {
 
         assertThat(hears(sun, "议定了")).contains("便民服务日", "新椅", "冬装回收").doesNotContain("补绿");
         TicketNumber chairs = TestResident.numberIn(hears(convenor, "拆旧椅增新椅。"));
-        sends(topic, "/measures/strike", "item=" + chairs, "reason=旧椅子还能修");
+        sends(topic, "/action-items/strike", "item=" + chairs, "reason=旧椅子还能修");
         assertThat(ticket(chairs).status()).isEqualTo(TicketStatus.WITHDRAWN);
         assertThat(publicText(topic)).contains("不办了", "旧椅子还能修");
         assertFewForms();
@@ -231,7 +231,7 @@ class TopicStoriesIT extends TownStories {
         assertThat(publicText(topic)).contains("收到 14 票", "同意装 10 票 ✓ 通过", "不同意 3 票");
         assertThat(taps(auntLi, "装不装电梯", "不同意")).contains("已经截止");
         assertThat(page("/inbox/residents/" + idOf(auntLi)).text()).doesNotContain("您选的是");
-        assertThat(page(topic).select("[name=measure0]").val()).isEqualTo("请人来勘测");
+        assertThat(page(topic).select("[name=actionItem0]").val()).isEqualTo("请人来勘测");
     }
 
     @Test
@@ -269,7 +269,7 @@ class TopicStoriesIT extends TownStories {
         sends(
                 sends(TOPICS, "", "title=修围墙", "place=2号楼"),
                 "/decision",
-                "measure0=补好围墙",
+                "actionItem0=补好围墙",
                 "assignee0=" + staffId("赵师傅"),
                 "due0=" + due);
         TicketNumber wall = TestResident.numberIn(hears(fitterZhao, "补好围墙"));

@@ -122,7 +122,7 @@ class HostileCallsIT {
     @Test
     void theRateLimitExemptsEmergencies() {
         TestResident resident = TestResident.of(program);
-        int most = Integer.parseInt(program.property("bandeng.conversation.most-at-once"));
+        int most = Integer.parseInt(program.property("bandeng.conversation.rate-limit"));
         for (int i = 0; i < most; i++) {
             resident.says("在吗");
         }

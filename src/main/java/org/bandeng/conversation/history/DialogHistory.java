@@ -109,7 +109,7 @@ public class DialogHistory {
      *
      * @param step the requested slot
      * @param what {@code asked}, {@code answered}, {@code corrected}, {@code waiting} (now), or how the dialog ended there:
-     *     {@code person}, {@code cancelled}, {@code put-by}
+     *     {@code person}, {@code cancelled}, {@code paused}
      */
     public record Count(String dialog, String step, String what, long times) {}
 
@@ -118,7 +118,7 @@ public class DialogHistory {
         return sql.query(Count.class, """
                 select dialog, step, what, count(distinct resident_id) as times from (
                     select resident_id, dialog, step, 'asked' as what from dialog_turn where at >= $1
-                    union all select resident_id, dialog_before, step_before, ending from dialog_turn where at >= $1 and ending in ('person', 'cancelled', 'put-by')
+                    union all select resident_id, dialog_before, step_before, ending from dialog_turn where at >= $1 and ending in ('person', 'cancelled', 'paused')
                     union all select resident_id, dialog_before, slot, case why when $2 then 'corrected' else 'answered' end
                         from dialog_turn, json_to_recordset(trace) note (what text, why text), split_part(what, ' = ', 1) slot
                         where at >= $1 and (why = $2 or slot = step_before and why <> $3 and what not like '%∅')
@@ -141,7 +141,7 @@ public class DialogHistory {
 
     /**
      * Counts the conversations that have ended since a time, by dialog and ending: {@code done}, {@code person}, {@code
-     * cancelled}, {@code put-by}.
+     * cancelled}, {@code paused}.
      */
     public Mono<Map<String, Map<String, Long>>> endings(Instant since) {
         return sql.query(Count.class, """

@@ -91,10 +91,10 @@ public record DialogTurn(
         if (context.isInDialog() && run.steps().stream().anyMatch(step -> isCancel(context, step))) {
             return "cancelled";
         }
-        boolean putBy =
+        boolean paused =
                 run.after().paused().size() > context.dialogState().paused().size();
-        if (putBy && run.after().top() == null) {
-            return "put-by";
+        if (paused && run.after().top() == null) {
+            return "paused";
         }
         return run.after().top() == null ? "done" : "";
     }

@@ -48,7 +48,7 @@ class RedisConversationLock implements ConversationLock {
     private final ReactiveStringRedisTemplate redis;
     private final RedisScripts scripts;
     private final JsonMapper json;
-    private final Duration stateLife;
+    private final Duration stateTtl;
 
     RedisConversationLock(
             ReactiveStringRedisTemplate redis,
@@ -58,7 +58,7 @@ class RedisConversationLock implements ConversationLock {
         this.redis = redis;
         this.scripts = scripts;
         this.json = json;
-        this.stateLife = properties.stateLife();
+        this.stateTtl = properties.stateTtl();
     }
 
     @Override
@@ -152,7 +152,7 @@ class RedisConversationLock implements ConversationLock {
                         List.of(
                                 turn.lease(),
                                 state,
-                                String.valueOf(stateLife.toSeconds()),
+                                String.valueOf(stateTtl.toSeconds()),
                                 reply,
                                 String.valueOf(REPLY_TTL.toSeconds()),
                                 ChangeFeed.CHANNEL,

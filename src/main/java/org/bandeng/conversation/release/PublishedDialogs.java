@@ -174,11 +174,11 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
     }
 
     /** Trains on the staff's corrections and activates the new model. */
-    void retrain(LearnedExamples lessons) {
-        DialogRelease next = release().withLearned(lessons);
+    void retrain(LearnedExamples corrections) {
+        DialogRelease next = release().withLearned(corrections);
         next.understanding().prepare(trained);
         synchronized (this) {
-            taught = lessons;
+            taught = corrections;
             // Keep the scripts that were added during training.
             current = next.withScripts(scripts());
         }

@@ -136,7 +136,7 @@ public class ConversationController {
      */
     private Mono<Resident> addThread(StaffUser user, Resident resident, Model model) {
         model.addAttribute("resident", resident)
-                .addAttribute("doorstep", homeVisits.findOpen(resident.id()))
+                .addAttribute("homeVisits", homeVisits.findOpen(resident.id()))
                 .addAttribute(
                         "reach",
                         messageQuota.statusOf(resident.id()).map(quota -> QuotaView.of(resident, quota, times)))

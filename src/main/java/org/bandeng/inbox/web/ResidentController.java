@@ -100,7 +100,7 @@ class ResidentController {
     }
 
     /** Records that staff delivered a message in person or by telephone. */
-    @PostMapping("/inbox/residents/{id}/doorstep/{message}")
+    @PostMapping("/inbox/residents/{id}/home-visits/{message}")
     Mono<String> markDeliveredByStaff(@PathVariable long id, @PathVariable long message, Form form) {
         ResidentId resident = new ResidentId(id);
         return homeVisits

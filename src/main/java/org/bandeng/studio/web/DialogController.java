@@ -88,7 +88,7 @@ class DialogController {
         }
 
         public int gaveUp() {
-            return of("put-by") + of("cancelled");
+            return of("paused") + of("cancelled");
         }
     }
 

@@ -61,7 +61,7 @@ class SimulatorTraceController {
     /** A possible interpretation of the last message. */
     record Meaning(String kind, String meaning, long percent) {}
 
-    @GetMapping("/simulator/mind")
+    @GetMapping("/simulator/trace")
     Mono<String> trace(@CookieValue(name = COOKIE, defaultValue = "") String openId, Model model) {
         return dialogHistory
                 .lastConversationOf(openId)
@@ -87,7 +87,7 @@ class SimulatorTraceController {
                                     : List.of(json.readValue(last.trace(), EngineResult.Note[].class)));
                     model.addAttribute("meanings", last == null ? List.of() : meanings(last, directory));
                     model.addAttribute("turns", turns.size());
-                    return "studio/mind";
+                    return "studio/trace";
                 });
     }
 

@@ -190,7 +190,7 @@ class AssigneeCommandParser {
                 .map(ticket -> {
                     known.putAll(words.scriptVariables(ticket, context.release().notices()));
                     if (mustBeAcceptedFirst(ticket, command)) {
-                        known.put("deed", "accept-first");
+                        known.put("command", "accept-first");
                     }
                     return event(known, List.of());
                 })
@@ -240,7 +240,7 @@ class AssigneeCommandParser {
 
     private static Map<String, String> variables(MessageContext context, String command, String said) {
         Map<String, String> known = new HashMap<>();
-        known.put("deed", command);
+        known.put("command", command);
         known.put("said", said);
         known.put("picture", context.media() == null ? "" : String.valueOf(context.media()));
         known.put(

@@ -31,7 +31,7 @@ public class StaffCorrectionRepository implements LearnedExamplesSource {
 
     private static final String SELECT = """
             select l.id, l.words, coalesce(l.category, '') as category, l.place_id, t.number as ticket, l.staff_id, l.learned_at, l.withdrawn_by
-            from lesson l join ticket t on t.id = l.ticket_id\s""";
+            from staff_correction l join ticket t on t.id = l.ticket_id\s""";
 
     private final Sql sql;
     private final Clock clock;
@@ -56,7 +56,7 @@ public class StaffCorrectionRepository implements LearnedExamplesSource {
         }
         return sql.execute(
                 """
-                        insert into lesson (words, category, place_id, ticket_id, staff_id, learned_at)
+                        insert into staff_correction (words, category, place_id, ticket_id, staff_id, learned_at)
                         values (:words, nullif(:category, ''), nullif(:place, 0), :ticket, :staff, :now)""",
                 new SqlParameters()
                         .with("words", words)
@@ -70,7 +70,7 @@ public class StaffCorrectionRepository implements LearnedExamplesSource {
     /** Withdraws a correction. Returns false if it does not exist or is already withdrawn. */
     public Mono<Boolean> withdraw(long id, StaffId staff) {
         return sql.update(
-                        "update lesson set withdrawn_at = $1, withdrawn_by = $2 where id = $3 and withdrawn_at is null",
+                        "update staff_correction set withdrawn_at = $1, withdrawn_by = $2 where id = $3 and withdrawn_at is null",
                         clock.instant(),
                         staff,
                         id)
@@ -90,12 +90,12 @@ public class StaffCorrectionRepository implements LearnedExamplesSource {
                 .map(StaffCorrectionRepository::toExamples);
     }
 
-    private static LearnedExamples toExamples(List<StaffCorrection> lessons) {
-        List<LearnedExamples.Example> examples = lessons.stream()
+    private static LearnedExamples toExamples(List<StaffCorrection> corrections) {
+        List<LearnedExamples.Example> examples = corrections.stream()
                 .filter(correction -> !correction.category().isEmpty())
                 .map(correction -> new LearnedExamples.Example(correction.words(), correction.category()))
                 .toList();
-        List<LearnedExamples.Alias> names = lessons.stream()
+        List<LearnedExamples.Alias> names = corrections.stream()
                 .flatMap(correction -> Optional.ofNullable(correction.place())
                         .map(place -> new LearnedExamples.Alias(correction.words(), place))
                         .stream())

@@ -47,7 +47,7 @@ class CorrectionController {
     private final PlaceRepository places;
 
     /** A correction formatted for display. */
-    record CorrectionRow(StaffCorrection lesson, String meaning, String who, String time, String withdrawnBy) {}
+    record CorrectionRow(StaffCorrection correction, String meaning, String who, String time, String withdrawnBy) {}
 
     @PostMapping("/inbox/tickets/{number}/category")
     Mono<String> recategorize(@PathVariable TicketNumber number, Form form) {
@@ -134,25 +134,27 @@ class CorrectionController {
         return "inbox/parts :: place-options";
     }
 
-    @GetMapping("/inbox/lessons")
+    @GetMapping("/inbox/corrections")
     String page(@AuthenticationPrincipal StaffUser user, Model model) {
-        model.addAttribute("lessons", staff.names().flatMapMany(names -> places.directory()
+        model.addAttribute("corrections", staff.names().flatMapMany(names -> places.directory()
                 .flatMapMany(directory -> staffCorrections
                         .latest(MAX_CORRECTIONS)
-                        .filterWhen(lesson ->
-                                access.canSeeTicket(user, lesson.ticket().toString()))
-                        .map(lesson -> new CorrectionRow(
-                                lesson,
-                                lesson.place() == null
-                                        ? corrections.categories().getOrDefault(lesson.category(), lesson.category())
-                                        : directory.nameOf(lesson.place()),
-                                names.getOrDefault(lesson.staff(), ""),
-                                times.show(lesson.learnedAt()),
-                                names.getOrDefault(lesson.withdrawnBy(), ""))))));
-        return "inbox/lessons";
+                        .filterWhen(correction ->
+                                access.canSeeTicket(user, correction.ticket().toString()))
+                        .map(correction -> new CorrectionRow(
+                                correction,
+                                correction.place() == null
+                                        ? corrections
+                                                .categories()
+                                                .getOrDefault(correction.category(), correction.category())
+                                        : directory.nameOf(correction.place()),
+                                names.getOrDefault(correction.staff(), ""),
+                                times.show(correction.learnedAt()),
+                                names.getOrDefault(correction.withdrawnBy(), ""))))));
+        return "inbox/corrections";
     }
 
-    @PostMapping("/inbox/lessons/{id}/withdraw")
+    @PostMapping("/inbox/corrections/{id}/withdraw")
     Mono<String> withdraw(@AuthenticationPrincipal StaffUser user, @PathVariable long id) {
         return staffCorrections
                 .latest(MAX_CORRECTIONS)
@@ -161,6 +163,6 @@ class CorrectionController {
                         access.canSeeTicket(user, correction.ticket().toString()))
                 .next()
                 .flatMap(correction -> ticketActions.withdrawCorrection(id, user.id()))
-                .thenReturn("redirect:/inbox/lessons");
+                .thenReturn("redirect:/inbox/corrections");
     }
 }

@@ -35,7 +35,7 @@ import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
-/** The residents' page of a topic, and the public list of measures. Voting, commenting and rating need WeChat's login. */
+/** The residents' page of a topic, and the public list of action items. Voting, commenting and rating need WeChat's login. */
 @Controller
 @RequiredArgsConstructor
 class PublicTopicController {
@@ -60,13 +60,13 @@ class PublicTopicController {
             @Nullable String stance,
             @Nullable String words) {}
 
-    @GetMapping("/r/measures")
+    @GetMapping("/r/action-items")
     String actionItems(@RequestParam Optional<Integer> year, Model model) {
         int shown = year.orElse(times.today().getYear());
         model.addAttribute("year", shown)
-                .addAttribute("measures", topics.actionItemsOf(shown))
+                .addAttribute("actionItems", topics.actionItemsOf(shown))
                 .addAttribute("forums", notices.forums());
-        return "topic/public-measures";
+        return "topic/public-action-items";
     }
     /** A hidden topic and one that does not exist look the same. */
     @GetMapping("/r/topics/{id}")

@@ -173,7 +173,7 @@ class TopicController {
                 "decision");
     }
 
-    @PostMapping("/measures/strike")
+    @PostMapping("/action-items/strike")
     Mono<String> strike(Topic topic, Form form) {
         return after(
                 service.strike(

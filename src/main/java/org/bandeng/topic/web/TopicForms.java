@@ -29,7 +29,7 @@ import org.springframework.stereotype.Component;
 class TopicForms {
 
     /** As many rows as the decision form may have. */
-    private static final int MOST_MEASURES = 20;
+    private static final int MAX_ACTION_ITEMS = 20;
 
     private final TopicNotifications notices;
     private final Clock clock;
@@ -88,13 +88,13 @@ class TopicForms {
     }
 
     List<ActionItem.Draft> actionItems(Form form, List<StaffMember> assignees) {
-        return IntStream.range(0, MOST_MEASURES)
-                .filter(row -> form.has("measure" + row))
+        return IntStream.range(0, MAX_ACTION_ITEMS)
+                .filter(row -> form.has("actionItem" + row))
                 .mapToObj(row -> {
                     LocalDate due = form.parsed("due" + row, LocalDate::parse);
                     require(!due.isBefore(LocalDate.now(clock)), "past", "due" + row);
                     return new ActionItem.Draft(
-                            form.text("measure" + row, 100), form.staff("assignee" + row, assignees), due);
+                            form.text("actionItem" + row, 100), form.staff("assignee" + row, assignees), due);
                 })
                 .toList();
     }

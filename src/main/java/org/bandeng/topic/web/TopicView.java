@@ -73,7 +73,7 @@ record TopicView(
         return PersonalData.mask(words);
     }
 
-    /** The decision without the lines of its measures. */
+    /** The decision without the lines of its action items. */
     public String rule() {
         return topic.decision()
                 .lines()

@@ -122,7 +122,7 @@ class ModelCheckTest {
         return inputs;
     }
 
-    private static Input.Words words(String words, String matter, String alarm) {
-        return new Input.Words(words, new MessageAnalysis(PlaceMatch.NOWHERE, null, matter, alarm));
+    private static Input.Words words(String words, String script, String alarm) {
+        return new Input.Words(words, new MessageAnalysis(PlaceMatch.NOWHERE, null, script, alarm));
     }
 }

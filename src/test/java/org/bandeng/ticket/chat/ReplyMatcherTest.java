@@ -87,7 +87,7 @@ class ReplyMatcherTest {
     }
 
     private static ReplyMatcher.Situation situation(String name, String words) {
-        List<RecentTicket> matters =
+        List<RecentTicket> recent =
                 switch (name) {
                     case "one-open", "dialog" -> List.of(lamp(TicketStatus.DISPATCHED, 1, null));
                     case "two-open", "listed" ->
@@ -105,7 +105,7 @@ class ReplyMatcherTest {
                 };
         boolean dialog = name.startsWith("dialog");
         return new ReplyMatcher.Situation(
-                matters,
+                recent,
                 dialog ? NOW.minus(Duration.ofMinutes(10)) : null,
                 dialog && ANSWERS.contains(words),
                 name.equals("listed") ? List.of("1029", "1010") : List.of(),
@@ -122,14 +122,14 @@ class ReplyMatcherTest {
     }
 
     private static RecentTicket lamp(TicketStatus status, int told, @Nullable Integer surveyed) {
-        return matter("1010", "lighting", "幸福里3号楼2单元", status, told, surveyed);
+        return ticket("1010", "lighting", "幸福里3号楼2单元", status, told, surveyed);
     }
 
     private static RecentTicket car(TicketStatus status, int told, @Nullable Integer surveyed) {
-        return matter("1029", "parking", "幸福里东门", status, told, surveyed);
+        return ticket("1029", "parking", "幸福里东门", status, told, surveyed);
     }
 
-    private static RecentTicket matter(
+    private static RecentTicket ticket(
             String number, String dialog, String place, TicketStatus status, int told, @Nullable Integer surveyed) {
         List<String> about =
                 RELEASE.scripts().named(dialog).orElseThrow().head().about();

@@ -63,9 +63,9 @@ public class IssueBenchmark {
         List<Script> ticketScripts =
                 dialogs.scripts().all().stream().filter(Script::opensTicket).toList();
         int each = tickets / ticketScripts.size() / SENTENCES + 1;
-        for (Script matter : ticketScripts) {
+        for (Script script : ticketScripts) {
             for (String words :
-                    matter.head().examples().stream().limit(SENTENCES).toList()) {
+                    script.head().examples().stream().limit(SENTENCES).toList()) {
                 database.sql("""
                                 insert into ticket (number, resident_id, category, title, summary, words, place_id, place_text, status,
                                         outcome, level, office, version, opened_at, updated_at)
@@ -73,8 +73,8 @@ public class IssueBenchmark {
                                         (select id from place where kind in ('unit', 'spot') order by random() + number limit 1), '', 'closed', 'fixed', 'compound', '物业', 1,
                                         now() - random() * interval '365 days', now()
                                     from unnest(:numbers) number""")
-                        .bind("category", matter.name())
-                        .bind("title", matter.title())
+                        .bind("category", script.name())
+                        .bind("title", script.title())
                         .bind("words", words)
                         .bind("numbers", numbers(each))
                         .then()

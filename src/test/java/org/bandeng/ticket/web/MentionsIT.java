@@ -43,7 +43,7 @@ class MentionsIT {
     /** One of the forms corrects a category, and the bot learns from it. */
     @AfterEach
     void whatWasLearnedIsForgotten() throws Exception {
-        clerk.takesLessonsBack();
+        clerk.withdrawsCorrections();
     }
 
     private Document page(String address) throws Exception {

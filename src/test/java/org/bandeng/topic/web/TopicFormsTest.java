@@ -83,8 +83,8 @@ class TopicFormsTest {
     }
 
     @Test
-    void readsMeasuresAfterABlankRow() {
-        assertThat(forms.actionItems(form("measure0=&measure1=装灯&assignee1=7&due1=2026-11-23"), List.of(LI)))
+    void readsActionItemsAfterABlankRow() {
+        assertThat(forms.actionItems(form("actionItem0=&actionItem1=装灯&assignee1=7&due1=2026-11-23"), List.of(LI)))
                 .containsExactly(new ActionItem.Draft("装灯", LI, LocalDate.of(2026, 11, 23)));
     }
 
@@ -94,8 +94,8 @@ class TopicFormsTest {
             assignee2=7&due2=2026-11-22 | past due2
             assignee2=8&due2=2026-11-30 | required assignee2
             """)
-    void aMeasureNeedsAnAssigneeAndDeadline(String fields, String problem) {
-        assertThatThrownBy(() -> forms.actionItems(form("measure2=装灯&" + fields), List.of(LI)))
+    void anActionItemNeedsAnAssigneeAndDeadline(String fields, String problem) {
+        assertThatThrownBy(() -> forms.actionItems(form("actionItem2=装灯&" + fields), List.of(LI)))
                 .hasMessage(problem);
     }
 

@@ -32,4 +32,16 @@ class FindingParserTest {
         assertThat(words).matches(FindingParser.ANY);
         assertThat(FindingParser.parse(words).orElse(null)).isEqualTo(expected);
     }
+
+    @ParameterizedTest
+    @CsvSource({"敲门听见喊救命没人开门,喊救命", "敲门闻到煤气味没人应,煤气味", "敲门有煤气味，没人应,煤气味", "敲门喊救命，不开门,喊救命"})
+    void keepsSignsOfDangerThatWereNoticedWhileKnocking(String words, String danger) {
+        assertThat(FindingParser.besides(words)).contains(danger);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"敲门叫了好几声没人应", "敲门喊人没人应", "敲了半天没动静"})
+    void dropsTheVisitorsOwnCalling(String words) {
+        assertThat(FindingParser.besides(words)).doesNotContain("敲", "叫", "喊");
+    }
 }

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests when an address is exact enough to give its home one vote. */
 class KnownHouseholdTest {
@@ -41,5 +42,17 @@ class KnownHouseholdTest {
     private static boolean isKnown(@Nullable PlaceId home, String room) {
         return Household.isKnown(
                 new Resident(new ResidentId(1), new OpenId("o1"), "gh_1", true, home, room, null, false), DIRECTORY);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0501", "五零一", "五〇幺室", "5楼01", "501#"})
+    void anotherSpellingOfARoomGetsNoSecondVote(String room) {
+        assertThat(Household.of(new PlaceId(1), room)).isEqualTo(Household.of(new PlaceId(1), "501"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1楼12, 11楼2号", "1#101, 1101", "三楼, 3号"})
+    void similarRoomsVoteSeparately(String one, String other) {
+        assertThat(Household.of(new PlaceId(1), one)).isNotEqualTo(Household.of(new PlaceId(1), other));
     }
 }

@@ -23,4 +23,10 @@ record RobotProperties(
                     "bandeng.robot.url must be the robot's whole webhook address, beginning with https://");
         }
     }
+
+    /** Leaves out the URL and the secret, because both are credentials. */
+    @Override
+    public String toString() {
+        return "RobotProperties[repeat=" + repeat + "]";
+    }
 }

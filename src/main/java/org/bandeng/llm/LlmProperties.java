@@ -20,4 +20,11 @@ record LlmProperties(
         @DefaultValue("") String model,
         @DefaultValue("") String apiKey,
         @DefaultValue("2s") Duration timeout,
-        @DefaultValue("1m") Duration rest) {}
+        @DefaultValue("1m") Duration rest) {
+
+    /** Leaves out the API key. */
+    @Override
+    public String toString() {
+        return "LlmProperties[model=" + model + "]";
+    }
+}

@@ -82,7 +82,14 @@ public class LoginThrottle {
     /** Reduces an IPv6 address to its /64 network, because one client controls all addresses in it. */
     private static String network(String address) {
         byte[] bytes = NetUtil.createByteArrayFromIpAddressString(address);
-        return bytes != null && bytes.length == 16 ? HexFormat.of().formatHex(bytes, 0, 8) : address;
+        if (bytes == null || bytes.length == 4) {
+            return address;
+        }
+        String hex = HexFormat.of().formatHex(bytes);
+        // A proxy on a dual-stack socket writes IPv4 clients as ::ffff:203.0.113.7.
+        return hex.startsWith("00000000000000000000ffff")
+                ? NetUtil.bytesToIpAddress(bytes, 12, 4)
+                : hex.substring(0, 16);
     }
 
     /** Counts an attempt. Returns false if the limit is reached and the attempt must be rejected. */

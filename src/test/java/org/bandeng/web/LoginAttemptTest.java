@@ -11,6 +11,8 @@ class LoginAttemptTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            ::ffff:203.0.113.7 | ::ffff:198.51.100.9 | false
+            ::ffff:203.0.113.7 | 203.0.113.7 | true
             2001:db8:1:2::1 | 2001:db8:1:2:ffff:ffff:ffff:ffff | true
             2001:db8:1:2::1 | 2001:0DB8:0001:0002:0:0:0:1      | true
             fe80::1%eth0    | fe80::2                          | true

@@ -18,7 +18,8 @@ public final class PersonalData {
     private static final int MAX_LENGTH = 600;
 
     private static final Pattern MOBILE = Pattern.compile(
-            "(?<![0-9A-Za-z])(?:(?:\\(?\\+86\\)?|0086)[-\\s]?)?1[-\\s.]?[3-9](?:[-\\s.]?[0-9]){9}(?![-.]?[0-9])");
+            "(?:(?<![0-9A-Za-z])|(?<=(?i:tel|vx|wx|phone)))(?:(?:\\(?\\+86\\)?|(?:00)?86)[-\\s]?)?1[-\\s.]?[3-9](?:[\\p{Pd}\\s.]{0,2}[0-9]){9}"
+                    + "(?:(?![-.]?[0-9])|(?=[-.]1[3-9][0-9]{9}))");
 
     /** A mobile number in Chinese numerals. */
     private static final Pattern SPOKEN =
@@ -39,6 +40,10 @@ public final class PersonalData {
 
     public static final Pattern PLATE =
             Pattern.compile("[京津沪渝冀豫云辽黑湘皖鲁新苏浙赣鄂桂甘晋蒙陕吉闽贵粤青藏川宁琼][A-Za-z][·•.\\s-]?[A-Za-z0-9]{5,6}(?![A-Za-z0-9])");
+
+    /** A room number: 501室, 3-2-501, 5楼501, 2门501, 1502家. */
+    private static final Pattern ROOM = Pattern.compile(
+            "(?<![0-9])(?:(?:[0-9]{1,3}[-#]){1,3}[0-9]{3,4}室?|(?<=[楼层]|[0-9一二三四五六七八九]门)[0-9]{3,4}(?![元块年米个人户])室?|[0-9]{3,4}(?:室|房间?|号房|(?=家)))(?![0-9])");
 
     private static final Pattern CLAUSE = Pattern.compile("[^，。；！？,;!?\\s]+[，。；！？,;!?\\s]*");
 
@@ -143,7 +148,7 @@ public final class PersonalData {
 
     /** Removes personal data and building and room numbers, so that the text may leave the system. */
     public static String anonymize(String text) {
-        return PlainText.withoutAddress(remove(text));
+        return PlainText.withoutAddress(ROOM.matcher(toHalfWidth(remove(text))).replaceAll(""));
     }
 
     /** Replaces most characters of each item with asterisks: 138****5678, 王**. */

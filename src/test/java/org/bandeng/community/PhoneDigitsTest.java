@@ -12,6 +12,7 @@ class PhoneDigitsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "138—1234—5678",
                 "138 1234 5678",
                 "138-1234-5678",
                 "138.1234.5678",

@@ -82,7 +82,7 @@ steps:
     then:
       - ticket: urge
         note: "{request}"
-      - say: 让您久等了。{ticket.line}。我已经替您催了{ticket.office}。
+      - say: 让您久等了。{ticket.line}。我已经替您催了{ticket.office}。着急就回复“人工”。
       - end:
   - when: reply == "urge"
     then:

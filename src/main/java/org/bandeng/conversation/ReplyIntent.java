@@ -64,11 +64,11 @@ public enum ReplyIntent implements Coded {
 
     /** Negations, wishes, questions and relapses that contain the words of good news. */
     private static final Pattern NOT_SOLVED = Pattern.compile(
-            "[不没未](?:[太大够有人法给能]|怎么|完全|是很)?(?:[好亮通行用]了(?<!不用了)|解决|恢复|正常)|(?:解决|恢复)不|可能坏|(?:地上|地面|[边道])有水|又[坏漏堵不]|不亮$|赶紧|尽快|什么时候|[?？]$");
+            "[不没未](?:[太大够有人法给能]|怎么|完全|是很)?(?:[好亮通行用]了(?<!不用了)|解决|恢复|正常)|^没有?[水电气]了$|不能.{1,2}了|不可以了|[吗没]$|(?:解决|恢复)不|可能坏|(?:地上|地面|[边道])有水|又[坏漏堵不]|不亮$|赶紧|尽快|什么时候|[?？]$");
 
     /** Matches a wish for later: 修好了告诉我一声. */
     private static final Pattern ONCE_FIXED = Pattern.compile(
-            "(?:[好完通]了?|解决了?)(?:[以之]?后|的话)?[，,\\s]?(?:请|麻烦|记得|你们?|就|再){0,3}(?:(?:告诉|通知|联系|[叫喊])一?下?我|[跟和给]我(?:说|讲|回|打|发))");
+            "(?:[好完通]了?|解决了?)(?:[以之]?后|的话)?[，,\\s]?(?:请|麻烦|记得|你们?|就|再){0,3}(?:(?:告诉|通知|联系|[叫喊])一?下?我|[跟和给]我(?:说|讲|回|打|发|来个)|(?<=^.{0,3}好了)(?<!已经.?好了)(?:(?:说|告诉|通知)一声|[回打]个?电话)$)");
 
     private static final Pattern REPAIRED = Pattern.compile("(?:修|换|弄|处理|解决)好|(?<![让叫用])师傅");
 
@@ -81,8 +81,9 @@ public enum ReplyIntent implements Coded {
     private static final Pattern ASKS =
             Pattern.compile("(?:吗|\\p{L}[?？]{1,3}|多少钱?|是谁)[啊呀。]?$|要不要|用不用|收不收|需不需|能不能|谁来|谁出");
 
-    private static final Pattern NOT_TO_BE_NAMED = Pattern.compile(
-            "(?<!不用|不必|不需要)(?:匿名|保密)|(?:别|不要|不能|不想|甭)[^，,。]{0,7}(?:是我|提我|我的?名字|我家?的?门牌|透露|暴露|把我.{0,4}说出)");
+    private static final Pattern NOT_TO_BE_NAMED =
+            Pattern.compile("(?<!不用|不必|不需要|无需|(?<!要)不要)(?:匿名|保密)|(?:别(?![人的忘])|不要|不能(?![开关用进走])|不想|甭)[^，,。]{0,7}"
+                    + "(?:是我|提我|我的?名字|我家?的?门牌|透露|暴露|把我.{0,4}(?:说出|给他)|(?:说|告诉|知道|讲).{0,3}(?:谁|我)(?:投诉|举报|反映|说的)|公开我)");
 
     private static final Map<ReplyIntent, Pattern> PATTERNS = new LinkedHashMap<>();
 

@@ -24,7 +24,7 @@ public final class AnswerPatterns {
             "没有", "没", "无", "不用", "不需要", "跳过", "算了", "没有照片", "没照片", "没拍", "没有拍", "不方便", "不方便拍", "拍不了", "不会拍", "没有图",
             "没图", "暂时没有", "没别的", "没有别的", "就这些", "没什么", "no", "不发", "不发了", "没了", "没有了");
     private static final Pattern ORDINAL = Pattern.compile("(?:我?选)?第?([1-9]|[一二两三四五六七八九])[个项号条件]?吧?");
-    private static final Pattern UNKNOWN = Pattern.compile("不知道|不清楚|不晓得|不记得|记不清|忘了|说不清|说不上来|说不好|没记住|没看清");
+    private static final Pattern UNKNOWN = Pattern.compile("不知道|不太?清楚|不晓得|不记得|记不清|忘了|说不清|说不上来|说不好|没记住|没看清");
     private static final Set<String> REFUSALS = Set.of(
             "不想说", "不说", "不方便说", "不告诉你", "跳过", "下一个", "不知道", "不清楚", "不晓得", "不记得", "记不清", "忘了", "说不清", "随便", "都行",
             "我也不知道", "我不知道", "我也不清楚", "我不清楚", "不想填", "不填", "不用问了", "你看着办", "都不是", "都不对", "哪个都不是", "哪件都不是", "两个都不是",
@@ -103,7 +103,7 @@ public final class AnswerPatterns {
 
     /** Whether the resident has nothing to add. */
     static boolean isNothing(String words) {
-        return NOTHING.contains(normalize(words)) || NOTHING.contains(withoutParticles(words));
+        return isOneOf(NOTHING, words);
     }
 
     /** Parses 2, 二, 第二个 or 选2. Returns 0 if the text contains anything else. */
@@ -124,7 +124,16 @@ public final class AnswerPatterns {
 
     /** Whether the resident will not or cannot answer, and says so. */
     public static boolean isRefusal(String words) {
-        return REFUSALS.contains(normalize(words)) || REFUSALS.contains(withoutParticles(words)) || isNothing(words);
+        return isOneOf(REFUSALS, words) || isNothing(words);
+    }
+
+    /** Ignores trailing particles, except a 了 that belongs to the phrase: 算了吧 is 算了. */
+    private static boolean isOneOf(Set<String> phrases, String words) {
+        String plain = normalize(words);
+        String stem = withoutParticles(words);
+        return phrases.contains(plain)
+                || phrases.contains(stem)
+                || plain.startsWith(stem + "了") && phrases.contains(stem + "了");
     }
 
     /** Whether the text contains at least two letters. */

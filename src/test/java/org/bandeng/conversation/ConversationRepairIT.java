@@ -704,4 +704,22 @@ class ConversationRepairIT {
                 .map(row -> row.get("value"))
                 .toList();
     }
+
+    @ParameterizedTest
+    @CsvSource({"11号楼3单元单元门关不上, 估计是那个液压杆不行了", "11号楼4单元下水道堵了, 地上都是脏水了 快点啊", "12号楼3单元楼道灯坏了, 师傅要来的话先打个电话给我"})
+    void aDetailOrAWishStaysOnItsOrdinaryTicket(String report, String detail) {
+        auntLi.reports(report);
+
+        assertThat(auntLi.says(detail)).contains("编号");
+
+        assertThat(herTickets("urgent")).containsExactly(false);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"120马上到 你们快点来人, true", "救护车马上到 叫保安抬杆, false", "120说马上到 怎么还没来, true"})
+    void onlyAComplaintAboutTheRescuersUrgesStaff(String words, boolean urges) {
+        auntLi.says("12号楼4单元有老人晕倒了");
+
+        assertThat(auntLi.says(words).contains("催了")).isEqualTo(urges);
+    }
 }

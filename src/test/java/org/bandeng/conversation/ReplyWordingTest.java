@@ -17,13 +17,42 @@ class ReplyWordingTest {
     private static final Prediction<FollowUpIntent> DETAIL = new Prediction<>(FollowUpIntent.DETAIL, 0.9);
 
     @ParameterizedTest
-    @ValueSource(strings = {"别说是我反映的", "我要匿名", "请替我保密", "不要提我的名字", "别把我家说出去", "不想让楼上知道是我", "能匿名吗？"})
+    @ValueSource(
+            strings = {
+                "不能跟他说是我",
+                "不能写我的名字",
+                "你们不能向他透露我的信息",
+                "别告诉他是谁投诉的",
+                "不要说我说的",
+                "别让他知道我投诉了",
+                "不要公开我的信息",
+                "别把我电话给他",
+                "别说是我反映的",
+                "我要匿名",
+                "请替我保密",
+                "不要提我的名字",
+                "别把我家说出去",
+                "不想让楼上知道是我",
+                "能匿名吗？"
+            })
     void aWishNotToBeNamedIsRecognised(String words) {
         assertThat(ReplyIntent.ofComment(words, DETAIL)).isEqualTo(ReplyIntent.ANONYMOUS);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"不用匿名", "不需要保密", "是我反映的", "别敲门，是我妈在家"})
+    @ValueSource(
+            strings = {
+                "别忘了我反映的事",
+                "别人跟我说的",
+                "不要不管我投诉的事",
+                "无需匿名",
+                "不要匿名",
+                "门不能开是我家的",
+                "不用匿名",
+                "不需要保密",
+                "是我反映的",
+                "别敲门，是我妈在家"
+            })
     void otherCommentsDoNotHideTheReporter(String words) {
         assertThat(ReplyIntent.ofComment(words, DETAIL)).isEqualTo(ReplyIntent.WORDS);
     }
@@ -53,19 +82,23 @@ class ReplyWordingTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"灯亮了", "来水了", "车挪走了", "已经恢复", "不漏了", "能用了", "是我看错了"})
+    @ValueSource(strings = {"修好了 地上没水了", "不漏了 没有水了", "灯亮了", "来水了", "车挪走了", "已经恢复", "不漏了", "能用了", "是我看错了"})
     void goodNewsMeansSolved(String words) {
         assertThat(ReplyIntent.isSolved(words)).isTrue();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"灯不亮了", "不能用了", "还没完全恢复", "不太正常", "解决不了", "地上有水了", "好了又坏了", "赶紧解决", "修好了？", "人没事", "电梯不行了"})
+    @ValueSource(
+            strings = {
+                "没有水了", "没有电了", "不能开了", "不可以了", "修好了吗", "灯不亮了", "不能用了", "还没完全恢复", "不太正常", "解决不了", "地上有水了", "好了又坏了",
+                "赶紧解决", "修好了？", "人没事", "电梯不行了"
+            })
     void badNewsWithTheSameWordsDoesNotMeanSolved(String words) {
         assertThat(ReplyIntent.isSolved(words)).isFalse();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"修好了告诉我一声", "弄好以后给我打电话", "解决了，麻烦通知我", "修好了跟我说一下"})
+    @ValueSource(strings = {"修好了说一声", "修好了告诉我一声", "弄好以后给我打电话", "解决了，麻烦通知我", "修好了跟我说一下"})
     void aWishToHearOfTheRepairDoesNotConfirmIt(String words) {
         assertThat(ReplyIntent.of(words, new Prediction<>(Intent.DONE, 0.95))).isEqualTo(ReplyIntent.WORDS);
     }
@@ -89,5 +122,11 @@ class ReplyWordingTest {
     })
     void aWithdrawalMayNameItsTicket(String words, @Nullable String name) {
         assertThat(ReplyIntent.withdrawnName(words)).isEqualTo(Optional.ofNullable(name));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"已经修好了，通知一声", "灯已经好了，说一声", "修好了 打电话跟你们说一声", "师傅修好了打电话告诉过了"})
+    void tellingUsOfTheRepairConfirmsIt(String words) {
+        assertThat(ReplyIntent.of(words, new Prediction<>(Intent.DONE, 0.95))).isEqualTo(ReplyIntent.DONE);
     }
 }

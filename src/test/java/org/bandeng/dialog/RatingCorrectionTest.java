@@ -34,7 +34,21 @@ class RatingCorrectionTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"按错了", "5分", "错了 是3号楼", "改成3点", "改成6分", "改成5分钟", "按错了 不是满意", "错了 是13", "改成15分"})
+    @ValueSource(
+            strings = {
+                "点错了，不是5分",
+                "不要改成1分",
+                "别改成1分",
+                "按错了",
+                "5分",
+                "错了 是3号楼",
+                "改成3点",
+                "改成6分",
+                "改成5分钟",
+                "按错了 不是满意",
+                "错了 是13",
+                "改成15分"
+            })
     void otherCorrectionsLeaveTheRatingAlone(String words) {
         assertThat(RatingParser.correction(words, true)).isEmpty();
     }

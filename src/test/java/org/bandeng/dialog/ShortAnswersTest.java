@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ShortAnswersTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"不想说", "跳过吧", "不方便说。", "我也不知道啊", "忘了", "你看着办吧", "都不是", "没有"})
+    @ValueSource(strings = {"算了吧", "忘了啊", "不用问了吧", "不想说", "跳过吧", "不方便说。", "我也不知道啊", "忘了", "你看着办吧", "都不是", "没有"})
     void aRefusalMayCarryParticlesAndPunctuation(String words) {
         assertThat(AnswerPatterns.isRefusal(words)).isTrue();
     }
@@ -22,7 +22,7 @@ class ShortAnswersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"不知道", "不清楚啊", "我记不清了", "天黑没看清"})
+    @ValueSource(strings = {"不太清楚", "不知道", "不清楚啊", "我记不清了", "天黑没看清"})
     void notKnowingIsNeitherYesNorNo(String words) {
         assertThat(AnswerPatterns.isUnknown(words)).isTrue();
         assertThat(AnswerPatterns.isYes(words)).isFalse();

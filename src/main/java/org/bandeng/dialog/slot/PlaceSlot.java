@@ -24,6 +24,9 @@ public record PlaceSlot(boolean home) implements SlotType {
     private static final int RETRIES_BEFORE_SKIP = 1;
 
     /** Matches a freely described place: 喷水池旁边, 车棚最里头. */
+    /** A place before an admission: 南门那边 具体不太清楚. */
+    private static final Pattern HEDGED_PLACE = Pattern.compile("[^不没忘]{2,20}(?:那边|那儿|旁边|附近|对面|门口|后面|前面)");
+
     private static final Pattern SOMEWHERE = Pattern.compile(
             "[东西南北上下左右前后里外中旁边]+(边|面|头|侧|间|口|角)|哪[儿里]?都|到处|[全整]个?小区|旁边|附近|对面|隔壁|楼下|楼上|楼顶|门口|拐角|拐弯|尽头|当中|之间|那儿?$|米$|区[0-9]|[门路街园池亭棚库场站房店桥坡角区楼栋梯室厅台院处口边外旁前后]$");
 
@@ -152,6 +155,7 @@ public record PlaceSlot(boolean home) implements SlotType {
                 || AnswerPatterns.ordinal(words) > 0
                 || AnswerPatterns.isRefusal(words)
                 || AnswerPatterns.isUnknown(words)
+                        && !HEDGED_PLACE.matcher(words).lookingAt()
                 || AnswerPatterns.normalize(words).length() < SHORTEST;
     }
 

@@ -29,6 +29,10 @@ record YesNoSlot(boolean joins) implements SlotType {
     private static final Pattern OWN_TICKET =
             Pattern.compile("(?<!(?:不[用要必]|别)(?:再|给我)?)(?:单独|另外?|重新)(?:给我)?[报登开]|(?:哪|怎么|咋|不)知道[他她]");
 
+    /** The resident is content that the problem is known: 哦有人报了啊那行. The whole text must say nothing else. */
+    private static final Pattern CONTENT = Pattern.compile(
+            "[哦噢嗯啊]{0,3}(?:(?:原来|已经|有人|邻居|别人){0,3}报过?了[啊呀]?)?(?:那就?|就)(?:行|好|成|可以|等着?|放心)[了吧啊]{0,2}(?:谢谢)?");
+
     /** 嗯 是同一个灯, 就是那几盏. */
     private static final Pattern YES_IN_OWN_WORDS = Pattern.compile(
             "^(?!.*(?:吗|哪|多久|多少))(嗯|当然|没问题|对(?!不(?![用要必])|[面门了])|是(?!不)|就是|没错|不错|好(?!像)|可以|行(?!不)|愿意|要(?!不)|一样|一回事|同一|应该是|同意|[中得]$)");
@@ -74,6 +78,9 @@ record YesNoSlot(boolean joins) implements SlotType {
         int number = AnswerPatterns.ordinal(words.text());
         String plain = AnswerPatterns.normalize(words.text());
         boolean tellsWhoIsThere = NOBODY.matcher(plain).matches();
+        if (joins && CONTENT.matcher(plain).matches()) {
+            return new SlotMatch.Filled(Answer.of(true), "“" + words.text() + "”");
+        }
         if (joins && (tellsWhoIsThere || SOMEBODY.matcher(plain).matches())) {
             return SlotMatch.NONE;
         }

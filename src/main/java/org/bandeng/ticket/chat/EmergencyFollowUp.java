@@ -44,6 +44,10 @@ class EmergencyFollowUp {
 
     private static final Pattern RESCUERS = Pattern.compile("消防[车员队]|救护车|急救|救援|警车|警察|(?<![0-9])1(?:19|20|10)(?![0-9])");
 
+    /** Matches the news that rescuers are near, which urges nobody: 120马上到 让门卫开门. */
+    private static final Pattern ON_THE_WAY =
+            Pattern.compile("(?:" + RESCUERS + ")说?(?:马上就?到|快到了|就要?到了|在路上了)(?:(?!怎么|咋|还|没|等|快|赶紧|催|派人)[^吗呢?？]){0,30}");
+
     /** Matches a text that begins with the unit. 2单元没有烟 and 我们跑到2单元了 do not say where the danger is. */
     private static final Pattern JUST_UNIT =
             Pattern.compile("(?:问到了|对了|哦|就|是|在|[他她人]|[，,\\s]){0,6}[0-9一二两三四五六七八九十号楼栋幢\\s]{1,8}单元[^没不跑到也那进]{0,16}");
@@ -135,8 +139,10 @@ class EmergencyFollowUp {
                     } else {
                         known.put("alarm", another ? plain : emergency.alarm());
                         // A place such as 2单元 only adds information.
-                        boolean asksForNothing =
-                                words.analysis().place().named() || ReplyIntent.isArrival(words.text());
+                        boolean asksForNothing = words.analysis().place().named()
+                                || ReplyIntent.isArrival(words.text())
+                                || reply.kind() == EmergencyReply.HURRY
+                                        && ON_THE_WAY.matcher(words.text()).matches();
                         known.put(
                                 "wants",
                                 another

@@ -67,7 +67,7 @@ class YesNoSlotTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"是的，不用单独报", "对，别另外登记了", "一样的 不用重新报", "是的，不用再单独报了", "对，不要另外报"})
+    @ValueSource(strings = {"哦有人报了啊那行", "那就等着吧", "是的，不用单独报", "对，别另外登记了", "一样的 不用重新报", "是的，不用再单独报了", "对，不要另外报"})
     void whoDeclinesASeparateTicketJoins(String words) {
         assertThat(answerOf(parse(SlotType.joins(), words, REQUIRED)).value()).isEqualTo("true");
     }

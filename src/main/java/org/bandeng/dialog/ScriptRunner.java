@@ -8,6 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bandeng.chinese.Excerpt;
 import org.bandeng.dialog.slot.ChoiceSlot;
 import org.bandeng.dialog.slot.ImageSlot;
 import org.bandeng.dialog.slot.PlaceSlot;
@@ -551,7 +552,7 @@ final class ScriptRunner {
         int longest = script.question(name)
                 .map(question -> question.kind().longest())
                 .orElse(said ? MAX_ECHO_LENGTH : Integer.MAX_VALUE);
-        return text.length() <= longest ? text : text.substring(0, longest - 1) + "…";
+        return Excerpt.of(text, longest);
     }
 
     static String partialKey(String slot) {

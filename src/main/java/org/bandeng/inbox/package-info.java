@@ -1,6 +1,7 @@
 /** The pages of the staff: tickets, conversations, accounts. */
 @ApplicationModule(
         allowedDependencies = {
+            "chinese",
             "community",
             "conversation",
             "conversation :: release",

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.chinese.Excerpt;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
@@ -161,7 +162,7 @@ public class Open311ReportService {
 
     private static String name(MultiValueMap<String, String> given) {
         String name = text(given, "last_name") + text(given, "first_name");
-        return name.length() > MAX_NAME_LENGTH ? name.substring(0, MAX_NAME_LENGTH) : name;
+        return Excerpt.start(name, MAX_NAME_LENGTH);
     }
 
     private static String digits(MultiValueMap<String, String> given) {

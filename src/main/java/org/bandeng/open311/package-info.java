@@ -1,6 +1,13 @@
 /** Open data and reports by other systems: Open311 GeoReport v2 (wiki.open311.org/GeoReport_v2), without personal data. */
 @ApplicationModule(
-        allowedDependencies = {"community", "conversation :: release", "dialog", "nlu :: place", "ticket", "ticket :: *"
+        allowedDependencies = {
+            "chinese",
+            "community",
+            "conversation :: release",
+            "dialog",
+            "nlu :: place",
+            "ticket",
+            "ticket :: *"
         })
 @NullMarked
 package org.bandeng.open311;

@@ -2,6 +2,7 @@ package org.bandeng.ticket;
 
 import java.util.List;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.chinese.Excerpt;
 import org.bandeng.community.StaffId;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
@@ -80,7 +81,7 @@ public class TicketRelations {
         List<String> clean = tags.stream()
                 .map(String::strip)
                 .filter(tag -> !tag.isEmpty())
-                .map(tag -> tag.length() > Labels.MAX_TAG_LENGTH ? tag.substring(0, Labels.MAX_TAG_LENGTH) : tag)
+                .map(tag -> Excerpt.start(tag, Labels.MAX_TAG_LENGTH))
                 .distinct()
                 .limit(Labels.MAX_TAGS)
                 .toList();

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.chinese.ChineseDates;
 import org.bandeng.chinese.ChineseNumerals;
+import org.bandeng.chinese.Excerpt;
 import org.bandeng.community.StaffMember;
 import org.bandeng.nlu.PersonalData;
 
@@ -76,7 +77,7 @@ public final class MeetingLines {
     }
     /** Makes a title of spoken words. It contains no names or telephone numbers that can be recognised. */
     public static String title(String words) {
-        String title = PersonalData.remove(words).strip();
-        return title.length() <= Topic.LONGEST_TITLE ? title : title.substring(0, Topic.LONGEST_TITLE - 1) + "…";
+        return Excerpt.of(
+                PersonalData.remove(words).replaceFirst("(?<=[^，,])[，,]$", "").strip(), Topic.LONGEST_TITLE);
     }
 }

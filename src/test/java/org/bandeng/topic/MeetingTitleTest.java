@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MeetingTitleTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {" 东门加装车棚 ", "我叫王建国，东门加装车棚", "电话13812345678，东门加装车棚"})
+    @ValueSource(strings = {"东门加装车棚，电话13812345678", " 东门加装车棚 ", "我叫王建国，东门加装车棚", "电话13812345678，东门加装车棚"})
     void aTitleKeepsTheSubjectAndDropsThePerson(String words) {
         assertThat(MeetingLines.title(words)).isEqualTo("东门加装车棚");
     }

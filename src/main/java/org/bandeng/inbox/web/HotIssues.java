@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.chinese.Excerpt;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
@@ -60,7 +61,7 @@ class HotIssues {
 
     private static String excerpt(Ticket ticket) {
         String words = PersonalData.mask(ticket.words().isEmpty() ? ticket.summary() : ticket.words());
-        return words.length() <= EXCERPT_LENGTH ? words : words.substring(0, EXCERPT_LENGTH) + "…";
+        return Excerpt.of(words, EXCERPT_LENGTH);
     }
 
     /** Names the smallest place that contains all reports: 3号楼 for its units 2 and 3, 幸福里 for its buildings 3 and 5. */

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.chinese.Excerpt;
 import org.bandeng.community.CommunityProperties;
 import org.bandeng.community.Place;
 import org.bandeng.conversation.DialogRunner;
@@ -74,7 +75,8 @@ class TicketMessageHandler implements RequestHandler {
     private static final Pattern NEXT_TO_IT = Pattern.compile(
             "(?:还有|另外|对了|[，,\\s]){0,3}(?:它?旁边|边上|同一个?地方)(?!的?那?[个一]?(?:[0-9一二三四五六七八九十]|单元|楼|栋|幢|家|户|邻居|小区))");
 
-    private static final int SHOWN_WORDS = 16;
+    /** The beginning of the original report helps the resident recognize a ticket in a list. */
+    private static final int SHOWN_WORDS = 17;
 
     private final DialogRunner dialogs;
     private final StaffHandover handover;
@@ -603,12 +605,7 @@ class TicketMessageHandler implements RequestHandler {
                                 recentTicket.number(),
                                 recentTicket.title(),
                                 place.isEmpty() ? "" : "（" + place + "）",
-                                shortened(recentTicket.words())));
-    }
-
-    /** Shortens the original report, which helps the resident recognize the ticket in a list. */
-    private static String shortened(String words) {
-        return words.length() <= SHOWN_WORDS ? words : words.substring(0, SHOWN_WORDS) + "…";
+                                Excerpt.of(recentTicket.words(), SHOWN_WORDS)));
     }
 
     private Mono<TurnResult> followUp(

@@ -1,6 +1,7 @@
 package org.bandeng.ticket.chat;
 
 import lombok.RequiredArgsConstructor;
+import org.bandeng.chinese.Excerpt;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.Transcript;
@@ -34,7 +35,7 @@ public class WebComments {
     /** Strips the text and cuts it to {@link #MAX_LENGTH}. Returns an empty string for null. */
     public static String normalize(@Nullable String words) {
         String clean = words == null ? "" : words.strip();
-        return clean.length() > MAX_LENGTH ? clean.substring(0, MAX_LENGTH) : clean;
+        return Excerpt.start(clean, MAX_LENGTH);
     }
 
     /**

@@ -2,6 +2,7 @@ package org.bandeng.ticket.issue;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.bandeng.chinese.Excerpt;
 import org.bandeng.nlu.PersonalData;
 
 /**
@@ -21,7 +22,9 @@ record ComparedWords(String words, String summary) {
     String text() {
         Matcher chosen = CHOSEN.matcher(summary);
         String said = words.isBlank() ? summary : words;
-        String anonymous = PersonalData.remove(said.length() <= MAX_LENGTH ? said : said.substring(0, MAX_LENGTH));
-        return chosen.matches() ? chosen.group(1) + " " + anonymous : anonymous;
+        String anonymous = PersonalData.remove(Excerpt.start(said, MAX_LENGTH));
+        return chosen.matches() && PersonalData.find(chosen.group(1)).isEmpty()
+                ? chosen.group(1) + " " + anonymous
+                : anonymous;
     }
 }

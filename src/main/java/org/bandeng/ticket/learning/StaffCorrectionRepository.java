@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.chinese.Excerpt;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.StaffId;
@@ -50,7 +51,7 @@ public class StaffCorrectionRepository implements LearnedExamplesSource {
 
     private Mono<Void> learn(
             String said, @Nullable String category, @Nullable PlaceId place, Ticket ticket, StaffId staff) {
-        String words = said.length() <= MAX_TEXT_LENGTH ? said : said.substring(0, MAX_TEXT_LENGTH);
+        String words = Excerpt.start(said, MAX_TEXT_LENGTH);
         if (words.isEmpty()) {
             return Mono.empty();
         }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,35 +40,52 @@ class TableOwnersTest {
         assertThat(writers).isEqualTo(SHARED);
     }
 
-    /** Most of these queries filter or sort by another feature's rows before a limit. A call for each row would be too slow. */
     @Test
-    void onlyKnownQueriesReadForeignTables() throws IOException {
-        Map<String, Set<String>> readers = featuresByTable(READ);
-        Map<String, List<String>> foreign = new TreeMap<>();
-        featuresByTable(WRITE).forEach((table, owners) -> readers.getOrDefault(table, Set.of()).stream()
-                .filter(feature -> !owners.contains(feature))
-                .forEach(feature -> foreign.computeIfAbsent(feature, key -> new ArrayList<>())
-                        .add(table)));
+    void onlyKnownClassesReadForeignTables() throws IOException {
+        Map<String, Set<String>> owners = featuresByTable(WRITE);
+        Map<String, Set<String>> foreign = new TreeMap<>();
+        for (Path file : sources()) {
+            tablesIn(file, READ)
+                    .filter(table ->
+                            owners.containsKey(table) && !owners.get(table).contains(featureOf(file)))
+                    .forEach(table -> foreign.computeIfAbsent(
+                                    file.getFileName().toString().replace(".java", ""), name -> new TreeSet<>())
+                            .add(table));
+        }
 
         assertThat(foreign.entrySet())
                 .map(Object::toString)
-                .containsExactly(
-                        "conversation=[delivery, ticket, ticket_follower]",
-                        "inbox=[conversation_wait, dialog_turn, home_visit_task, media, message, resident, staff, survey, ticket, ticket_event, ticket_follower, ticket_mention, ticket_task]",
-                        "ops=[ticket]",
-                        "privacy=[message, ticket]",
-                        "ticket=[media, message, resident, staff]");
+                .containsExactlyInAnyOrder(
+                        // The message path has a budget of three statements.
+                        "InboundMessageWriter=[delivery, ticket, ticket_follower]",
+                        "TurnRepository=[delivery]",
+                        "RecentTickets=[message]",
+                        // A message and its delivery have one id.
+                        "Transcript=[delivery]",
+                        "ChatQuestionRepository=[delivery]",
+                        // These filter or sort by another feature's rows before a limit.
+                        "QueueRepository=[conversation_wait, dialog_turn, home_visit_task, message, resident, staff, survey, ticket, ticket_event, ticket_follower, ticket_mention, ticket_task]",
+                        "TicketDataStore=[resident]",
+                        // It runs without the application.
+                        "Restore=[ticket]");
     }
 
     private static Map<String, Set<String>> featuresByTable(Pattern use) throws IOException {
         Map<String, Set<String>> features = new TreeMap<>();
         for (Path file : sources()) {
-            String code = Files.readString(file).replaceAll("(?m)^\\s*(?:/?\\*|//).*", "");
-            use.matcher(code).results().forEach(match -> features.computeIfAbsent(
-                            match.group(1), table -> new TreeSet<>())
-                    .add(SOURCES.relativize(file).getName(0).toString()));
+            tablesIn(file, use).forEach(table -> features.computeIfAbsent(table, key -> new TreeSet<>())
+                    .add(featureOf(file)));
         }
         return features;
+    }
+
+    private static Stream<String> tablesIn(Path file, Pattern use) throws IOException {
+        String code = Files.readString(file).replaceAll("(?m)^\\s*(?:/?\\*|//).*", "");
+        return use.matcher(code).results().map(match -> match.group(1));
+    }
+
+    private static String featureOf(Path file) {
+        return SOURCES.relativize(file).getName(0).toString();
     }
 
     @Test

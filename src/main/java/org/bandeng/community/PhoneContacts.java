@@ -4,10 +4,13 @@ import java.nio.ByteBuffer;
 import java.text.Normalizer;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.bandeng.data.Sql;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
@@ -115,10 +118,31 @@ public class PhoneContacts {
         return phone.isEmpty() ? "" : encryption.hash(digits(phone));
     }
 
+    /** Finds residents by a part of their name or by their whole phone number, newest first. */
+    public Flux<ResidentId> search(String text, int limit) {
+        return sql.query(
+                ResidentId.class,
+                "select id from resident where name <> '' and strpos(lower(name), lower($1)) > 0 or phone_hash = $2 order by id desc limit $3",
+                text,
+                hash(text),
+                limit);
+    }
+
+    /** Returns the names on the residents' contact cards. A resident without a name is left out. */
+    public Mono<Map<ResidentId, String>> namesOf(List<ResidentId> residents) {
+        return sql.query(
+                        Named.class,
+                        "select id, name from resident where id = any($1::bigint[]) and name <> ''",
+                        residents)
+                .collectMap(Named::id, Named::name);
+    }
+
+    private record Named(ResidentId id, String name) {}
+
     /** Removes separators and China's country code. */
     public static String digits(String phone) {
         return Normalizer.normalize(phone, Normalizer.Form.NFKC)
-                .replaceAll("[-+.()\\s]", "")
+                .replaceAll("[\\p{Pd}+.()\\s]", "")
                 .replaceFirst("^(?:00)?86(?=1[0-9]{10}$)", "");
     }
 

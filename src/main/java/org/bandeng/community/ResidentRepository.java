@@ -101,6 +101,19 @@ public class ResidentRepository {
                 scope.ids());
     }
 
+    /** Returns the residents whose conversation has been handed over to staff. */
+    public Flux<ResidentId> findWithStaff() {
+        return sql.query(ResidentId.class, "select id from resident where with_staff_since is not null");
+    }
+
+    /** Returns those of the given residents whose data has not been erased. */
+    public Flux<ResidentId> withoutErased(List<ResidentId> residents) {
+        return sql.query(
+                ResidentId.class,
+                "select id from resident where id = any($1::bigint[]) and erased_at is null",
+                residents);
+    }
+
     /** Hands the conversation over to staff. */
     public Mono<Void> handOver(ResidentId id) {
         return sql.execute(

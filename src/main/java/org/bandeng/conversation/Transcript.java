@@ -110,6 +110,40 @@ public class Transcript {
                         where m.ticket_id = $1 and e.status = 'stored' order by m.id""", ticket);
     }
 
+    /**
+     * The origin of a picture or video.
+     *
+     * @param resident whose conversation it is in
+     * @param author {@code resident} if they sent it, {@code staff} if it was sent to them from the inbox
+     */
+    public record PictureSource(ResidentId resident, String author, Instant at) {}
+
+    /** Returns the origins of a ticket's pictures and videos, including those that are still being downloaded. */
+    public Flux<PictureSource> pictureSources(long ticket) {
+        return sql.query(PictureSource.class, """
+                select m.resident_id, m.author, m.created_at as at from message m join media e on e.id = m.media_id
+                where m.ticket_id = $1 and e.kind in ('image', 'video') and e.status <> 'lost'""", ticket);
+    }
+
+    /** Returns the latest picture that somebody else sent for a ticket and the recipient has not been sent yet. */
+    public Mono<Long> latestUnseenPicture(ResidentId recipient, long ticket) {
+        return sql.queryFirst(Long.class, """
+                select e.id from message m join media e on e.id = m.media_id
+                where m.ticket_id = $1 and m.direction = 'in' and m.resident_id <> $2
+                  and e.kind = 'image' and e.status = 'stored'
+                  and not exists (select 1 from message shown where shown.resident_id = $2 and shown.media_id = e.id)
+                order by m.id desc limit 1""", ticket, recipient);
+    }
+
+    /** Returns whether a resident's picture, voice or video belongs to a redacted message. */
+    public Mono<Boolean> isConfidential(ResidentId resident, long media) {
+        return sql.queryFirst(
+                Boolean.class,
+                "select exists (select 1 from message where resident_id = $1 and media_id = $2 and kind = 'sealed')",
+                resident,
+                media);
+    }
+
     /** Stores a message that a resident added on the ticket's page. */
     public Mono<Void> addFromPage(ResidentId resident, long ticket, String kind, String text, @Nullable Long media) {
         return sql.execute(
@@ -165,6 +199,29 @@ public class Transcript {
                                 update message set ticket_id = $1
                                 where resident_id = $2 and direction = 'in' and media_id = any($3)
                                   and (ticket_id is null or ticket_id = $1)""", ticket, resident, media.toArray(Long[]::new));
+    }
+
+    /** Returns the time of the oldest stored message; empty if there is none. */
+    public Mono<Instant> oldestMessageTime() {
+        return sql.queryFirst(Instant.class, "select created_at from message order by id limit 1");
+    }
+
+    /** A message whose retention period is over. */
+    public record OldMessage(
+            long id, ResidentId resident, @Nullable Long ticket, Instant createdAt) {}
+
+    /** Locks the next messages after an id that are older than a time, in the caller's transaction. Skips locked messages. */
+    public Flux<OldMessage> lockOlderThan(Instant time, long afterId, int limit) {
+        return sql.query(OldMessage.class, """
+                select id, resident_id, ticket_id, created_at from message where created_at < $1 and id > $2
+                order by id limit $3 for update skip locked""", time, afterId, limit);
+    }
+
+    /** Returns the media that no other message refers to. */
+    public Flux<Long> mediaOnlyOf(List<Long> messages) {
+        return sql.query(Long.class, """
+                select distinct media_id from message m where id = any($1::bigint[]) and media_id is not null
+                  and not exists (select 1 from message kept where kept.media_id = m.media_id and kept.id <> all($1::bigint[]))""", messages);
     }
 
     /** Returns the time of the latest inbound message or event; empty if there is none. */

@@ -1,12 +1,12 @@
 package org.bandeng.inbox;
 
-import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.ResidentId;
+import org.bandeng.community.ResidentRepository;
 import org.bandeng.community.ScopeRepository;
-import org.bandeng.data.Sql;
+import org.bandeng.conversation.Transcript;
+import org.bandeng.media.MediaService;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketVisibility;
@@ -21,7 +21,10 @@ public class AccessService {
 
     private final ScopeRepository scopes;
     private final TicketRepository tickets;
-    private final Sql sql;
+    private final ResidentRepository residents;
+    private final PhoneContacts contacts;
+    private final MediaService media;
+    private final Transcript transcript;
 
     /** Returns which tickets the user may see. */
     public Mono<TicketVisibility> visibilityOf(StaffUser user) {
@@ -50,39 +53,34 @@ public class AccessService {
      * which only their own feature shows.
      */
     public Mono<Boolean> canSeeMedia(StaffUser user, long medium) {
-        return sql.queryFirst(Long.class, """
-                select resident_id from media e where id = $1
-                and resident_id not in (select id from resident where id = e.resident_id and starts_with(open_id, 'caller-office-') and name = '')
-                and not exists (
-                    select 1 from message m where m.resident_id = e.resident_id and m.media_id = e.id and m.kind = 'sealed')""", medium)
-                .flatMap(resident -> canSeeResident(user, new ResidentId(resident)))
+        return media.ownerOf(medium)
+                .filterWhen(owner -> transcript.isConfidential(owner, medium).map(confidential -> !confidential))
+                .filterWhen(owner -> isAnonymousOffice(owner).map(anonymous -> !anonymous))
+                .flatMap(owner -> canSeeResident(user, owner))
                 .defaultIfEmpty(false);
     }
 
-    /** Returns those of the residents who are visible, using one query. */
-    public Mono<Set<ResidentId>> visibleResidents(TicketVisibility ticketVisibility, List<ResidentId> residents) {
-        if (ticketVisibility.scope().isEverywhere() || residents.isEmpty()) {
-            return Mono.just(Set.copyOf(residents));
-        }
-        return sql.query(
-                        ResidentId.class,
-                        """
-                        select r.id from resident r where r.id = any($1) and (r.home_id = any($2)
-                            or exists (select 1 from ticket t where t.resident_id = r.id
-                                and (t.place_id = any($2) or t.assignee_id = $3))
-                            or exists (select 1 from ticket_follower f join ticket t on t.id = f.ticket_id
-                                where f.resident_id = r.id and (t.place_id = any($2) or t.assignee_id = $3)))""",
-                        residents.stream().map(ResidentId::value).toArray(Long[]::new),
-                        ticketVisibility.scope().ids(),
-                        ticketVisibility.staff() == null
-                                ? 0L
-                                : ticketVisibility.staff().value())
-                .collect(Collectors.toSet());
+    /** Features keep their confidential pictures under an office without a name. */
+    private Mono<Boolean> isAnonymousOffice(ResidentId owner) {
+        return residents
+                .find(owner)
+                .filter(resident -> resident.openId().isOffice())
+                .flatMap(office -> contacts.contact(owner))
+                .map(contact -> contact.name().isEmpty())
+                .defaultIfEmpty(false);
     }
 
     /** Returns whether a resident is visible under an already loaded visibility. */
     public Mono<Boolean> isResidentVisible(TicketVisibility ticketVisibility, ResidentId resident) {
-        return visibleResidents(ticketVisibility, List.of(resident)).map(seen -> !seen.isEmpty());
+        if (ticketVisibility.scope().isEverywhere()) {
+            return Mono.just(true);
+        }
+        return residents
+                .find(resident)
+                .flatMap(found -> ticketVisibility.scope().contains(found.home())
+                        ? Mono.just(true)
+                        : tickets.hasVisibleTicket(resident, ticketVisibility))
+                .defaultIfEmpty(false);
     }
 
     public Mono<QueueRepository.Reader> reader(StaffUser user) {

@@ -2,13 +2,17 @@ package org.bandeng.inbox;
 
 import java.time.Clock;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
+import org.bandeng.community.ResidentRepository;
 import org.bandeng.community.StaffId;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.data.PersonalDataStore;
 import org.bandeng.data.Sql;
 import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketVisibility;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
@@ -20,6 +24,11 @@ import reactor.core.publisher.Mono;
 @RequiredArgsConstructor
 public class NoteRepository implements PersonalDataStore {
 
+    private static final int MAX_NOTES = 100;
+
+    private final TicketRepository tickets;
+    private final StaffRepository staff;
+    private final ResidentRepository residents;
     private final Sql sql;
     private final Clock clock;
 
@@ -37,28 +46,39 @@ public class NoteRepository implements PersonalDataStore {
 
     /** Returns the notes about a resident and those on the resident's visible tickets, the latest hundred. */
     public Flux<Note> of(ResidentId resident, TicketVisibility visibility) {
-        return sql.query(
-                Note.class,
-                """
-                select n.*, s.name as author from (
-                    select 'r' || id as id, staff_id, content, null as ticket, at from resident_note where resident_id = $1
-                    union all select 't' || e.id, e.staff_id, e.note, t.number, e.at from ticket t join ticket_event e on e.ticket_id = t.id
-                        where t.resident_id = $1 and e.type = 'note' and e.private and ($2 or t.place_id = any($3) or t.assignee_id = $4)) n
-                join staff s on s.id = n.staff_id order by at desc limit 100""",
+        Flux<Row> own = sql.query(
+                Row.class,
+                "select id, staff_id, content, at from resident_note where resident_id = $1 order by at desc limit $2",
                 resident,
-                visibility.scope().isEverywhere(),
-                visibility.scope().ids(),
-                visibility.staff());
+                MAX_NOTES);
+        return staff.names()
+                .flatMapMany(names -> own.map(row ->
+                                new Note("r" + row.id, names.getOrDefault(row.staff, ""), row.content, null, row.at))
+                        .concatWith(tickets.privateNotes(resident, visibility, MAX_NOTES)
+                                .map(row -> new Note(
+                                        "t" + row.id(),
+                                        names.getOrDefault(row.staff(), ""),
+                                        row.note(),
+                                        row.number(),
+                                        row.at()))))
+                .sort(Comparator.comparing(Note::at).reversed())
+                .take(MAX_NOTES);
     }
 
+    private record Row(long id, StaffId staff, String content, Instant at) {}
+
+    /** Adds a note, unless the resident has been erased. */
     public Mono<Void> add(ResidentId resident, StaffId author, String content, List<StaffId> mentioned) {
-        return sql.execute(
-                "insert into resident_note (resident_id, staff_id, content, unread_by, at) select id, $2, $3, $4::bigint[], $5 from resident where id = $1 and erased_at is null",
-                resident,
-                author,
-                content,
-                mentioned,
-                clock.instant());
+        return residents
+                .find(resident)
+                .filter(found -> !found.isErased())
+                .flatMap(found -> sql.execute(
+                        "insert into resident_note (resident_id, staff_id, content, unread_by, at) values ($1, $2, $3, $4::bigint[], $5)",
+                        resident,
+                        author,
+                        content,
+                        mentioned,
+                        clock.instant()));
     }
 
     public Mono<Void> markRead(ResidentId resident, StaffId reader) {

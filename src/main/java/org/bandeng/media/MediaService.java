@@ -76,6 +76,11 @@ public class MediaService {
                 .flatMap(id -> save(id, MediaFormat.JPEG, photo).thenReturn(id)));
     }
 
+    /** Returns the resident whose conversation a media file belongs to; empty if it does not exist. */
+    public Mono<ResidentId> ownerOf(long id) {
+        return sql.queryFirst(ResidentId.class, "select resident_id from media where id = $1", id);
+    }
+
     /** Counts the media files that a resident has sent since the given time. */
     public Mono<Long> count(ResidentId resident, Instant since) {
         return sql.queryFirst(

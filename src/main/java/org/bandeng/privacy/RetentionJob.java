@@ -4,11 +4,15 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import lombok.extern.slf4j.Slf4j;
+import org.bandeng.conversation.Transcript;
+import org.bandeng.conversation.Transcript.OldMessage;
 import org.bandeng.data.PersonalDataStore;
-import org.bandeng.data.Sql;
 import org.bandeng.media.MediaService;
+import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketRepository;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
@@ -28,7 +32,8 @@ public class RetentionJob {
     /** Messages per transaction. Other transactions can use the tables between batches. */
     private static final int BATCH = 500;
 
-    private final Sql sql;
+    private final Transcript transcript;
+    private final TicketRepository tickets;
     private final MediaService media;
     private final TransactionalOperator transaction;
     private final Clock clock;
@@ -36,13 +41,15 @@ public class RetentionJob {
     private final List<PersonalDataStore> stores;
 
     RetentionJob(
-            Sql sql,
+            Transcript transcript,
+            TicketRepository tickets,
             MediaService media,
             TransactionalOperator transaction,
             Clock clock,
             @Value("${bandeng.retention.conversations}") Duration conversations,
             List<PersonalDataStore> stores) {
-        this.sql = sql;
+        this.transcript = transcript;
+        this.tickets = tickets;
         this.media = media;
         this.transaction = transaction;
         this.clock = clock;
@@ -55,48 +62,64 @@ public class RetentionJob {
         return conversations;
     }
 
-    /** Returns the time of the oldest stored message; empty if there is none. */
-    public Mono<Instant> oldestMessageTime() {
-        return sql.queryFirst(Instant.class, "select created_at from message order by id limit 1");
-    }
-
     /** Deletes data older than the retention period. */
     @Scheduled(fixedDelay = 6, initialDelay = 1, timeUnit = TimeUnit.HOURS)
     Mono<Void> deleteExpired() {
         return conversations.isZero()
                 ? Mono.empty()
-                : Mono.defer(this::deleteBatch)
-                        .repeat()
-                        .takeUntil(forgotten -> forgotten < BATCH)
-                        .reduce(Integer::sum)
-                        .filter(forgotten -> forgotten > 0)
-                        .doOnNext(forgotten -> log.info("{} old messages are forgotten", forgotten))
-                        .then(Flux.fromIterable(stores)
-                                .concatMap(store -> store.expire(clock.instant().minus(conversations)))
-                                .then());
+                : Mono.defer(() -> deleteOlderThan(clock.instant().minus(conversations)));
     }
 
-    private Mono<Integer> deleteBatch() {
-        return transaction.transactional(
-                sql.query(Long.class, """
-                        select m.id from message m
-                        where m.created_at < $1 and not exists (
-                            select 1 from ticket t where (t.open or t.updated_at >= $1)
-                                and (t.id = m.ticket_id
-                                    or t.resident_id = m.resident_id and m.created_at >= t.opened_at - interval '1 day'))
-                        order by m.id limit $2 for update of m skip locked""", clock.instant().minus(conversations), BATCH)
-                        .collectList()
-                        .flatMap(ids -> ids.isEmpty()
-                                ? Mono.just(0)
-                                : deleteMessages(ids.toArray(Long[]::new)).thenReturn(ids.size())));
+    private Mono<Void> deleteOlderThan(Instant cutoff) {
+        return deleteBatch(cutoff, 0)
+                .expand(batch -> deleteBatch(cutoff, batch.lastId))
+                .reduce(0, (sum, batch) -> sum + batch.deleted)
+                .filter(deleted -> deleted > 0)
+                .doOnNext(deleted -> log.info("{} old messages are forgotten", deleted))
+                .thenMany(Flux.fromIterable(stores).concatMap(store -> store.expire(cutoff)))
+                .then();
     }
 
-    private Mono<Void> deleteMessages(Long[] ids) {
-        return sql.query(Long.class, """
-                        select distinct media_id from message m where id = any($1::bigint[]) and media_id is not null
-                          and not exists (select 1 from message kept where kept.media_id = m.media_id and kept.id <> all($1::bigint[]))""", List.of(ids))
+    private record Batch(long lastId, int deleted) {}
+
+    /** Returns empty if no old message follows the id. */
+    private Mono<Batch> deleteBatch(Instant cutoff, long afterId) {
+        return transaction.transactional(transcript
+                .lockOlderThan(cutoff, afterId, BATCH)
                 .collectList()
-                .delayUntil(unused -> Flux.fromIterable(stores).concatMap(store -> store.eraseMessages(ids)))
+                .filter(old -> !old.isEmpty())
+                .flatMap(old -> unneeded(old, cutoff)
+                        .delayUntil(this::deleteMessages)
+                        .map(ids -> new Batch(old.get(old.size() - 1).id(), ids.size()))));
+    }
+
+    private Mono<List<Long>> unneeded(List<OldMessage> old, Instant cutoff) {
+        return tickets.activeSince(
+                        cutoff,
+                        old.stream()
+                                .map(OldMessage::ticket)
+                                .filter(Objects::nonNull)
+                                .toList(),
+                        old.stream().map(OldMessage::resident).toList())
+                .collectList()
+                .map(active -> old.stream()
+                        .filter(message -> active.stream().noneMatch(ticket -> needs(ticket, message)))
+                        .map(OldMessage::id)
+                        .toList());
+    }
+
+    private static boolean needs(Ticket ticket, OldMessage message) {
+        return Objects.equals(ticket.id().value(), message.ticket())
+                || ticket.resident().equals(message.resident())
+                        && !message.createdAt().isBefore(ticket.openedAt().minus(Duration.ofDays(1)));
+    }
+
+    private Mono<Void> deleteMessages(List<Long> ids) {
+        return transcript
+                .mediaOnlyOf(ids)
+                .collectList()
+                .delayUntil(unused ->
+                        Flux.fromIterable(stores).concatMap(store -> store.eraseMessages(ids.toArray(Long[]::new))))
                 .flatMap(media::delete);
     }
 }

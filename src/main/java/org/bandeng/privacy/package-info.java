@@ -1,5 +1,5 @@
 /** Erases personal data when a resident leaves or the retention period ends. */
-@ApplicationModule(allowedDependencies = {"community", "data", "media", "notification", "ticket"})
+@ApplicationModule(allowedDependencies = {"community", "conversation", "data", "media", "notification", "ticket"})
 @NullMarked
 package org.bandeng.privacy;
 

@@ -75,6 +75,44 @@ public class TicketRepository {
                         order by id desc limit $2""", resident, limit);
     }
 
+    /** Returns whether the resident reported or follows a visible ticket. */
+    public Mono<Boolean> hasVisibleTicket(ResidentId resident, TicketVisibility visibility) {
+        return sql.queryFirst(
+                Boolean.class,
+                """
+                select exists (select 1 from ticket where ($2 or place_id = any($3) or assignee_id = $4) and id in (
+                    select id from ticket where resident_id = $1 union all select ticket_id from ticket_follower where resident_id = $1))""",
+                resident,
+                visibility.scope().isEverywhere(),
+                visibility.scope().ids(),
+                visibility.staff());
+    }
+
+    /** A note on a ticket that residents do not see. */
+    public record PrivateNote(long id, StaffId staff, String note, TicketNumber number, Instant at) {}
+
+    /** Returns the private notes on the resident's visible tickets, latest first. */
+    public Flux<PrivateNote> privateNotes(ResidentId resident, TicketVisibility visibility, int limit) {
+        return sql.query(
+                PrivateNote.class,
+                """
+                select e.id, e.staff_id, e.note, t.number, e.at from ticket t join ticket_event e on e.ticket_id = t.id
+                where t.resident_id = $1 and e.type = 'note' and e.private and e.staff_id is not null
+                  and ($2 or t.place_id = any($3) or t.assignee_id = $4)
+                order by e.at desc limit $5""",
+                resident,
+                visibility.scope().isEverywhere(),
+                visibility.scope().ids(),
+                visibility.staff(),
+                limit);
+    }
+
+    /** Returns the tickets that are open or have changed since a time, among the given ones and those of the given residents. */
+    public Flux<Ticket> activeSince(Instant since, List<Long> ids, List<ResidentId> residents) {
+        return sql.query(Ticket.class, "select " + COLUMNS + """
+                from ticket where (open or updated_at >= $1) and (id = any($2::bigint[]) or resident_id = any($3::bigint[]))""", since, ids, residents);
+    }
+
     /** Returns the open tickets assigned to a staff member, earliest deadline first. */
     public Flux<Ticket> assignedTo(StaffId staff) {
         return sql.query(

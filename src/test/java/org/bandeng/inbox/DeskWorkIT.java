@@ -45,7 +45,8 @@ class DeskWorkIT {
     }
 
     private boolean lists(String query, TicketNumber number) throws Exception {
-        return !page("/inbox?" + query)
+        // The emergencies of other tests come first and can fill the first page.
+        return !page("/inbox?rows=1000&" + query)
                 .select("li[data-ticket=%s]".formatted(number))
                 .isEmpty();
     }

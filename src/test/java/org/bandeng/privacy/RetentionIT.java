@@ -98,4 +98,18 @@ class RetentionIT {
 
         assertThat(messages()).isEqualTo(before);
     }
+
+    @Test
+    void manyKeptMessagesDoNotHideTheExpiredOnesAfterThem() {
+        TicketNumber open = auntLi.reports("6号楼3单元门口的垃圾没人扫");
+        long before = messages();
+        program.bean(DatabaseClient.class).sql("""
+        insert into message (resident_id, direction, author, kind, content, ticket_id, created_at)
+        select resident_id, 'in', 'resident', 'text', '在吗', case when n <= 600 then id end, now() - interval '3 years'
+        from ticket, generate_series(1, 1200) n where number = %s order by n""".formatted(open)).then().block();
+
+        theProgramTidiesUp();
+
+        assertThat(messages()).isEqualTo(before + 600);
+    }
 }

@@ -8,6 +8,7 @@ import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffRepository;
+import org.bandeng.conversation.Transcript;
 import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.notification.Outbox;
 import org.bandeng.notification.OutgoingMessage;
@@ -32,7 +33,7 @@ class AssigneeNotifications implements TicketListener {
     private final PublishedDialogs dialogs;
     private final StaffRepository staff;
     private final TicketRepository tickets;
-    private final TicketPictures pictures;
+    private final Transcript transcript;
     private final TicketFormatter words;
 
     @Override
@@ -101,8 +102,8 @@ class AssigneeNotifications implements TicketListener {
         return Mono.justOrEmpty(who)
                 .flatMap(staff::find)
                 .flatMap(member -> Mono.justOrEmpty(member.weChat()))
-                .flatMap(resident -> pictures.unseenBy(resident, ticket.id(), 1)
-                        .next()
+                .flatMap(resident -> transcript
+                        .latestUnseenPicture(resident, ticket.id().value())
                         .flatMap(picture -> outbox.put(OutgoingMessage.pictureOfEvent(
                                         resident,
                                         "work-picture",

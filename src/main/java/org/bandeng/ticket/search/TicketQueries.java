@@ -14,8 +14,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PhoneContacts;
+import org.bandeng.community.ResidentId;
+import org.bandeng.community.ResidentRepository;
 import org.bandeng.community.Scope;
 import org.bandeng.community.StaffId;
+import org.bandeng.community.StaffMember;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.data.Sql;
 import org.bandeng.data.SqlParameters;
 import org.bandeng.ticket.Ticket;
@@ -41,6 +45,8 @@ public class TicketQueries {
     private static final int MAX_REPORTERS = 50;
     private final Clock clock;
     private final PhoneContacts contacts;
+    private final ResidentRepository residents;
+    private final StaffRepository staff;
     private final Sql sql;
 
     /**
@@ -94,34 +100,32 @@ public class TicketQueries {
     }
 
     private Flux<Ticket> rows(TicketFilter filter, @Nullable TicketCursor after, int limit) {
-        return reporters(filter.byReporter() ? filter.text() : "")
-                .zipWith(
-                        sql.query(
-                                        Long.class,
-                                        "select id from staff where $1 and name ilike $2",
-                                        filter.byReporter() && filter.text().length() >= MIN_NAME_LENGTH,
-                                        like(filter.text()))
-                                .collectList(),
-                        People::new)
+        String name = filter.byReporter() ? filter.text() : "";
+        Flux<ResidentId> waiting =
+                filter.view() == TicketFilter.View.TO_ANSWER ? residents.findWithStaff() : Flux.empty();
+        return reporters(name.strip())
+                .collectList()
+                .flatMap(reporters -> assignees(name)
+                        .zipWith(
+                                waiting.collectList(),
+                                (assignees, withStaff) -> new People(reporters, assignees, withStaff)))
                 .flatMapMany(people -> rows(filter, people, after, limit));
     }
 
-    /** Finds residents by name, phone number or id (居民 17). Runs first, so the list query needs no join. */
-    private Mono<List<Long>> reporters(String text) {
-        String words = text.strip();
+    /** Finds residents by name, phone number or id (居民 17). */
+    private Flux<ResidentId> reporters(String words) {
         Matcher number = RESIDENT.matcher(words);
         if (number.matches()) {
-            return Mono.just(List.of(Long.valueOf(number.group(1))));
+            return Flux.just(new ResidentId(Long.parseLong(number.group(1))));
         }
-        return words.length() < MIN_NAME_LENGTH
-                ? Mono.just(List.of())
-                : sql.query(
-                                Long.class,
-                                "select id from resident where name <> '' and name ilike $1 or phone_hash = $2 order by id desc limit $3",
-                                like(words),
-                                contacts.hash(words),
-                                MAX_REPORTERS)
-                        .collectList();
+        return words.length() < MIN_NAME_LENGTH ? Flux.empty() : contacts.search(words, MAX_REPORTERS);
+    }
+
+    private Mono<List<StaffId>> assignees(String name) {
+        return (name.length() < MIN_NAME_LENGTH ? Flux.<StaffMember>empty() : staff.all())
+                .filter(member -> member.name().toLowerCase(Locale.ROOT).contains(name.toLowerCase(Locale.ROOT)))
+                .map(StaffMember::id)
+                .collectList();
     }
 
     private Flux<Ticket> rows(TicketFilter filter, People people, @Nullable TicketCursor after, int limit) {
@@ -193,7 +197,7 @@ public class TicketQueries {
         if (!whatever || filter.byDeadline()) {
             conditions.add("open");
         }
-        addViewCondition(filter.view(), filter.visibility(), conditions, values);
+        addViewCondition(filter.view(), filter.visibility(), people, conditions, values);
         addVisibilityCondition(filter.visibility(), conditions, values);
         Scope places = filter.places();
         if (places != null && !places.isEverywhere()) {
@@ -237,7 +241,11 @@ public class TicketQueries {
     }
 
     private void addViewCondition(
-            TicketFilter.View view, TicketVisibility visibility, List<String> conditions, SqlParameters values) {
+            TicketFilter.View view,
+            TicketVisibility visibility,
+            People people,
+            List<String> conditions,
+            SqlParameters values) {
         switch (view) {
             case ALL, OPEN -> {}
             case UNASSIGNED -> conditions.add("assignee_id is null");
@@ -249,8 +257,10 @@ public class TicketQueries {
                 conditions.add("first_missed(ticket, :now) is not null");
                 values.with("now", Instant.now(clock));
             }
-            case TO_ANSWER ->
-                conditions.add("resident_id in (select id from resident where with_staff_since is not null)");
+            case TO_ANSWER -> {
+                conditions.add("resident_id = any(:withStaff::bigint[])");
+                values.with("withStaff", people.withStaff);
+            }
             case MENTIONED -> {
                 conditions.add("id in (select ticket_id from ticket_mention where staff_id = :called)");
                 values.with(
@@ -303,10 +313,10 @@ public class TicketQueries {
         if (people.reporters.isEmpty() && people.assignees.isEmpty()) {
             conditions.add(inTheWords);
         } else {
-            conditions.add(
-                    "(%s or resident_id = any(:reporters) or assignee_id = any(:assignees))".formatted(inTheWords));
-            values.with("reporters", people.reporters.toArray(Long[]::new));
-            values.with("assignees", people.assignees.toArray(Long[]::new));
+            conditions.add("(%s or resident_id = any(:reporters::bigint[]) or assignee_id = any(:assignees::bigint[]))"
+                    .formatted(inTheWords));
+            values.with("reporters", people.reporters);
+            values.with("assignees", people.assignees);
         }
     }
 
@@ -327,25 +337,23 @@ public class TicketQueries {
     }
 
     /** The residents and staff who match the search text. */
-    private record People(List<Long> reporters, List<Long> assignees) {}
+    private record People(List<ResidentId> reporters, List<StaffId> assignees, List<ResidentId> withStaff) {}
 
     /**
      * Extra columns of a ticket list.
      *
-     * @param reporter the name on the contact card; may be empty
      * @param lateSince the first missed deadline, or null
      * @param resolvedAt null if the ticket is not resolved
      */
     public record Details(
             TicketId id,
-            String reporter,
             @Nullable Instant lateSince,
             @Nullable Instant resolvedAt) {}
 
     public Flux<Details> details(List<Ticket> tickets) {
         return sql.query(Details.class, """
-                select t.id, r.name as reporter, first_missed(t, $2) as late_since,
+                select t.id, first_missed(t, $2) as late_since,
                     (select max(at) from ticket_event where ticket_id = t.id and type = 'resolve' and t.status in ('resolved', 'closed')) as resolved_at
-                from ticket t join resident r on r.id = t.resident_id where t.id = any($1::bigint[])""", tickets.stream().map(Ticket::id).toList(), clock.instant());
+                from ticket t where t.id = any($1::bigint[])""", tickets.stream().map(Ticket::id).toList(), clock.instant());
     }
 }

@@ -3,9 +3,11 @@ package org.bandeng.ticket.survey;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Map;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
+import org.bandeng.community.ResidentRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.Sql;
 import org.bandeng.poll.Tally;
@@ -44,6 +46,7 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
 
     private final Sql sql;
     private final TicketRepository tickets;
+    private final ResidentRepository residents;
 
     /** Resolved lazily, because that service depends on this listener. */
     private final ObjectProvider<TicketService> ticketService;
@@ -64,13 +67,15 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
         if (event.action() != TicketAction.RESOLVE) {
             return Mono.empty();
         }
-        return sql.execute("""
-                        insert into survey (ticket_id, resident_id, asked_at)
-                        select $1, resident_id, $2 from (
-                            select resident_id from ticket where id = $1
-                            union select resident_id from ticket_follower where ticket_id = $1) reporter
-                        where exists (select 1 from resident r where r.id = resident_id and r.erased_at is null)
-                        order by resident_id""", ticket.id(), event.at());
+        return tickets.reportersOf(ticket)
+                .collectList()
+                .flatMapMany(residents::withoutErased)
+                .collectSortedList(Comparator.comparingLong(ResidentId::value))
+                .flatMap(asked -> sql.execute(
+                        "insert into survey (ticket_id, resident_id, asked_at) select $1, unnest($2::bigint[]), $3",
+                        ticket.id(),
+                        asked,
+                        event.at()));
     }
 
     /** Deletes the unanswered surveys of a reopened ticket. The next resolution creates new ones. */
@@ -152,12 +157,14 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
      * @return see {@link #rate}; also empty if this staff member resolved the ticket
      */
     public Mono<RatingResult> rateByPhone(TicketNumber ticket, int score, StaffId staff) {
-        return sql.update("""
+        return tickets.byNumber(ticket)
+                .flatMap(found -> residents.find(found.resident()))
+                .filter(reporter -> reporter.openId().isCaller())
+                .flatMap(caller -> sql.update("""
                         update survey s set score = $1, answered_at = $2 from ticket t
                         where t.id = s.ticket_id and t.number = $3 and s.resident_id = t.resident_id and s.score is null
                           and s.asked_at = (select max(asked_at) from survey where ticket_id = t.id)
-                          and exists (select 1 from resident r where r.id = t.resident_id and r.open_id like 'caller-%')
-                          and not exists (select 1 from ticket_event e where e.ticket_id = t.id and e.type = 'resolve' and e.staff_id = $4)""", score, clock.instant(), ticket, staff)
+                          and not exists (select 1 from ticket_event e where e.ticket_id = t.id and e.type = 'resolve' and e.staff_id = $4)""", score, clock.instant(), ticket, staff))
                 .filter(rows -> rows > 0)
                 .flatMap(rows -> tickets.byNumber(ticket))
                 .flatMap(rated -> applyRating(rated, Actor.staff(staff), score));

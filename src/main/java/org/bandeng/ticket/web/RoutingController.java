@@ -10,6 +10,7 @@ import java.util.Map;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.BusinessCalendar;
 import org.bandeng.community.PhoneContacts;
+import org.bandeng.conversation.Transcript;
 import org.bandeng.conversation.history.DialogHistory;
 import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.conversation.release.PublishedDialogs;
@@ -38,6 +39,7 @@ class RoutingController {
 
     private final PublishedDialogs dialogs;
     private final RetentionJob retention;
+    private final Transcript transcript;
     private final AuditLog audit;
     private final MessageSource messages;
     private final Times times;
@@ -56,13 +58,17 @@ class RoutingController {
 
     @GetMapping("/inbox/rules")
     Mono<String> page(Locale language, Model model) {
-        return retention.oldestMessageTime().map(times::show).defaultIfEmpty("").map(oldest -> {
-            DialogRelease release = dialogs.release();
-            calendar(release.calendar(), model);
-            routing(release, language, model);
-            model.addAttribute("kept", retentionRows(oldest));
-            return "inbox/rules";
-        });
+        return transcript
+                .oldestMessageTime()
+                .map(times::show)
+                .defaultIfEmpty("")
+                .map(oldest -> {
+                    DialogRelease release = dialogs.release();
+                    calendar(release.calendar(), model);
+                    routing(release, language, model);
+                    model.addAttribute("kept", retentionRows(oldest));
+                    return "inbox/rules";
+                });
     }
 
     private void calendar(BusinessCalendar calendar, Model model) {

@@ -17,16 +17,18 @@ import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.apache.commons.csv.CSVFormat;
 import org.bandeng.community.Grid;
+import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
+import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
-import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.inbox.AccessService;
 import org.bandeng.inbox.ViewerPrivacy;
 import org.bandeng.inbox.web.ListFilter;
 import org.bandeng.text.FormulaEscaper;
 import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketId;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.search.TicketQueries;
 import org.bandeng.ticket.survey.SurveyService;
@@ -83,6 +85,7 @@ class TicketExportController {
     private final PlaceRepository places;
     private final SurveyService surveys;
     private final StaffRepository staff;
+    private final PhoneContacts contacts;
     private final MessageSource words;
     private final Clock clock;
 
@@ -130,43 +133,45 @@ class TicketExportController {
 
     /** Returns the rows. Each cell is a text, number or time. */
     private Flux<List<Object>> rows(StaffUser user, ListFilter filter, Locale locale) {
-        return staff.all().collectMap(StaffMember::id, StaffMember::name).flatMapMany(names -> places.directory()
-                .flatMapMany(directory -> access.visibilityOf(user)
-                        .flatMapMany(visibility -> lists.all(
-                                filter.asTicketFilter(user, visibility, directory, clock.getZone()), MAX_ROWS))
-                        .buffer(BATCH_SIZE)
-                        .concatMap(some -> surveys.latestRatings(
-                                        some.stream().map(Ticket::number).toList())
-                                .zipWith(
-                                        lists.details(some).collectMap(TicketQueries.Details::id),
-                                        (marks, details) -> some.stream()
-                                                .map(ticket -> Stream.concat(
-                                                                row(
-                                                                        ViewerPrivacy.maskFor(ticket, user),
-                                                                        names,
-                                                                        marks,
-                                                                        locale)
-                                                                        .stream(),
-                                                                details(
-                                                                        ticket,
-                                                                        Objects.requireNonNull(
-                                                                                details.get(ticket.id())),
-                                                                        directory,
-                                                                        user,
-                                                                        locale))
-                                                        .toList())
-                                                .toList()))
-                        .flatMapIterable(rows -> rows)));
+        return places.directory().flatMapMany(directory -> access.visibilityOf(user)
+                .flatMapMany(visibility ->
+                        lists.all(filter.asTicketFilter(user, visibility, directory, clock.getZone()), MAX_ROWS))
+                .buffer(BATCH_SIZE)
+                .concatMap(batch -> lookUp(batch).flatMapIterable(related -> batch.stream()
+                        .map(ticket -> Stream.concat(
+                                        row(ViewerPrivacy.maskFor(ticket, user), related.staff, related.ratings, locale)
+                                                .stream(),
+                                        details(ticket, related, directory, user, locale))
+                                .toList())
+                        .toList())));
+    }
+
+    /** What the rows of one batch show besides their tickets. */
+    private record Related(
+            Map<StaffId, String> staff,
+            Map<ResidentId, String> reporters,
+            Map<TicketNumber, Integer> ratings,
+            Map<TicketId, TicketQueries.Details> details) {}
+
+    private Mono<Related> lookUp(List<Ticket> batch) {
+        return staff.names().flatMap(names -> contacts.namesOf(
+                        batch.stream().map(Ticket::resident).toList())
+                .flatMap(reporters -> surveys.latestRatings(
+                                batch.stream().map(Ticket::number).toList())
+                        .zipWith(
+                                lists.details(batch).collectMap(TicketQueries.Details::id),
+                                (ratings, details) -> new Related(names, reporters, ratings, details))));
     }
 
     private Stream<Object> details(
-            Ticket ticket, TicketQueries.Details details, PlaceDirectory directory, StaffUser user, Locale locale) {
-        String reporter = details.reporter().isEmpty()
-                ? words.getMessage(
+            Ticket ticket, Related related, PlaceDirectory directory, StaffUser user, Locale locale) {
+        TicketQueries.Details details = Objects.requireNonNull(related.details.get(ticket.id()));
+        String reporter = related.reporters.getOrDefault(
+                ticket.resident(),
+                words.getMessage(
                         "resident.title",
                         new Object[] {String.valueOf(ticket.resident().value())},
-                        locale)
-                : details.reporter();
+                        locale));
         String grid = Optional.ofNullable(ticket.place())
                 .flatMap(directory::place)
                 .flatMap(place -> directory.gridsOf(place).stream().findFirst())

@@ -77,11 +77,6 @@ public record Faq(List<Entry> entries, List<String> unanswered) {
         }
     }
 
-    /** Returns the entries that the office wrote. */
-    public List<Entry> officeEntries() {
-        return entries.stream().filter(Entry::own).toList();
-    }
-
     /** Returns a copy with the office's entries added. */
     public Faq withOfficeEntries(Faq office) {
         Stream<Entry> written = office.entries.stream()

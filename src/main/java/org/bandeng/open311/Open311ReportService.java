@@ -48,7 +48,7 @@ public class Open311ReportService {
     private final PublishedDialogs dialogs;
     private final PhoneContacts phoneContacts;
     private final TicketService ticketService;
-    private final TicketFormatter words;
+    private final TicketFormatter formatter;
     private final TransactionalOperator transaction;
 
     /** The location of a report. */
@@ -91,7 +91,7 @@ public class Open311ReportService {
     private Open311Response created(Ticket ticket) {
         Map<String, @Nullable Object> row = new LinkedHashMap<>();
         row.put("service_request_id", ticket.number().toString());
-        row.put("service_notice", dialogs.notices().render("open311-created", words.notificationVariables(ticket)));
+        row.put("service_notice", dialogs.notices().render("open311-created", formatter.notificationVariables(ticket)));
         row.put("account_id", null);
         return new Open311Response(HttpStatus.CREATED, "service_requests", "request", List.of(row));
     }

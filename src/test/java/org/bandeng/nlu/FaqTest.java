@@ -28,7 +28,8 @@ class FaqTest {
     void addedEntriesCountAsTheOfficesOwn() {
         Faq both = PACKAGED.withOfficeEntries(read("哪天体检", "周六。", "2026-12-20"));
         assertThat(both.entries()).hasSize(2);
-        assertThat(both.officeEntries())
+        assertThat(both.entries())
+                .filteredOn(Faq.Entry::own)
                 .containsExactly(new Faq.Entry(List.of("哪天体检"), "周六。", "居委会", LocalDate.of(2026, 12, 20), true));
     }
 

@@ -73,7 +73,7 @@ public class ConversationController {
     private final DraftRepository drafts;
     private final CannedAnswerRepository answers;
     private final OpenDialogs openDialogs;
-    private final TicketFormatter words;
+    private final TicketFormatter formatter;
     private final Times times;
     private final NoteRepository notes;
     private final PhoneContacts contacts;
@@ -116,7 +116,7 @@ public class ConversationController {
      * @param ticket the ticket shown beside the conversation, or null
      */
     public Mono<Resident> populateModel(StaffUser user, Resident resident, @Nullable Ticket ticket, Model model) {
-        Map<String, String> facts = ticket == null ? new HashMap<>() : words.notificationVariables(ticket);
+        Map<String, String> facts = ticket == null ? new HashMap<>() : formatter.notificationVariables(ticket);
         facts.put("staff.name", user.displayName());
         model.addAttribute("beside", ticket == null ? "" : ticket.number().toString())
                 .addAttribute("maxLength", StaffReplyService.MAX_LENGTH)

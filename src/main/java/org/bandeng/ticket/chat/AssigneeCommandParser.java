@@ -98,7 +98,7 @@ class AssigneeCommandParser {
     private final StaffRepository staff;
     private final LinkCodes linkCodes;
     private final TicketRepository tickets;
-    private final TicketFormatter words;
+    private final TicketFormatter formatter;
     private final Clock clock;
     private final ScopeRepository scopes;
 
@@ -188,7 +188,8 @@ class AssigneeCommandParser {
                 .flatMap(tickets::byNumber)
                 .filterWhen(ticket -> mayAccess(member, ticket))
                 .map(ticket -> {
-                    known.putAll(words.scriptVariables(ticket, context.release().notices()));
+                    known.putAll(
+                            formatter.scriptVariables(ticket, context.release().notices()));
                     if (mustBeAcceptedFirst(ticket, command)) {
                         known.put("command", "accept-first");
                     }
@@ -232,9 +233,9 @@ class AssigneeCommandParser {
         NotificationTexts texts = context.release().notices();
         Map<String, String> known = variables(context, command, said);
         if (fit.size() > 1) {
-            return event(known, words.candidates(fit, texts));
+            return event(known, formatter.candidates(fit, texts));
         }
-        known.putAll(words.scriptVariables(fit.get(0), texts));
+        known.putAll(formatter.scriptVariables(fit.get(0), texts));
         return event(known, List.of());
     }
 

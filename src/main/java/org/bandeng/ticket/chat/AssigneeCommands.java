@@ -46,7 +46,7 @@ class AssigneeCommands {
     private final TicketRepository tickets;
     private final TicketService ticketService;
     private final Transcript transcript;
-    private final TicketFormatter words;
+    private final TicketFormatter formatter;
     private final Clock clock;
 
     /** Executes a command. The outcome reports success or failure and the ticket's state. */
@@ -60,7 +60,7 @@ class AssigneeCommands {
 
     private Mono<Input.Outcome> list(StaffMember member, MessageContext context) {
         return tickets.assignedTo(member.id()).collectList().map(held -> {
-            List<Candidate> lines = words.candidates(held, context.release().notices());
+            List<Candidate> lines = formatter.candidates(held, context.release().notices());
             Map<String, String> values = Map.of(
                     "tickets.count", String.valueOf(held.size()),
                     "tickets.open", String.valueOf(held.size()),
@@ -161,8 +161,8 @@ class AssigneeCommands {
 
     /** @param lacks the unmet precondition: a photo, a finished subtask, a meaningful note, or a note without a mention */
     private Input.Outcome outcome(Ticket ticket, boolean done, String lacks, MessageContext context) {
-        Map<String, String> values =
-                new HashMap<>(words.scriptVariables(ticket, context.release().notices()));
+        Map<String, String> values = new HashMap<>(
+                formatter.scriptVariables(ticket, context.release().notices()));
         values.put("done", String.valueOf(done));
         values.put("lacks", lacks);
         return Input.Outcome.of(values);

@@ -34,7 +34,7 @@ class AssigneeNotifications implements TicketListener {
     private final StaffRepository staff;
     private final TicketRepository tickets;
     private final Transcript transcript;
-    private final TicketFormatter words;
+    private final TicketFormatter formatter;
 
     @Override
     public Mono<Void> onEvent(Ticket ticket, TicketEvent event) {
@@ -115,10 +115,10 @@ class AssigneeNotifications implements TicketListener {
     }
 
     private OutgoingMessage message(ResidentId resident, String notice, Ticket ticket, TicketEvent event) {
-        Map<String, String> facts = words.notificationVariables(ticket);
+        Map<String, String> facts = formatter.notificationVariables(ticket);
         facts.put("ticket.status", TicketFormatter.status(ticket, dialogs.notices()));
         facts.put("summary", ticket.summary());
-        facts.put("time", words.timestamp(event.at()));
+        facts.put("time", formatter.timestamp(event.at()));
         facts.put("note", event.action() == TicketAction.OPEN ? "" : event.note());
         OutgoingMessage message = OutgoingMessage.ofEvent(
                 resident,

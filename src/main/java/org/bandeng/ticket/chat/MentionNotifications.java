@@ -34,7 +34,7 @@ class MentionNotifications implements TicketListener {
     private final TicketViewers ticketViewers;
     private final Outbox outbox;
     private final PublishedDialogs dialogs;
-    private final TicketFormatter words;
+    private final TicketFormatter formatter;
     private final Clock clock;
 
     @Override
@@ -61,11 +61,11 @@ class MentionNotifications implements TicketListener {
     }
 
     private OutgoingMessage message(ResidentId resident, String caller, Ticket ticket, TicketEvent event) {
-        Map<String, String> facts = new HashMap<>(words.notificationVariables(ticket));
+        Map<String, String> facts = new HashMap<>(formatter.notificationVariables(ticket));
         facts.put("staff.name", caller);
         facts.put("ticket.status", TicketFormatter.status(ticket, dialogs.notices()));
         facts.put("note", event.note());
-        facts.put("time", words.timestamp(event.at()));
+        facts.put("time", formatter.timestamp(event.at()));
         return OutgoingMessage.ofEvent(
                 resident,
                 "work-mentioned",

@@ -53,7 +53,7 @@ class TicketActionExecutor implements DialogActionExecutor {
     private final CommunityProperties community;
     private final StaffRepository staff;
     private final AssigneeCommands assigneeCommands;
-    private final TicketFormatter words;
+    private final TicketFormatter formatter;
 
     @Override
     public Mono<Input.Outcome> execute(DialogAction dialogAction, MessageContext context) {
@@ -184,7 +184,7 @@ class TicketActionExecutor implements DialogActionExecutor {
 
     /** Returns the ticket's script variables. */
     Map<String, String> scriptVariables(Ticket ticket, MessageContext context) {
-        return words.scriptVariables(
+        return formatter.scriptVariables(
                 ticket.asSeenBy(context.resident().id(), context.directory()),
                 context.release().notices());
     }
@@ -197,7 +197,7 @@ class TicketActionExecutor implements DialogActionExecutor {
                         "similar.number",
                         ticket.number().toString(),
                         "similar.line",
-                        words.lineForNeighbour(
+                        formatter.lineForNeighbour(
                                 ticket,
                                 placeOf(ticket, context).map(Place::fullName).orElse(""),
                                 context.release())))
@@ -305,7 +305,7 @@ class TicketActionExecutor implements DialogActionExecutor {
     }
 
     private Input.Outcome outcome(List<Ticket> found, NotificationTexts texts) {
-        List<Candidate> offered = words.candidates(found, texts);
+        List<Candidate> offered = formatter.candidates(found, texts);
         long open = found.stream().filter(ticket -> ticket.status().isOpen()).count();
         Map<String, String> values = Map.of(
                 "tickets.count", String.valueOf(found.size()),

@@ -51,7 +51,7 @@ class TicketNotifications implements TicketListener {
     private final TicketRepository tickets;
     private final SurveyService surveys;
     private final Transcript transcript;
-    private final TicketFormatter words;
+    private final TicketFormatter formatter;
     private final TicketLinks links;
     private final PlaceRepository places;
 
@@ -230,11 +230,11 @@ class TicketNotifications implements TicketListener {
     }
 
     private Map<String, String> variables(Ticket ticket, TicketEvent event, String staffName, Resident resident) {
-        Map<String, String> facts = words.notificationVariables(ticket);
+        Map<String, String> facts = formatter.notificationVariables(ticket);
         facts.put("ticket.status", TicketFormatter.status(ticket, dialogs.notices()));
         facts.put("staff.name", staffName);
         facts.put("note", event.note());
-        facts.put("time", words.timestamp(event.at()));
+        facts.put("time", formatter.timestamp(event.at()));
 
         if (resident.id().equals(ticket.resident()) && !resident.openId().isCaller()) {
             links.pageOf(ticket).ifPresent(page -> facts.put("page", page));

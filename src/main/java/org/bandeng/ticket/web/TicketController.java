@@ -58,7 +58,7 @@ class TicketController {
     private final TicketRepository tickets;
     private final AccessService access;
     private final TicketService ticketService;
-    private final TicketFormatter words;
+    private final TicketFormatter formatter;
     private final PublishedDialogs dialogs;
     private final ResidentRepository residents;
     private final ConversationController conversation;
@@ -131,7 +131,7 @@ class TicketController {
         model.addAttribute("ticket", ViewerPrivacy.maskFor(ticket, user))
                 .addAttribute("details", lists.details(List.of(ticket)).next())
                 .addAttribute("opened", times.show(ticket.openedAt()))
-                .addAttribute("due", words.due(ticket))
+                .addAttribute("due", formatter.due(ticket))
                 .addAttribute("place", places.directory().map(directory -> directory.nameOf(ticket.place())))
                 .addAttribute("map", user.isHandler() ? ThreadLine.mapOf(ticket.placeText()) : "")
                 .addAttribute("names", names)
@@ -224,7 +224,7 @@ class TicketController {
     }
 
     private String until(TicketEvent event) {
-        return event.action() == TicketAction.WAIT ? words.due(event.ticket()) : "";
+        return event.action() == TicketAction.WAIT ? formatter.due(event.ticket()) : "";
     }
 
     private static String name(Actor actor, Map<StaffId, String> names) {

@@ -46,9 +46,14 @@ class DeskWorkIT {
 
     private boolean lists(String query, TicketNumber number) throws Exception {
         // The emergencies of other tests come first and can fill the first page.
-        return !page("/inbox?rows=1000&" + query)
-                .select("li[data-ticket=%s]".formatted(number))
-                .isEmpty();
+        for (String address = "/inbox?" + query; !address.isEmpty(); ) {
+            Document page = page(address);
+            if (page.selectFirst("li[data-ticket=%s]".formatted(number)) != null) {
+                return true;
+            }
+            address = page.select("#more").attr("href");
+        }
+        return false;
     }
 
     @Test

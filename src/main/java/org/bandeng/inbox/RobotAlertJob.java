@@ -1,57 +1,42 @@
 package org.bandeng.inbox;
 
-import java.net.URI;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.stream.Collectors;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
-import org.bandeng.community.Encryption;
 import org.bandeng.data.DueJob;
 import org.bandeng.data.Sql;
+import org.bandeng.notification.GroupRobot;
 import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.web.PublicAddress;
-import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
-import org.springframework.web.reactive.function.client.WebClient;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/**
- * Announces alerts in a chat group. The robots of 企业微信 (群机器人配置说明) and 钉钉 (自定义机器人接入) take the same text message.
- * Both allow 20 messages a minute, so one message carries several alerts.
- */
+/** Announces alerts in a chat group. A robot takes 20 messages a minute, so one message carries several alerts. */
 @Component
 @RequiredArgsConstructor
 @Slf4j
 class RobotAlertJob {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
-
     /** 企业微信 limits a message to 2,048 bytes. */
     private static final int ALERTS_PER_MESSAGE = 10;
 
-    private final RobotProperties robot;
+    private final GroupRobot robot;
+    private final RobotProperties settings;
     private final QueueRepository queue;
     private final Sql sql;
-    private final WebClient.Builder http;
     private final MessageSource texts;
     private final PublicAddress address;
     private final Clock clock;
 
-    /** A robot's response. Both robots report errors with HTTP status 200. */
-    record Answer(int errcode, @Nullable String errmsg) {}
-
     @DueJob
     Mono<Void> announce() {
-        return robot.url().isEmpty()
+        return !robot.isConfigured()
                 ? Mono.empty()
                 : Flux.defer(() -> queue.alerts(new QueueRepository.Reader(TicketVisibility.ALL, true)))
                         .collectList()
@@ -62,7 +47,7 @@ class RobotAlertJob {
                         .concatMap(alert -> sql.execute(
                                 "update robot_alert set next_at = $2 where alert = $1",
                                 alert.id(),
-                                clock.instant().plus(alert.emergency() ? robot.repeat() : Duration.ofDays(1))))
+                                clock.instant().plus(alert.emergency() ? settings.repeat() : Duration.ofDays(1))))
                         .then()
                         .doOnError(problem -> log.warn(
                                 "The group robot did not take an alert, trying again in a minute: {}",
@@ -94,25 +79,6 @@ class RobotAlertJob {
                         },
                         Locale.CHINA))
                 .collect(Collectors.joining("\n"));
-        return http.build()
-                .post()
-                .uri(URI.create(robot.url() + signature()))
-                .bodyValue(Map.of("msgtype", "text", "text", Map.of("content", text)))
-                .retrieve()
-                .bodyToMono(Answer.class)
-                .single()
-                .timeout(TIMEOUT)
-                .flatMap(answer ->
-                        answer.errcode == 0 ? Mono.empty() : Mono.error(new IllegalStateException(answer.toString())));
-    }
-
-    private String signature() {
-        if (robot.secret().isEmpty()) {
-            return "";
-        }
-        long now = clock.millis();
-        byte[] sign = Encryption.hmac(robot.secret().getBytes(StandardCharsets.UTF_8), now + "\n" + robot.secret());
-        return "&timestamp=" + now + "&sign="
-                + URLEncoder.encode(Base64.getEncoder().encodeToString(sign), StandardCharsets.UTF_8);
+        return robot.alert(text);
     }
 }

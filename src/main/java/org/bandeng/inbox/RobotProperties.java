@@ -1,6 +1,7 @@
 package org.bandeng.inbox;
 
 import java.time.Duration;
+import java.util.List;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
@@ -10,18 +11,34 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param url the webhook URL, including the key; empty disables the robot
  * @param secret the signing secret (加签) of 钉钉; empty if none
  * @param repeat the interval at which an unaccepted emergency is announced again
+ * @param mention who is mentioned, so that a muted group hears the alert: {@code @all}, mobile numbers or user ids
  */
 @ConfigurationProperties("bandeng.robot")
 record RobotProperties(
         @DefaultValue("") String url,
         @DefaultValue("") String secret,
-        @DefaultValue("5m") Duration repeat) {
+        @DefaultValue("5m") Duration repeat,
+        @DefaultValue(RobotProperties.EVERYBODY) List<String> mention) {
+
+    static final String EVERYBODY = "@all";
 
     RobotProperties {
         if (!url.matches("|https?://[!-~]+")) {
             throw new IllegalArgumentException(
                     "bandeng.robot.url must be the robot's whole webhook address, beginning with https://");
         }
+    }
+
+    List<String> mentionedMobiles() {
+        return mention.stream().filter(RobotProperties::isMobile).toList();
+    }
+
+    List<String> mentionedUsers() {
+        return mention.stream().filter(entry -> !isMobile(entry)).toList();
+    }
+
+    private static boolean isMobile(String entry) {
+        return entry.matches("1\\d{10}|\\+[\\d-]+");
     }
 
     /** Leaves out the URL and the secret, because both are credentials. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -33,6 +34,6 @@ class RobotPropertiesTest {
     }
 
     private static RobotProperties robot(String url) {
-        return new RobotProperties(url, "", Duration.ofMinutes(5));
+        return new RobotProperties(url, "", Duration.ofMinutes(5), List.of());
     }
 }

@@ -1,0 +1,101 @@
+package org.bandeng.inbox;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import org.bandeng.community.Encryption;
+import org.bandeng.notification.GroupRobot;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.web.reactive.function.client.WebClient;
+import reactor.core.publisher.Mono;
+
+/**
+ * Posts to the webhook of a robot of 企业微信 (群机器人配置说明) or 钉钉 (自定义机器人接入). Both take the same text message but name
+ * mentions differently. The message carries both forms, because a relay's address does not tell which robot is behind it.
+ */
+@Component
+class WebhookGroupRobot implements GroupRobot {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    /** 企业微信 refuses a longer text. */
+    private static final int MAX_BYTES = 2048;
+
+    /** A robot of 钉钉 that is secured by a keyword refuses a text without it. */
+    private static final String KEYWORD = "【板凳】";
+
+    private final RobotProperties robot;
+    private final WebClient http;
+    private final Clock clock;
+
+    /** A robot's response. Both robots report errors with HTTP status 200. */
+    record Answer(int errcode, @Nullable String errmsg) {}
+
+    WebhookGroupRobot(RobotProperties robot, WebClient.Builder http, Clock clock) {
+        this.robot = robot;
+        this.http = http.build();
+        this.clock = clock;
+    }
+
+    @Override
+    public boolean isConfigured() {
+        return !robot.url().isEmpty();
+    }
+
+    @Override
+    public Mono<Void> alert(String text) {
+        return isConfigured() ? Mono.defer(() -> post(text.startsWith(KEYWORD) ? text : KEYWORD + text)) : Mono.empty();
+    }
+
+    private Mono<Void> post(String text) {
+        return http.post()
+                .uri(URI.create(robot.url() + signature()))
+                .bodyValue(message(shortened(text)))
+                .retrieve()
+                .bodyToMono(Answer.class)
+                .single()
+                .timeout(TIMEOUT)
+                .flatMap(answer ->
+                        answer.errcode == 0 ? Mono.empty() : Mono.error(new IllegalStateException(answer.toString())));
+    }
+
+    private Map<String, Object> message(String text) {
+        List<String> mobiles = robot.mentionedMobiles();
+        List<String> users = robot.mentionedUsers();
+        List<String> named = users.stream()
+                .filter(user -> !user.equals(RobotProperties.EVERYBODY))
+                .toList();
+        return Map.of(
+                "msgtype", "text",
+                "text", Map.of("content", text, "mentioned_list", users, "mentioned_mobile_list", mobiles),
+                "at", Map.of("isAtAll", named.size() < users.size(), "atUserIds", named, "atMobiles", mobiles));
+    }
+
+    /** The encoder stops before the first character that does not fit whole. */
+    private static String shortened(String text) {
+        CharBuffer characters = CharBuffer.wrap(text);
+        boolean tooLong = UTF_8.newEncoder()
+                .encode(characters, ByteBuffer.allocate(MAX_BYTES), true)
+                .isOverflow();
+        return tooLong ? text.substring(0, characters.position()) : text;
+    }
+
+    private String signature() {
+        if (robot.secret().isEmpty()) {
+            return "";
+        }
+        long now = clock.millis();
+        byte[] sign = Encryption.hmac(robot.secret().getBytes(UTF_8), now + "\n" + robot.secret());
+        return "&timestamp=" + now + "&sign="
+                + URLEncoder.encode(Base64.getEncoder().encodeToString(sign), UTF_8);
+    }
+}

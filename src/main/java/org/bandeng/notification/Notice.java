@@ -33,9 +33,13 @@ public record Notice(
     public Notice asking(ChatQuestion asked) {
         return new Notice(name, facts, asked, reserve, confidential);
     }
-    /** Returns a copy that may use the last message of the quota. */
+    /** Returns a copy with {@link Priority#URGENT}. Use it only for danger to people. */
     public Notice urgent() {
         return new Notice(name, facts, question, 0, confidential);
+    }
+
+    Priority priority() {
+        return reserve == 0 ? Priority.URGENT : Priority.LOW;
     }
 
     public Notice asConfidential() {

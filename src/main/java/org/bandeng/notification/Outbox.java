@@ -72,8 +72,9 @@ public class Outbox {
                             select id, 'out', :author, :staff, :kind, :text, :choices, :notice, :facts::jsonb, :aiMade, :media, :ticket,
                                 :event, :replyTo, :now from known
                             returning id, resident_id)
-                        insert into delivery (message_id, resident_id, status, due_at, important, reserve)
-                        select id, resident_id, 'pending', :due, :important, :reserve from written returning message_id""",
+                        insert into delivery (message_id, resident_id, status, due_at, important, reserve, urgent)
+                        select id, resident_id, 'pending', :due, :important, :reserve, :urgent from written
+                        returning message_id""",
                         new SqlParameters()
                                 .with("resident", message.resident())
                                 .with("author", message.author())
@@ -89,7 +90,8 @@ public class Outbox {
                                 .with("event", options.eventId())
                                 .with("replyTo", options.replyTo())
                                 .with("important", options.important())
-                                .with("reserve", message.reserve())
+                                .with("reserve", message.priority().reserve())
+                                .with("urgent", message.priority() == Priority.URGENT)
                                 .with("now", now)
                                 .with("due", now.plus(message.delay())))
                 .flatMap(id -> message.delay().isZero() ? wakeRelay().thenReturn(id) : Mono.just(id));
@@ -112,8 +114,8 @@ public class Outbox {
                             select id, 'out', 'system', :kind, :text, :choices, :notice, :facts::jsonb, :now,
                             :question::jsonb, case when :question::text is not null then :until end from known
                             returning id, resident_id)
-                        insert into delivery (message_id, resident_id, status, due_at, reserve)
-                        select id, resident_id, 'pending', :now, :reserve from written""".formatted(ResidentRepository.IN_WECHAT),
+                        insert into delivery (message_id, resident_id, status, due_at, reserve, urgent)
+                        select id, resident_id, 'pending', :now, :reserve, :urgent from written""".formatted(ResidentRepository.IN_WECHAT),
                         new SqlParameters()
                                 .with(
                                         "residents",
@@ -126,6 +128,7 @@ public class Outbox {
                                         "until",
                                         clock.instant().plus(question == null ? Duration.ZERO : question.lifetime()))
                                 .with("reserve", notice.reserve())
+                                .with("urgent", notice.priority() == Priority.URGENT)
                                 .with("text", notification.text())
                                 .with("choices", OutgoingMessage.serializeChoices(notification.choices()))
                                 .with("notice", notice.name())
@@ -226,10 +229,10 @@ public class Outbox {
         return sql.query(Row.class, """
                         with due as (
                             select d.message_id from delivery d
-                            where d.status = 'pending' and d.due_at <= $1 and not exists (
+                            where d.status = 'pending' and d.due_at <= $1 and (d.urgent or not exists (
                                 select 1 from delivery earlier where earlier.resident_id = d.resident_id
-                                    and earlier.message_id < d.message_id and earlier.status in ('pending', 'sending'))
-                            order by d.due_at limit $2 for update skip locked),
+                                    and earlier.message_id < d.message_id and earlier.status in ('pending', 'sending')))
+                            order by d.urgent desc, d.due_at limit $2 for update skip locked),
                         claimed as (
                             update delivery d set status = 'sending', attempts = attempts + 1, claimed_until = $3
                             from due where d.message_id = due.message_id

@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param text empty for a picture
  * @param options the optional attributes
  * @param delay how long the webhook may claim it as a passive reply before it is pushed
- * @param reserve how many customer-service messages it must leave for more urgent ones
  */
 public record OutgoingMessage(
         ResidentId resident,
@@ -24,11 +23,20 @@ public record OutgoingMessage(
         String text,
         Options options,
         Duration delay,
-        int reserve) {
+        Priority priority) {
 
-    /** Returns a copy that leaves the last message of the quota for an emergency. */
+    /** Returns a copy that leaves the last message of the quota for an emergency. An urgent message stays urgent. */
     public OutgoingMessage keepingReserve() {
-        return new OutgoingMessage(resident, author, staff, text, options, delay, 1);
+        return priority == Priority.URGENT ? this : with(Priority.LOW);
+    }
+
+    /** Returns a copy with {@link Priority#URGENT}. Use it only for danger to people. */
+    public OutgoingMessage urgent() {
+        return with(Priority.URGENT);
+    }
+
+    private OutgoingMessage with(Priority other) {
+        return new OutgoingMessage(resident, author, staff, text, options, delay, other);
     }
 
     /** The kind of sender. */
@@ -72,7 +80,7 @@ public record OutgoingMessage(
             ResidentId resident, String text, Map<String, String> choices, long replyTo, Duration delay) {
         Long answers = replyTo == 0 ? null : replyTo;
         Options options = new Options("", Map.of(), choices, null, null, null, answers, false, false);
-        return new OutgoingMessage(resident, Author.BOT, null, text, options, delay, 0);
+        return new OutgoingMessage(resident, Author.BOT, null, text, options, delay, Priority.NORMAL);
     }
 
     /**
@@ -90,25 +98,25 @@ public record OutgoingMessage(
             long eventId,
             boolean important) {
         Options options = new Options(notice, facts, choices, null, ticketId, eventId, null, important, false);
-        return new OutgoingMessage(resident, Author.SYSTEM, null, text, options, Duration.ZERO, 0);
+        return new OutgoingMessage(resident, Author.SYSTEM, null, text, options, Duration.ZERO, Priority.NORMAL);
     }
 
     /** Creates a picture message that accompanies the notification about a ticket event. */
     public static OutgoingMessage pictureOfEvent(
             ResidentId resident, String notice, long picture, long ticketId, long eventId) {
         Options options = new Options(notice, Map.of(), Map.of(), picture, ticketId, eventId, null, false, false);
-        return new OutgoingMessage(resident, Author.SYSTEM, null, "", options, Duration.ZERO, 0);
+        return new OutgoingMessage(resident, Author.SYSTEM, null, "", options, Duration.ZERO, Priority.NORMAL);
     }
 
     /** Creates a text or picture message from a staff member. */
     public static OutgoingMessage fromStaff(ResidentId resident, StaffId staff, String text, Options options) {
-        return new OutgoingMessage(resident, Author.STAFF, staff, text, options, Duration.ZERO, 0);
+        return new OutgoingMessage(resident, Author.STAFF, staff, text, options, Duration.ZERO, Priority.NORMAL);
     }
 
     /** Creates a system notification. */
     public static OutgoingMessage ofSystem(ResidentId resident, String notice, String text) {
         Options options = new Options(notice, Map.of(), Map.of(), null, null, null, null, false, false);
-        return new OutgoingMessage(resident, Author.SYSTEM, null, text, options, Duration.ZERO, 0);
+        return new OutgoingMessage(resident, Author.SYSTEM, null, text, options, Duration.ZERO, Priority.NORMAL);
     }
 
     String kind() {
@@ -118,7 +126,8 @@ public record OutgoingMessage(
         return options.choices().isEmpty() ? "text" : "menu";
     }
 
-    @Nullable String storedChoices() {
+    @Nullable
+    String storedChoices() {
         return serializeChoices(options.choices());
     }
 

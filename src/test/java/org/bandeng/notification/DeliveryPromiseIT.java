@@ -165,7 +165,13 @@ class DeliveryPromiseIT {
                     chance.nextBoolean(),
                     false);
             return outbox.put(new OutgoingMessage(
-                            resident, OutgoingMessage.Author.SYSTEM, null, "words", options, Duration.ZERO, 0))
+                            resident,
+                            OutgoingMessage.Author.SYSTEM,
+                            null,
+                            "words",
+                            options,
+                            Duration.ZERO,
+                            Priority.NORMAL))
                     .block();
         }
 

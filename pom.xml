@@ -46,6 +46,7 @@
     <thumbnailator.version>0.4.21</thumbnailator.version>
     <twelvemonkeys.version>3.13.0</twelvemonkeys.version>
     <pinyin.version>0.4.0</pinyin.version>
+    <picocli.version>4.7.7</picocli.version>
     <zxing.version>3.5.4</zxing.version>
     <htmx.version>2.0.10</htmx.version>
     <tabler.version>1.4.0</tabler.version>
@@ -55,14 +56,19 @@
     <wxjava.version>4.7.0</wxjava.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <jmh.version>1.37</jmh.version>
+    <jqwik.version>1.9.3</jqwik.version>
     <wiremock.version>3.13.2</wiremock.version>
     <!-- 2.42.0 is the last Error Prone that runs on JDK 17. -->
     <error-prone.version>2.42.0</error-prone.version>
+    <!-- 12.3.1 is the last Checkstyle that runs on JDK 17. -->
+    <checkstyle.version>12.3.1</checkstyle.version>
     <nullaway.version>0.14.2</nullaway.version>
     <!-- Pinned: Spotless otherwise picks another version on another JDK, and formats differently. -->
     <palantir-java-format.version>2.80.0</palantir-java-format.version>
     <!-- Measuring coverage makes the tests slower: -Djacoco.skip=false does it, into target/site/jacoco. -->
     <jacoco.skip>true</jacoco.skip>
+    <!-- A build without tests is also without lint. -->
+    <skipTests>false</skipTests>
     <!-- JaCoCo puts its agent here. -->
     <argLine/>
   </properties>
@@ -233,6 +239,11 @@
       <artifactId>snakeyaml</artifactId>
     </dependency>
     <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+      <version>${picocli.version}</version>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
@@ -337,6 +348,12 @@
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>
       <version>${json-schema-validator.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>net.jqwik</groupId>
+      <artifactId>jqwik</artifactId>
+      <version>${jqwik.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -468,7 +485,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <showWarnings>true</showWarnings>
-          <!-- Error Prone stops the build or is silent: nobody read its mere warnings, and they made the build slower. -->
+          <!-- Error Prone's errors and NullAway, for all main code. Its warnings are part of the lint, below. -->
           <compilerArgs>
             <arg>-Xlint:all,-processing,-serial,-classfile</arg>
             <arg>-XDcompilePolicy=simple</arg>
@@ -538,6 +555,59 @@
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <!-- Checkstyle and Error Prone's warnings. Ant runs them, because only its tasks read a list of exempt files. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>lint</id>
+            <phase>process-test-classes</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <skip>${skipTests}</skip>
+              <target>
+                <patternset id="linted" includes="src/*/java/**/*.java" excludesfile="src/lint/exempt.txt"/>
+                <taskdef resource="com/puppycrawl/tools/checkstyle/ant/checkstyle-ant-task.properties"/>
+                <checkstyle config="src/lint/checkstyle.xml">
+                  <fileset dir=".">
+                    <patternset refid="linted"/>
+                  </fileset>
+                </checkstyle>
+                <delete dir="${project.build.directory}/lint"/>
+                <mkdir dir="${project.build.directory}/lint"/>
+                <javac srcdir="." sourcepath="" destdir="${project.build.directory}/lint" classpathref="maven.test.classpath"
+                       release="${java.version}" encoding="UTF-8" includeantruntime="false" createMissingPackageInfoClass="false">
+                  <patternset refid="linted"/>
+                  <compilerarg value="-processorpath"/>
+                  <compilerarg pathref="maven.plugin.classpath"/>
+                  <compilerarg line="-Werror -XDcompilePolicy=simple --should-stop=ifError=FLOW"/>
+                  <compilerarg value="-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode"/>
+                </javac>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+        <dependencies>
+          <dependency>
+            <groupId>com.google.errorprone</groupId>
+            <artifactId>error_prone_core</artifactId>
+            <version>${error-prone.version}</version>
+          </dependency>
+          <dependency>
+            <groupId>com.puppycrawl.tools</groupId>
+            <artifactId>checkstyle</artifactId>
+            <version>${checkstyle.version}</version>
+          </dependency>
+          <dependency>
+            <groupId>org.projectlombok</groupId>
+            <artifactId>lombok</artifactId>
+            <version>${lombok.version}</version>
+          </dependency>
+        </dependencies>
       </plugin>
       <plugin>
         <!-- Configured by Spring Boot's parent: it merges the files in which Spring looks things up. -->

@@ -22,11 +22,7 @@ final class StartupChecks {
         Path dialogs = Path.of(environment.getProperty("bandeng.dialogs.path", "./dialogs"))
                 .toAbsolutePath()
                 .normalize();
-        if (!Files.isDirectory(dialogs)) {
-            throw new CannotStartException(
-                    "There is no folder \"%s\" with dialog scripts.".formatted(dialogs),
-                    "Start the program in the folder that has \"dialogs\", or set bandeng.dialogs.path.");
-        }
+        createDialogFolder(dialogs);
         if (!environment.getProperty("bandeng.wechat.app-id", "").isBlank()) {
             checkAccount(environment, "bandeng.wechat.secret");
             checkAccount(environment, "bandeng.wechat.token");
@@ -39,6 +35,20 @@ final class StartupChecks {
         String address = environment.getProperty("server.address");
         if (port > 0) {
             checkPort(port, address);
+        }
+    }
+
+    /** An empty folder gets the shipped scripts later. */
+    private static void createDialogFolder(Path dialogs) {
+        try {
+            if (!Files.isDirectory(dialogs)) {
+                Files.createDirectories(dialogs);
+            }
+        } catch (IOException e) {
+            throw new CannotStartException(
+                    "There is no folder \"%s\" for the dialog scripts, and it cannot be created.".formatted(dialogs),
+                    "Start the program in a folder that this user may write, or set bandeng.dialogs.path.",
+                    e);
         }
     }
 

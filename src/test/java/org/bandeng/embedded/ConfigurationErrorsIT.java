@@ -140,8 +140,8 @@ class ConfigurationErrorsIT {
     }
 
     @Test
-    void aMissingFolderOfDialogs(CapturedOutput output) {
-        refuses(output, WRONG_CONFIGURATION, "set bandeng.dialogs.path", "--bandeng.dialogs.path=/nowhere/dialogs");
+    void aFolderOfDialogsThatCannotBeCreated(CapturedOutput output) {
+        refuses(output, WRONG_CONFIGURATION, "set bandeng.dialogs.path", "--bandeng.dialogs.path=pom.xml/dialogs");
     }
 
     @Test

@@ -41,6 +41,10 @@ public class DialogUpdater {
     /** Updates the folder and blocks until done. Does nothing if this version or a later one has already run. */
     public void run(Path folder) {
         Map<String, String> texts = ShippedDialogs.texts();
+        if (DialogFiles.names(folder).isEmpty()) {
+            texts.forEach((file, text) -> DialogFiles.save(folder, file, text));
+            log.info("The scripts were written to {}", folder);
+        }
         Set<Shipped> before = previouslyShipped();
         List<Shipped> news = texts.entrySet().stream()
                 .map(text -> Shipped.of(text.getKey(), text.getValue()))

@@ -70,6 +70,10 @@ answer-unclear: |-
   没听准您选哪一个，还没有记。请回个数字：
   {options}
   要是您说的是别的事，回复“别的事”，我另外办。
+numbered-menu: |-
+  {text}
+  点不了没关系，回个数字就行：
+  {options}
 answer-unchanged: |-
   {title}
   您刚才选的还算数。想改，请回个数字：

@@ -12,6 +12,8 @@ waiting-parts: 编号 {ticket.number}（{ticket.title}）在等配件：{note}�
 waiting-office: 编号 {ticket.number}（{ticket.title}）在等别的单位：{note}。最晚{due}接着办。
 escalated: 编号 {ticket.number}（{ticket.title}）没有按时办，已上报{ticket.office}，最晚{due}接单。让您久等了。
 passed-up: 编号 {ticket.number}（{ticket.title}）转到{ticket.office}办，最晚{due}接单。
+emergency-unreached: 抱歉，编号 {ticket.number} 的消息没能发到值班的人那里，还没有叫到人，我们接着找。请别等，有危险马上打电话：着火 119，急救 120，报警 110。
+emergency-unaccepted: 抱歉，编号 {ticket.number} 到现在还没有人接单，我们还在找人，现在归{ticket.office}。请别等，有危险马上打电话：着火 119，急救 120，报警 110。
 resolved: 编号 {ticket.number}（{ticket.title}）已办结：{note}
 explained: 编号 {ticket.number}（{ticket.title}）跟您说明一下：{note}
 survey: 办得怎么样？点一下或者回复 1 到 5 的数字，5 是非常满意。

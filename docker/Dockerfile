@@ -10,8 +10,9 @@ COPY dialogs dialogs
 RUN --mount=type=cache,target=/root/.m2 mvn -B -ntp -DskipTests package
 
 FROM eclipse-temurin:17-jre
-# heif-convert reads iPhone photos.
-RUN apt-get update && apt-get install -y --no-install-recommends libheif-examples && rm -rf /var/lib/apt/lists/* \
+# heif-convert reads iPhone photos. Their decoder is a package of its own, which is not installed by default.
+RUN apt-get update && apt-get install -y --no-install-recommends libheif-examples libheif-plugin-libde265 \
+    && rm -rf /var/lib/apt/lists/* \
     && groupadd --system --gid 10001 bandeng \
     && useradd --system --uid 10001 --gid bandeng --home-dir /opt/bandeng --shell /usr/sbin/nologin bandeng \
     && mkdir -p /opt/bandeng /var/lib/bandeng \

@@ -31,7 +31,7 @@ public final class CannotStartException extends RuntimeException implements Exit
     }
 
     /** Reports a problem that may be temporary, for example after a power cut. */
-    static CannotStartException temporary(String problem, String remedy, @Nullable Throwable cause) {
+    public static CannotStartException temporary(String problem, String remedy, @Nullable Throwable cause) {
         return new CannotStartException(problem, remedy, TRY_AGAIN, cause);
     }
 

@@ -23,7 +23,7 @@ import org.springframework.core.env.Environment;
  * cut. It reports a wrong password immediately.
  */
 @Slf4j
-final class ConfiguredStores {
+public final class ConfiguredStores {
 
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
     private static final Duration LOG_INTERVAL = Duration.ofSeconds(10);
@@ -36,7 +36,12 @@ final class ConfiguredStores {
 
     ConfiguredStores(Environment environment) {
         this.environment = environment;
-        timeout = Binder.get(environment)
+        timeout = patience(environment);
+    }
+
+    /** Returns how long a start waits for a store. */
+    public static Duration patience(Environment environment) {
+        return Binder.get(environment)
                 .bind("bandeng.wait-for-stores", Duration.class)
                 .orElse(Duration.ofMinutes(2));
     }

@@ -2,72 +2,106 @@ package org.bandeng.ops;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.concurrent.Callable;
+import lombok.RequiredArgsConstructor;
 import org.flywaydb.core.Flyway;
-import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.flywaydb.core.api.FlywayException;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** Runs {@code backup FILE} and {@code restore FILE}. They load only the settings and the stores. */
 public final class BackupCommands {
 
-    private static final int EXIT_OK = 0;
-    private static final int EXIT_FAILURE = 1;
-    private static final int EXIT_USAGE = 2;
-    private static final String REPLACE = "--replace";
-
     private BackupCommands() {}
 
-    /** An empty configuration, so that no application beans start. */
-    private static final class EmptyConfiguration {}
+    /** Runs {@code backup FILE}. */
+    @Command(
+            name = "backup",
+            description = "Saves the database, scripts, pictures and master key in one file.",
+            footer = {"", "Give it the settings of the server, which may keep running."})
+    @RequiredArgsConstructor
+    public static final class BackupCommand implements Callable<Integer> {
 
-    /**
-     * Runs the backup or restore command in the arguments.
-     *
-     * @return the exit code; empty if the arguments contain neither
-     */
-    public static Optional<Integer> run(PrintStream out, String... arguments) {
-        List<String> words =
-                Stream.of(arguments).filter(each -> !each.startsWith("--")).toList();
-        if (words.isEmpty() || !List.of("backup", "restore").contains(words.get(0))) {
-            return Optional.empty();
-        }
-        if (words.size() != 2) {
-            out.println("Say which file: java -jar bandeng.jar %s bandeng.zip".formatted(words.get(0)));
-            return Optional.of(EXIT_USAGE);
-        }
-        Path file = Path.of(words.get(1)).toAbsolutePath().normalize();
-        String[] settings = Stream.concat(
-                        Stream.of(arguments).filter(each -> each.startsWith("--") && !each.equals(REPLACE)),
-                        // Use the running instance's embedded stores and require no fixed port.
-                        Stream.of("--" + Commands.PROPERTY + "=" + words.get(0), "--server.port=0"))
-                .toArray(String[]::new);
-        try (ConfigurableApplicationContext context = new SpringApplicationBuilder(EmptyConfiguration.class)
-                .web(WebApplicationType.NONE)
-                .run(settings)) {
-            return Optional.of(
-                    words.get(0).equals("backup")
-                            ? backup(context.getEnvironment(), file, out)
-                            : restore(
-                                    context.getEnvironment(),
-                                    file,
-                                    List.of(arguments).contains(REPLACE),
-                                    out));
-        } catch (IOException | SQLException | Restore.RefusedException e) {
-            out.println("That did not work: " + e.getMessage());
-            return Optional.of(EXIT_FAILURE);
+        private final PrintStream out;
+
+        @Mixin
+        private final SettingArguments settings = new SettingArguments();
+
+        @Parameters(paramLabel = "FILE", description = "The ZIP file to write.")
+        private Path file = Path.of("");
+
+        @Override
+        public Integer call() {
+            Path target = file.toAbsolutePath().normalize();
+            return withStores(settings.forCommand("backup"), out, environment -> backup(environment, target));
         }
     }
 
-    private static int backup(Environment environment, Path file, PrintStream out) throws IOException, SQLException {
+    /** Runs {@code restore FILE}. */
+    @Command(
+            name = "restore",
+            description = "Puts back what a backup holds.",
+            footer = {"", "Give it the settings of the server, and start the server again afterwards."})
+    @RequiredArgsConstructor
+    public static final class RestoreCommand implements Callable<Integer> {
+
+        private final PrintStream out;
+
+        @Mixin
+        private final SettingArguments settings = new SettingArguments();
+
+        @Parameters(
+                paramLabel = "FILE",
+                description = "A file that \"backup\" wrote, in this release or an earlier one.")
+        private Path file = Path.of("");
+
+        @Option(names = "--replace", description = "Throws away the tickets that the database has now.")
+        private boolean replace;
+
+        @Override
+        public Integer call() {
+            Path source = file.toAbsolutePath().normalize();
+            List<String> arguments = settings.forCommand("restore");
+            if (!Files.isRegularFile(source)) {
+                out.println("That did not work: there is no file %s.".formatted(source));
+                return ExitCode.SOFTWARE;
+            }
+            return withStores(arguments, out, environment -> restore(environment, source, replace));
+        }
+    }
+
+    private interface Work {
+
+        /** Returns what to tell the operator. */
+        String runIn(Environment environment) throws IOException, SQLException;
+    }
+
+    private static int withStores(List<String> settings, PrintStream out, Work work) {
+        try (ConfigurableApplicationContext context = Startup.openStores(settings)) {
+            out.println(work.runIn(context.getEnvironment()));
+            return ExitCode.OK;
+        } catch (FileSystemException e) {
+            // Its message is often only the file's name.
+            out.println("That did not work: " + e);
+        } catch (IOException | SQLException | FlywayException | Restore.RefusedException e) {
+            out.println("That did not work: " + e.getMessage());
+        }
+        return ExitCode.SOFTWARE;
+    }
+
+    private static String backup(Environment environment, Path file) throws IOException, SQLException {
         try (Connection connection =
                 flyway(environment).getConfiguration().getDataSource().getConnection()) {
             Backup.write(
@@ -77,16 +111,14 @@ public final class BackupCommands {
                     true,
                     environment.getProperty("bandeng.master-key", ""));
         }
-        out.println("Everything is in %s, %d MB. Whoever has this file can read all of it: keep it safe."
-                .formatted(file, Files.size(file) / 1_000_000));
-        return EXIT_OK;
+        return "Everything is in %s, %d MB. Whoever has this file can read all of it: keep it safe."
+                .formatted(file, Files.size(file) / 1_000_000);
     }
 
-    private static int restore(Environment environment, Path file, boolean replace, PrintStream out)
+    private static String restore(Environment environment, Path file, boolean replace)
             throws IOException, SQLException {
         new Restore(flyway(environment), dataDirectory(environment)).restore(file, replace);
-        out.println("Restored from %s. Start Bandeng, or start it again if it runs.".formatted(file));
-        return EXIT_OK;
+        return "Restored from %s. Start Bandeng, or start it again if it runs.".formatted(file);
     }
 
     static Path dataDirectory(Environment environment) {

@@ -14,8 +14,8 @@ import org.springframework.boot.logging.StandardStackTracePrinter;
 import org.springframework.context.ApplicationListener;
 
 /**
- * Logs an exception on one line with an id that is stable across restarts. It prints the stack trace only the first time, so a
- * long store outage does not fill the disk with identical traces.
+ * Logs an exception on one line with an id that is stable across restarts. It prints the stack trace only the first time, so that
+ * identical traces do not fill the disk. A store that does not answer gets none, because the code is not at fault.
  */
 public final class FaultPrinter implements StackTracePrinter, ApplicationListener<ApplicationStartingEvent> {
 
@@ -58,7 +58,7 @@ public final class FaultPrinter implements StackTracePrinter, ApplicationListene
         if (root != fault) {
             out.append(", because of ").append(oneLine(root));
         }
-        if (SEEN.asMap().putIfAbsent(id, true) == null) {
+        if (StoreFailure.in(fault).isEmpty() && SEEN.asMap().putIfAbsent(id, true) == null) {
             out.append(System.lineSeparator())
                     .append(WHOLE.printStackTraceToString(fault).stripTrailing());
         }

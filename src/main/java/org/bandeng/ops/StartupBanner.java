@@ -28,7 +28,7 @@ class StartupBanner {
 
     @EventListener(ApplicationReadyEvent.class)
     void show() {
-        if (environment.containsProperty(Commands.PROPERTY)) {
+        if (environment.containsProperty(SettingArguments.COMMAND)) {
             return;
         }
         log.info("Bandeng is ready.\n\n{}\n", String.join("\n", lines()));

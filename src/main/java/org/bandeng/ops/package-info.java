@@ -14,7 +14,8 @@
             "ui",
             "visit",
             "web",
-            "wechat"
+            "wechat",
+            "yaml"
         })
 @NullMarked
 package org.bandeng.ops;

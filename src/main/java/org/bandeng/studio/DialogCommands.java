@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,104 +29,120 @@ import org.bandeng.yaml.ClosestName;
 import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.ProblemTranslator;
 import org.bandeng.yaml.ProblemsException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ScopeType;
 
 /**
  * Runs {@code dialogs check}, {@code test}, {@code graph} and {@code schema} without starting a server.
  *
  * <p>Exit codes: 0 success, 1 the dialogs have errors, 2 invalid command line.
  */
+@Command(
+        name = "dialogs",
+        description = "Checks, tests and draws dialog scripts.",
+        footer = {"", "FOLDER is ./dialogs if it is not given. Example: dialogs check dialogs/lighting.yaml"})
 public final class DialogCommands {
 
     private static final int EXIT_OK = 0;
     private static final int EXIT_PROBLEMS = 1;
     private static final int EXIT_USAGE = 2;
 
-    private static final String USAGE = """
-            dialogs check [FOLDER] [--json]                 reads every file, walks every script, tells every mistake
-            dialogs check FILE [--json]                     walks one script and those that lead to it
-            dialogs test [FOLDER] [--directory=FILE.csv]    plays the stories beside the scripts, and the scenarios of all
-            dialogs test [FOLDER] --accept                  writes what is said now into the stories that go otherwise
-            dialogs graph [FOLDER] --dialog=NAME [--svg]    draws a script, in Mermaid's language or as SVG
-            dialogs graph [FOLDER] --out=DIRECTORY          draws them all into files, both ways
-            dialogs schema                                  prints the JSON Schema of scripts, for editors
-
-            FOLDER is ./dialogs if it is not given. Mistakes are told in Chinese, with --english in English.""";
-
-    private static final List<String> OPTIONS =
-            List.of("--english", "--json", "--accept", "--directory=", "--dialog=", "--out=", "--svg");
+    private static final String FOLDER = "The folder of the scripts; ./dialogs if it is not given.";
 
     private final PrintStream out;
 
-    private final Locale language;
+    @Option(names = "--english", scope = ScopeType.INHERIT, description = "Tells mistakes in English, not in Chinese.")
+    private boolean english;
 
-    private DialogCommands(PrintStream out, Locale language) {
-        this.language = language;
+    @Option(names = "--json", scope = ScopeType.INHERIT, description = "Tells mistakes as JSON.")
+    private boolean json;
+
+    @Option(
+            names = "--accept",
+            scope = ScopeType.INHERIT,
+            description = "test: writes what is said now into the stories that go otherwise.")
+    private boolean accept;
+
+    @Option(
+            names = "--directory",
+            paramLabel = "FILE.csv",
+            scope = ScopeType.INHERIT,
+            description = "test: the places; those of the sandbox if it is not given.")
+    private @Nullable Path places;
+
+    @Option(
+            names = "--dialog",
+            paramLabel = "NAME",
+            scope = ScopeType.INHERIT,
+            description = "graph: the script to draw.")
+    private @Nullable String dialog;
+
+    @Option(names = "--svg", scope = ScopeType.INHERIT, description = "graph: draws SVG, not Mermaid's language.")
+    private boolean svg;
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIRECTORY",
+            scope = ScopeType.INHERIT,
+            description = "graph: draws all scripts into files, both ways.")
+    private @Nullable Path pictures;
+
+    public DialogCommands(PrintStream out) {
         this.out = out;
     }
 
-    /**
-     * Runs the {@code dialogs} command if the arguments name it.
-     *
-     * @return the exit code, or empty if they do not
-     */
-    public static Optional<Integer> run(PrintStream out, String... arguments) {
-        List<String> words = List.of(arguments).stream()
-                .filter(each -> !each.startsWith("--"))
-                .toList();
-        if (words.isEmpty() || !words.get(0).equals("dialogs")) {
-            return Optional.empty();
-        }
-        List<String> options = List.of(arguments).stream()
-                .filter(each -> each.startsWith("--"))
-                .toList();
-        return Optional.of(new DialogCommands(out, options.contains("--english") ? Locale.ENGLISH : Locale.CHINA)
-                .run(words.subList(1, words.size()), options));
+    @Command(description = "Reads every file, walks every script and tells every mistake.")
+    int check(
+            @Parameters(
+                            paramLabel = "FOLDER|FILE",
+                            defaultValue = "dialogs",
+                            description = {FOLDER, "Of a file, only that script and those that lead to it are walked."})
+                    Path given) {
+        Path path = given.toAbsolutePath().normalize();
+        return reportingProblems(() -> print(Files.isRegularFile(path) ? checkFile(path) : checkFolder(path)));
     }
 
-    private int run(List<String> words, List<String> options) {
-        String command = words.isEmpty() ? "" : words.get(0);
-        Path folder = Path.of(words.size() > 1 ? words.get(1) : "dialogs")
-                .toAbsolutePath()
-                .normalize();
-        Optional<String> unknown = options.stream()
-                .filter(option -> OPTIONS.stream().noneMatch(option::startsWith))
-                .findFirst();
-        if (unknown.isPresent()) {
-            printTranslated("\"%s\" is not known; did you mean \"%s\"?"
-                    .formatted(unknown.get(), ClosestName.to(unknown.get(), OPTIONS)));
-            return EXIT_USAGE;
-        }
+    @Command(description = "Plays the stories beside the scripts, and the scenarios that every script must survive.")
+    int test(@Parameters(paramLabel = "FOLDER", defaultValue = "dialogs", description = FOLDER) Path given) {
+        Path folder = given.toAbsolutePath().normalize();
+        return reportingProblems(() -> accept ? acceptStories(folder) : playStories(folder));
+    }
+
+    @Command(description = "Draws one script (--dialog) or all (--out) as flowcharts.")
+    int graph(@Parameters(paramLabel = "FOLDER", defaultValue = "dialogs", description = FOLDER) Path given) {
+        return reportingProblems(
+                () -> draw(DialogRelease.read(given.toAbsolutePath().normalize())));
+    }
+
+    @Command(description = "Prints the JSON Schema of scripts, for editors.")
+    int schema() {
+        out.print(DialogSchema.json());
+        return EXIT_OK;
+    }
+
+    private int reportingProblems(IntSupplier command) {
         try {
-            return switch (command) {
-                case "check" -> check(folder, options.contains("--json"));
-                case "graph" -> graph(folder, options);
-                case "schema" -> schema();
-                case "test" -> options.contains("--accept") ? accept(folder, options) : test(folder, options);
-                default -> printUsage();
-            };
+            return command.getAsInt();
         } catch (ProblemsException e) {
-            if (options.contains("--json")) {
-                out.println(CheckReport.json(new ScriptCheckReport(e.problems(), List.of(), List.of())));
-            } else {
-                CheckReport.print(new ScriptCheckReport(e.problems(), List.of(), List.of()), out, language);
-            }
+            print(new ScriptCheckReport(e.problems(), List.of(), List.of()));
             return EXIT_PROBLEMS;
         }
     }
 
-    private int printUsage() {
-        out.println(USAGE);
-        return EXIT_USAGE;
-    }
-
-    private int check(Path path, boolean json) {
-        ScriptCheckReport report = Files.isRegularFile(path) ? checkFile(path) : checkFolder(path);
+    private int print(ScriptCheckReport report) {
         if (json) {
             out.println(CheckReport.json(report));
         } else {
-            CheckReport.print(report, out, language);
+            CheckReport.print(report, out, language());
         }
         return report.isFine() ? EXIT_OK : EXIT_PROBLEMS;
+    }
+
+    private Locale language() {
+        return english ? Locale.ENGLISH : Locale.CHINA;
     }
 
     private static ScriptCheckReport checkFolder(Path folder) {
@@ -180,24 +197,18 @@ public final class DialogCommands {
     }
 
     private void printTranslated(String line) {
-        out.println(ProblemTranslator.translate(line, language));
+        out.println(ProblemTranslator.translate(line, language()));
     }
 
-    private int schema() {
-        out.print(DialogSchema.json());
-        return EXIT_OK;
-    }
-
-    private int graph(Path folder, List<String> options) {
-        DialogRelease release = DialogRelease.read(folder);
-        Optional<String> directory = option(options, "--out=");
-        if (directory.isPresent()) {
-            release.scripts().all().forEach(script -> draw(script, Path.of(directory.get())));
+    private int draw(DialogRelease release) {
+        Path directory = pictures;
+        if (directory != null) {
+            release.scripts().all().forEach(script -> draw(script, directory));
             printTranslated(
-                    "%d scripts drawn in %s.".formatted(release.scripts().all().size(), directory.get()));
+                    "%d scripts drawn in %s.".formatted(release.scripts().all().size(), directory));
             return EXIT_OK;
         }
-        Optional<String> name = option(options, "--dialog=");
+        Optional<String> name = Optional.ofNullable(dialog);
         Optional<Script> script = name.flatMap(release.scripts()::named);
         if (script.isEmpty()) {
             List<String> names =
@@ -210,7 +221,7 @@ public final class DialogCommands {
             return EXIT_USAGE;
         }
         Flowchart chart = Flowchart.of(script.get());
-        out.print(options.contains("--svg") ? Svg.of(chart, Map.of()) + "\n" : Mermaid.of(chart));
+        out.print(svg ? Svg.of(chart, Map.of()) + "\n" : Mermaid.of(chart));
         return EXIT_OK;
     }
 
@@ -225,17 +236,10 @@ public final class DialogCommands {
         }
     }
 
-    private static Optional<String> option(List<String> options, String name) {
-        return options.stream()
-                .filter(option -> option.startsWith(name))
-                .map(option -> option.substring(name.length()))
-                .findFirst();
-    }
-
-    private int test(Path folder, List<String> options) {
+    private int playStories(Path folder) {
         DialogRelease release = DialogRelease.read(folder);
         Coverage coverage = new Coverage();
-        StoryPlayer player = new StoryPlayer(release, directory(options), coverage);
+        StoryPlayer player = new StoryPlayer(release, directory(), coverage);
         List<Story> stories = StoryFile.readAll(folder);
         List<StoryPlayer.Mismatch> mismatches =
                 stories.stream().flatMap(story -> player.play(story).stream()).toList();
@@ -245,7 +249,7 @@ public final class DialogCommands {
                     .forEach(missing -> printTranslated(
                             "%s: no story: %s".formatted(script.head().file(), missing)));
         }
-        RecoveryScenarios scenarios = new RecoveryScenarios(release, directory(options));
+        RecoveryScenarios scenarios = new RecoveryScenarios(release, directory());
         List<RecoveryScenarios.Failure> failures = scenarios.playAll();
         failures.forEach(out::println);
         printTranslated("%d stories, %d mismatches, %s."
@@ -255,8 +259,8 @@ public final class DialogCommands {
         return mismatches.isEmpty() && failures.isEmpty() ? EXIT_OK : EXIT_PROBLEMS;
     }
 
-    private int accept(Path folder, List<String> options) {
-        StoryPlayer player = new StoryPlayer(DialogRelease.read(folder), directory(options), new Coverage());
+    private int acceptStories(Path folder) {
+        StoryPlayer player = new StoryPlayer(DialogRelease.read(folder), directory(), new Coverage());
         Map<String, List<Story>> byFile = new LinkedHashMap<>();
         StoryFile.readAll(folder).forEach(story -> byFile.computeIfAbsent(story.dialog(), key -> new ArrayList<>())
                 .add(story));
@@ -276,9 +280,7 @@ public final class DialogCommands {
         return EXIT_OK;
     }
 
-    private static PlaceDirectory directory(List<String> options) {
-        return option(options, "--directory=")
-                .map(file -> FileDirectory.read(Path.of(file)))
-                .orElseGet(FileDirectory::demo);
+    private PlaceDirectory directory() {
+        return places == null ? FileDirectory.demo() : FileDirectory.read(places);
     }
 }

@@ -11,8 +11,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -21,7 +23,13 @@ import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.importer.FileDirectory;
 import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.nlu.Analysis;
-import org.bandeng.yaml.ClosestName;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -30,7 +38,12 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * <p>Exit codes: 0 success, 2 invalid command line or file.
  */
-public final class EvalCommand {
+@Command(
+        name = "eval",
+        customSynopsis = "eval [FILE.tsv] [--alt=FILE.tsv] [--pairs=FILE.tsv] [--issues=FILE.jsonl] [OPTION...]",
+        description = "Measures on labelled messages how well the bot understands residents.",
+        footer = EvalCommand.COLUMNS)
+public final class EvalCommand implements Callable<Integer> {
 
     private static final int EXIT_OK = 0;
     private static final int EXIT_USAGE = 2;
@@ -41,113 +54,110 @@ public final class EvalCommand {
     /** The column with marked personal data; it replaces the column text. */
     private static final String MARKED = "marked";
 
-    private static final String USAGE = """
-            eval [FILE.tsv] [--alt=FILE.tsv] [--pairs=FILE.tsv] [--issues=FILE.jsonl] [--dialogs=FOLDER] [--directory=FILE.csv] [--json]
+    static final String COLUMNS = """
 
-            FILE.tsv has a header line and the columns text and category, without quotes; category "other" is for what must not be
-            forced into one. A column source_id names the row in the file of --alt, which has the columns source_id and
-            alt_category: a second category that would do as well. A column urgency names the danger to life that a message
-            speaks of (empty or "-": none). A column place has the full name of the place that it names in the directory, several
-            that it could be with "|" between them, "?" if there is no such place, nothing if it names none; the columns floor, room
-            and within (the place spoken of before) go with it. A
-            column answer has the first question of the entry of faq.yaml that is asked for ("-": none). The columns
-            from and to have a time in ISO form (said at the one in the column now), every the days of the week (1 Monday) on which it
-            happens again and again. A column marked instead of text has {name:…}, {phone:…}, {id:…}, {plate:…} around what tells who
-            somebody is.
-
-            The file of --pairs has the columns title1, title2 and duplicate (1: both are about one problem, 0: they are not); that
-            of --issues has a JSON object a line with title, time and cluster, the same for all that are about one problem.
-
-            FOLDER is ./dialogs and the directory the made-up one of the
-            sandbox if they are not given.""";
-
-    private static final List<String> OPTIONS =
-            List.of("--alt", "--pairs", "--issues", "--dialogs", "--directory", "--json");
+            FILE.tsv has a header line and no quotes. Each column beside "text" adds a measure:
+              category    "other" is for what must not be forced into one
+              categories  those of a message with several requests
+              source_id   names the row in the file of --alt
+              urgency     the danger to life that the message speaks of (empty or "-": none)
+              place       the full name of the place in the directory; several that it could be with "|"
+                          between them, "?" if there is no such place, nothing if the message names none.
+                          The columns floor, room and within (the place spoken of before) go with it
+              answer      the first question of the entry of faq.yaml that is asked for ("-": none)
+              from, to    a time in ISO form, said at the one in the column now. The column every has the
+                          days of the week (1 Monday) on which it happens again and again
+              marked      instead of text, with {name:...}, {phone:...}, {id:...} and {plate:...} around
+                          what tells who somebody is""";
 
     private final PrintStream out;
 
-    private EvalCommand(PrintStream out) {
+    @Spec
+    private @Nullable CommandSpec command;
+
+    @Parameters(paramLabel = "FILE.tsv", arity = "0..1", description = "The labelled messages.")
+    private @Nullable Path messages;
+
+    @Option(
+            names = "--alt",
+            paramLabel = "FILE.tsv",
+            description = "The columns source_id and alt_category: a second category that would do as well.")
+    private @Nullable Path alternativeCategories;
+
+    @Option(
+            names = "--pairs",
+            paramLabel = "FILE.tsv",
+            description = "The columns title1, title2 and duplicate (1: both are about one problem, 0: they are not).")
+    private @Nullable Path pairs;
+
+    @Option(
+            names = "--issues",
+            paramLabel = "FILE.jsonl",
+            description = "A JSON object a line with title, time and cluster, the same for all about one problem.")
+    private @Nullable Path issues;
+
+    @Option(names = "--dialogs", paramLabel = "FOLDER", description = "The scripts; ./dialogs if it is not given.")
+    private Path folder = Path.of("dialogs");
+
+    @Option(
+            names = "--directory",
+            paramLabel = "FILE.csv",
+            description = "The places; those of the sandbox if it is not given.")
+    private @Nullable Path places;
+
+    @Option(names = "--json", description = "Prints the result as JSON.")
+    private boolean json;
+
+    public EvalCommand(PrintStream out) {
         this.out = out;
     }
 
-    /**
-     * Runs the {@code eval} command if it is the first argument.
-     *
-     * @return the exit code, or empty if it is not
-     */
-    public static Optional<Integer> run(PrintStream out, String... arguments) {
-        if (arguments.length == 0 || !arguments[0].equals("eval")) {
-            return Optional.empty();
-        }
-        return Optional.of(new EvalCommand(out).run(List.of(arguments).subList(1, arguments.length)));
-    }
-
-    private int run(List<String> arguments) {
-        List<String> files = new ArrayList<>();
-        Map<String, String> options = new HashMap<>();
-        for (int i = 0; i < arguments.size(); i++) {
-            String argument = arguments.get(i);
-            String name = argument.split("=", 2)[0];
-            if (!argument.startsWith("--")) {
-                files.add(argument);
-            } else if (!OPTIONS.contains(name)) {
-                out.println(
-                        "\"%s\" is not known; did you mean \"%s\"?".formatted(argument, ClosestName.to(name, OPTIONS)));
-                return EXIT_USAGE;
-            } else if (argument.contains("=") || name.equals("--json")) {
-                options.put(name, argument.substring(Math.min(argument.length(), name.length() + 1)));
-            } else if (i + 1 < arguments.size()) {
-                options.put(name, arguments.get(++i));
-            }
-        }
-        boolean groups = options.containsKey("--pairs") || options.containsKey("--issues");
-        if (files.size() > 1 || (files.isEmpty() && !groups)) {
-            out.println(USAGE);
-            return EXIT_USAGE;
+    @Override
+    public Integer call() {
+        boolean groups = pairs != null || issues != null;
+        if (messages == null && !groups) {
+            throw new ParameterException(
+                    Objects.requireNonNull(command).commandLine(), "Name a file, --pairs or --issues.");
         }
         try {
             Map<String, Object> report = new LinkedHashMap<>();
-            if (!files.isEmpty()) {
-                measure(Path.of(files.get(0)), options, report);
+            if (messages != null) {
+                measure(messages, report);
             }
             if (groups) {
-                measureClustering(options, report);
+                measureClustering(report);
             }
-            show(report, options);
+            show(report);
             return EXIT_OK;
         } catch (NoSuchFileException e) {
             out.println("There is no file %s.".formatted(e.getFile()));
         } catch (IOException | IllegalArgumentException e) {
-            out.println(files.isEmpty() ? e.getMessage() : "%s: %s".formatted(files.get(0), e.getMessage()));
+            out.println(messages == null ? e.getMessage() : "%s: %s".formatted(messages, e.getMessage()));
         }
         return EXIT_USAGE;
     }
 
-    private static void measureClustering(Map<String, String> options, Map<String, Object> report) throws IOException {
-        Path folder = Path.of(options.getOrDefault("--dialogs", "dialogs"));
+    private void measureClustering(Map<String, Object> report) throws IOException {
         ClusteringScores scores =
                 new ClusteringScores(DialogRelease.read(folder).understanding().vectorizer());
-        if (options.containsKey("--pairs")) {
-            report.put("pairs", scores.ofPairs(Path.of(options.get("--pairs"))));
+        if (pairs != null) {
+            report.put("pairs", scores.ofPairs(pairs));
         }
-        if (options.containsKey("--issues")) {
-            report.put("issues", scores.ofIssues(Path.of(options.get("--issues"))));
+        if (issues != null) {
+            report.put("issues", scores.ofIssues(issues));
         }
     }
 
-    private static void measure(Path file, Map<String, String> options, Map<String, Object> report) throws IOException {
-        Path folder = Path.of(options.getOrDefault("--dialogs", "dialogs"));
+    private void measure(Path file, Map<String, Object> report) throws IOException {
         List<Map<String, String>> rows =
                 Tsv.read(file, Tsv.header(file).contains(MARKED) ? List.of(MARKED) : List.of("text"));
         Map<String, String> alternatives = new HashMap<>();
-        if (options.containsKey("--alt")) {
-            Tsv.read(Path.of(options.get("--alt")), List.of("source_id", "alt_category"))
+        if (alternativeCategories != null) {
+            Tsv.read(alternativeCategories, List.of("source_id", "alt_category"))
                     .forEach(row -> alternatives.put(row.get("source_id"), row.get("alt_category")));
         }
         // The first pass warms up the JIT compiler. The second is timed and starts with empty caches.
-        PlaceDirectory directory = options.containsKey("--directory")
-                ? FileDirectory.read(Path.of(options.get("--directory")))
-                : FileDirectory.demo();
+        PlaceDirectory directory = places != null ? FileDirectory.read(places) : FileDirectory.demo();
         analyze(DialogRelease.read(folder), directory, rows);
         DialogRelease release = DialogRelease.read(folder);
         TimedAnalyses reading = analyze(release, directory, rows);
@@ -159,8 +169,7 @@ public final class EvalCommand {
             report.put("requests", RequestScores.of(release.understanding(), rows, reading.analyses()));
         }
         if (rows.stream().anyMatch(row -> row.containsKey("place"))) {
-            Map<String, Object> places = PlaceScores.of(rows, reading.analyses());
-            report.put("places", places);
+            report.put("places", PlaceScores.of(rows, reading.analyses()));
         }
         if (rows.stream().anyMatch(row -> row.containsKey("urgency"))) {
             report.put("alarms", EmergencyScores.of(rows, reading.analyses()));
@@ -182,8 +191,8 @@ public final class EvalCommand {
         report.put("latencyMicros", reading.latency());
     }
 
-    private void show(Map<String, Object> report, Map<String, String> options) {
-        if (options.containsKey("--json")) {
+    private void show(Map<String, Object> report) {
+        if (json) {
             out.println(JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(report));
         } else {
             print(report, "");

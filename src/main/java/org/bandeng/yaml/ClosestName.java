@@ -2,6 +2,7 @@ package org.bandeng.yaml;
 
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.Optional;
 
 /** Finds the valid name that is closest to a misspelled one. */
 public final class ClosestName {
@@ -12,6 +13,12 @@ public final class ClosestName {
         return right.stream()
                 .min(Comparator.comparingInt(name -> distance(wrong, name)))
                 .orElse("");
+    }
+
+    /** Returns the closest name, or empty if it differs in too many characters to be a slip of the fingers. */
+    public static Optional<String> ifSimilar(String wrong, Collection<String> right) {
+        return Optional.of(to(wrong, right))
+                .filter(name -> !name.isEmpty() && distance(wrong, name) <= Math.max(2, wrong.length() / 3));
     }
 
     /** Levenshtein's edit distance. */

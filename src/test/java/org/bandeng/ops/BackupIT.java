@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.zip.ZipFile;
+import org.bandeng.BandengCommand;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.ResidentId;
 import org.bandeng.support.Staff;
@@ -93,7 +94,7 @@ class BackupIT {
         arguments[2] = "--bandeng.data-dir=" + data;
         arguments[3] = "--bandeng.embedded.binaries=" + TestProgram.BINARIES;
         System.arraycopy(more, 0, arguments, 4, more.length);
-        return BackupCommands.run(new PrintStream(console, true, StandardCharsets.UTF_8), arguments)
+        return BandengCommand.run(new PrintStream(console, true, StandardCharsets.UTF_8), arguments)
                 .orElseThrow();
     }
 

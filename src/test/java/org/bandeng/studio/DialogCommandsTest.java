@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.bandeng.BandengCommand;
 import org.bandeng.support.ShippedDialogs;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
@@ -107,7 +108,7 @@ class DialogCommandsTest {
 
     private int run(String... arguments) {
         PrintStream out = new PrintStream(console, true, StandardCharsets.UTF_8);
-        return DialogCommands.run(
+        return BandengCommand.run(
                         out,
                         Stream.concat(Stream.of(arguments), Stream.of("--english"))
                                 .toArray(String[]::new))

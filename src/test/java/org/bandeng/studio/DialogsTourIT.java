@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.bandeng.BandengCommand;
 import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.support.Browser;
 import org.bandeng.support.ShippedDialogs;
@@ -237,7 +238,7 @@ class DialogsTourIT {
 
     private static String play(Path folder) {
         ByteArrayOutputStream console = new ByteArrayOutputStream();
-        DialogCommands.run(
+        BandengCommand.run(
                 new PrintStream(console, true, StandardCharsets.UTF_8), "dialogs", "test", folder.toString());
         return console.toString(StandardCharsets.UTF_8);
     }

@@ -9,6 +9,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.bandeng.BandengCommand;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -108,7 +109,7 @@ class EvalCommandTest {
         String[] all = new String[arguments.length + 1];
         all[0] = "eval";
         System.arraycopy(arguments, 0, all, 1, arguments.length);
-        return EvalCommand.run(new PrintStream(console, true, StandardCharsets.UTF_8), all)
+        return BandengCommand.run(new PrintStream(console, true, StandardCharsets.UTF_8), all)
                 .orElseThrow();
     }
 

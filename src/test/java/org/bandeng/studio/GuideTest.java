@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.bandeng.BandengCommand;
 import org.bandeng.support.ShippedDialogs;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -70,7 +71,7 @@ class GuideTest {
 
     private int run(String... arguments) {
         PrintStream out = new PrintStream(console, true, StandardCharsets.UTF_8);
-        return DialogCommands.run(out, arguments).orElseThrow();
+        return BandengCommand.run(out, arguments).orElseThrow();
     }
 
     private String said() {

@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** A TCP proxy between a browser and the application that can simulate a network outage. */
+/** A TCP proxy that can simulate a network outage. */
 public final class DisconnectableProxy implements AutoCloseable {
 
     private final int target;
@@ -25,13 +25,22 @@ public final class DisconnectableProxy implements AutoCloseable {
 
     /** Starts a proxy for the application. */
     public DisconnectableProxy(TestProgram program) {
-        this.target = program.port();
+        this(program.port());
+    }
+
+    /** Starts a proxy for another local server, such as a store. */
+    public DisconnectableProxy(int target) {
+        this.target = target;
         try {
             this.entry = new ServerSocket(0, 100, InetAddress.getLoopbackAddress());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         threads.execute(this::accept);
+    }
+
+    public int port() {
+        return entry.getLocalPort();
     }
 
     /** Returns the URL of the proxy. */

@@ -50,6 +50,18 @@ public final class PackagedProgram implements AutoCloseable {
         return launch(command);
     }
 
+    /** Starts a copy of the jar in a folder, with nothing but the given arguments. */
+    public static PackagedProgram launchIn(Path folder, String... arguments) throws IOException {
+        Path jar = folder.resolve("bandeng.jar");
+        if (!Files.exists(jar)) {
+            Files.copy(Path.of(JAR), jar);
+        }
+        List<String> command = new ArrayList<>(
+                List.of(JAVA, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx256m", "-jar", "bandeng.jar"));
+        command.addAll(List.of(arguments));
+        return launch(new ProcessBuilder(command).directory(folder.toFile()));
+    }
+
     /** Starts it on a Java of another version, such as {@code 11}. */
     public static PackagedProgram launchOnJava(String version) {
         String classes = String.join(File.pathSeparator, JAR, "target/test-classes");
@@ -57,11 +69,14 @@ public final class PackagedProgram implements AutoCloseable {
     }
 
     private static PackagedProgram launch(List<String> command) {
+        return launch(new ProcessBuilder(command));
+    }
+
+    private static PackagedProgram launch(ProcessBuilder builder) {
         try {
             Path console =
                     Files.createTempFile(Files.createDirectories(Path.of("target", "console")), "program", ".log");
-            Process process = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
+            Process process = builder.redirectErrorStream(true)
                     .redirectOutput(console.toFile())
                     .start();
             return new PackagedProgram(process, console);
@@ -86,6 +101,10 @@ public final class PackagedProgram implements AutoCloseable {
             throw new AssertionError("The program did not start:\n" + console());
         }
         return address.group(1);
+    }
+
+    public boolean isRunning() {
+        return process.isAlive();
     }
 
     /** Returns the console output so far. */

@@ -1,11 +1,6 @@
 package org.bandeng.community.importer;
 
-import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.bandeng.community.importer.DirectoryImportService.NamedFile;
 
 /**
@@ -25,7 +20,6 @@ public final class DemoTown {
 
     private static final int UNITS_OF_A_BUILDING = 3;
     private static final int MICRO_GRIDS_OF_A_GRID = 4;
-    private static final int EXIT_USAGE = 2;
 
     private static final List<String> FIRST = List.of("梦", "锦", "翠", "金", "紫", "和", "康", "福", "安");
     private static final List<String> SECOND = List.of("园", "绣苑", "竹苑", "桂苑");
@@ -76,32 +70,5 @@ public final class DemoTown {
 
     private static String name(int number) {
         return SURNAMES.charAt(number % SURNAMES.length()) + NAMES.get(number / SURNAMES.length() % NAMES.size());
-    }
-
-    /**
-     * Runs {@code directory demo FOLDER}.
-     *
-     * @return the exit code; empty if the arguments belong to another command
-     */
-    public static Optional<Integer> run(PrintStream out, String... arguments) {
-        List<String> words = List.of(arguments);
-        if (words.isEmpty() || !words.get(0).equals("directory")) {
-            return Optional.empty();
-        }
-        if (words.size() != 3 || !words.get(1).equals("demo")) {
-            out.println("directory demo FOLDER writes places.csv and people.csv of a made-up town there");
-            return Optional.of(EXIT_USAGE);
-        }
-        try {
-            Path folder = Files.createDirectories(Path.of(words.get(2)));
-            for (NamedFile file : files()) {
-                Files.writeString(folder.resolve(file.name()), file.text());
-                out.println(folder.resolve(file.name()));
-            }
-            return Optional.of(0);
-        } catch (IOException e) {
-            out.println("The files could not be written: " + e.getMessage());
-            return Optional.of(1);
-        }
     }
 }

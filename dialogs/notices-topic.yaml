@@ -41,6 +41,11 @@ topic-adviser: |-
   {name}在商量“{title}”，想请您来指导。
   {time}，{place}。
   <a href="{page}">点这里看情况、说说您的意见</a>
+poster-meeting: "{time}在{place}开会"
+poster-poll: |-
+  {text}
+  {options}
+  请您投票，{due}截止。
 topic-action-item-line: "{text}（{name}负责，{due}前）"
 topic-action-item-title: 议定的事
 topic-action-item-summary: "{text}。这是议题 {number}“{title}”定下的，{due}前办好。"

@@ -41,6 +41,24 @@ work-unassigned: |-
 work-taken: 编号 {ticket.number}（{ticket.title}，{ticket.place}）已转给{ticket.office}，您不用办了。
 work-withdrawn: 编号 {ticket.number}（{ticket.title}，{ticket.place}）{ticket.status}，您不用办了。
 work-mentioned: "{staff.name}在编号 {ticket.number}（{ticket.title}，{ticket.place}）里提到您：{note}"
+# label- 开头的加在模板消息第一个 thing 字段前面，几种通知共用一个模板也分得清。字段最多 20 个字，请写短。
+label-work-offered: 派给您：
+label-work-reminder: 快到时间：
+label-work-overdue: 已经超时：
+label-work-urged: 居民在催：
+label-work-added: 居民补充：
+label-work-resumed: 可以接着办：
+label-work-unassigned: 还没人接：
+label-work-taken: 已转走，不用办：
+label-work-withdrawn: 已结束，不用办：
+label-work-mentioned: 同事提到您：
+label-visit-again: 上次没人应：
+label-visit-overdue: 还没有消息：
+label-duty-vacant: 正在找人替：
+label-duty-still-vacant: 请您安排人：
+label-duty-unconfirmed: 值班的没回话：
+label-poll-ended: 投票截止了：
+label-negotiation-attention: 请主持人看：
 merged: 编号 {ticket.number}（{ticket.title}）和另一单说的是同一件事，已经合到一起办，有进展照样告诉您。
 reply: "{staff.name}：{text}"
 hand-back: 工作人员先说到这里。我是小板凳，有事继续跟我说就行。

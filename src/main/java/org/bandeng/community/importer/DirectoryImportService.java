@@ -45,6 +45,7 @@ public class DirectoryImportService {
     private final CommunityProperties properties;
     private final PlaceRepository places;
     private final AreaRoleRepository areaRoles;
+    private final ImportedValueRepository importedValues;
     private final TransactionalOperator transaction;
 
     /**
@@ -89,7 +90,7 @@ public class DirectoryImportService {
      */
     public record Change(String before, String after) {}
 
-    /** Imports the configured files. */
+    /** Imports what has changed in the configured files since the last start. Other edits of staff stay. */
     public Mono<Void> importConfigured() {
         return Mono.fromCallable(() -> {
                     List<NamedFile> files = new ArrayList<>();
@@ -124,12 +125,35 @@ public class DirectoryImportService {
     }
 
     private Mono<Void> importAtStartup(List<NamedFile> files) {
-        return files.isEmpty()
-                ? Mono.empty()
-                : importFiles(files)
-                        .doOnNext(changes ->
-                                log.info("Directory: {} rows of {} files changed", changes.size(), files.size()))
-                        .then();
+        if (files.isEmpty()) {
+            return Mono.empty();
+        }
+        return transaction
+                .transactional(applyAndDiff(parse(files).flatMap(this::changedSinceLastStart)))
+                .doOnNext(changes -> log.info("Directory: {} rows of {} files changed", changes.size(), files.size()))
+                .doFinally(end -> invalidateCaches())
+                .then();
+    }
+
+    private Mono<DirectoryRows> changedSinceLastStart(DirectoryRows files) {
+        return storedRows()
+                .zipWith(importedValues.findAll(), (stored, last) -> new DirectoryMerge(last, stored, files))
+                .doOnNext(DirectoryImportService::warnOfUndecided)
+                .delayUntil(merge -> importedValues.replaceAll(merge.digests()))
+                .map(DirectoryMerge::changes);
+    }
+
+    private static void warnOfUndecided(DirectoryMerge merge) {
+        if (merge.undecided() > 0) {
+            log.warn(
+                    "{} places or people differ from the directory files and were kept, because staff may have changed them."
+                            + " To see the differences or to apply the files, upload them on the page /inbox/directory",
+                    merge.undecided());
+        }
+    }
+
+    private Mono<DirectoryRows> storedRows() {
+        return places.exportRows().zipWith(areaRoles.exportRows().collectList(), DirectoryRows::new);
     }
 
     /**
@@ -138,7 +162,7 @@ public class DirectoryImportService {
      * @return the changes; fails with {@link DirectoryMistakesException} and changes nothing if a file has errors
      */
     public Mono<List<Change>> importFiles(List<NamedFile> files) {
-        return transaction.transactional(applyAndDiff(files)).doFinally(end -> invalidateCaches());
+        return transaction.transactional(applyAndDiff(parse(files))).doFinally(end -> invalidateCaches());
     }
 
     /** Invalidates the caches, which may hold data that was uncommitted or rolled back. */
@@ -152,28 +176,25 @@ public class DirectoryImportService {
         return transaction
                 .execute(status -> {
                     status.setRollbackOnly();
-                    return applyAndDiff(files);
+                    return applyAndDiff(parse(files));
                 })
                 .single()
                 .doFinally(end -> invalidateCaches());
     }
 
-    private Mono<List<Change>> applyAndDiff(List<NamedFile> files) {
-        return snapshot().flatMap(before -> parse(files)
-                .flatMap(parsed -> places.save(parsed.places())
+    private Mono<List<Change>> applyAndDiff(Mono<DirectoryRows> rows) {
+        return snapshot().flatMap(before -> rows.flatMap(parsed -> places.save(parsed.places())
                         .then(Mono.defer(places::loadUncached))
                         .flatMap(directory -> areaRoles.save(parsed.people(), directory)))
                 .then(Mono.defer(this::snapshot))
                 .map(after -> differences(before, after)));
     }
 
-    private record Parsed(List<DirectoryFile.Row> places, List<PeopleFile.Row> people) {}
-
-    private Mono<Parsed> parse(List<NamedFile> files) {
-        return places.loadUncached().flatMap(directory -> Mono.fromCallable(() -> parse(files, directory)));
+    private Mono<DirectoryRows> parse(List<NamedFile> files) {
+        return Mono.defer(places::loadUncached).flatMap(directory -> Mono.fromCallable(() -> parse(files, directory)));
     }
 
-    private static Parsed parse(List<NamedFile> files, PlaceDirectory present) throws IOException {
+    private static DirectoryRows parse(List<NamedFile> files, PlaceDirectory present) throws IOException {
         List<DirectoryMistake> mistakes = new ArrayList<>();
         List<DirectoryFile.Row> placeRows = new ArrayList<>();
         List<PeopleFile.Row> people = new ArrayList<>();
@@ -202,7 +223,7 @@ public class DirectoryImportService {
         if (!mistakes.isEmpty()) {
             throw new DirectoryMistakesException(mistakes);
         }
-        return new Parsed(placeRows, people);
+        return new DirectoryRows(placeRows, people);
     }
 
     private static List<String> prefixes(List<String> names, String between) {

@@ -14,6 +14,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -21,11 +22,11 @@ import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyManager;
 
 /**
- * Writes a database snapshot, the media files and the master key to one ZIP file. The application may keep running. Redis holds
+ * Writes a database snapshot, the dialog folder, the media files and the master key to one ZIP file. The application may keep running. Redis holds
  * nothing that needs a backup.
  *
- * <p>The file contains the schema version, the sequence values, each table in PostgreSQL's {@code COPY} format, and the files
- * from the data directory.
+ * <p>The file contains the schema version, the sequence values, each table in PostgreSQL's {@code COPY} format, the files
+ * from the data directory, and those of a {@link DialogBackup}.
  */
 final class Backup {
 
@@ -54,6 +55,23 @@ final class Backup {
      */
     static void write(Connection connection, Path dataDirectory, Path file, boolean withFiles, String masterKey)
             throws SQLException, IOException {
+        write(connection, dataDirectory, file, withFiles, masterKey, Map.of());
+    }
+
+    /** Writes a backup with all files. */
+    static void write(Connection connection, Path dataDirectory, Path file, String masterKey, DialogBackup dialogs)
+            throws SQLException, IOException {
+        write(connection, dataDirectory, file, true, masterKey, dialogs.files());
+    }
+
+    private static void write(
+            Connection connection,
+            Path dataDirectory,
+            Path file,
+            boolean withFiles,
+            String masterKey,
+            Map<String, byte[]> dialogs)
+            throws SQLException, IOException {
         Path part = file.resolveSibling(file.getFileName() + ".part");
         Files.createDirectories(part.toAbsolutePath().getParent());
         Files.deleteIfExists(part);
@@ -72,6 +90,9 @@ final class Backup {
             // Sequences ignore the snapshot. Read them after the tables, so that no saved id is issued again.
             add(zip, SEQUENCES, String.join("\n", queryStrings(connection, SEQUENCE_STATES)));
             connection.rollback();
+            for (Map.Entry<String, byte[]> each : dialogs.entrySet()) {
+                add(zip, DialogBackup.ENTRIES + each.getKey(), each.getValue());
+            }
             if (withFiles) {
                 addFiles(zip, dataDirectory, dataDirectory.resolve("media"));
                 if (masterKey.isBlank()) {
@@ -92,8 +113,12 @@ final class Backup {
     }
 
     private static void add(ZipOutputStream zip, String name, String text) throws IOException {
+        add(zip, name, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static void add(ZipOutputStream zip, String name, byte[] content) throws IOException {
         zip.putNextEntry(new ZipEntry(name));
-        zip.write(text.getBytes(StandardCharsets.UTF_8));
+        zip.write(content);
         zip.closeEntry();
     }
 

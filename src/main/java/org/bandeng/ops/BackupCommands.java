@@ -102,23 +102,60 @@ public final class BackupCommands {
     }
 
     private static String backup(Environment environment, Path file) throws IOException, SQLException {
+        Path folder = dialogFolder(environment);
+        DialogBackup dialogs = DialogBackup.ofFolder(folder);
         try (Connection connection =
                 flyway(environment).getConfiguration().getDataSource().getConnection()) {
             Backup.write(
                     connection,
                     dataDirectory(environment),
                     file,
-                    true,
-                    environment.getProperty("bandeng.master-key", ""));
+                    environment.getProperty("bandeng.master-key", ""),
+                    dialogs);
         }
-        return "Everything is in %s, %d MB. Whoever has this file can read all of it: keep it safe."
-                .formatted(file, Files.size(file) / 1_000_000);
+        String scripts = dialogs.hasTexts()
+                ? "The scripts are those in %s.".formatted(folder)
+                : "%s has no scripts, so only their published texts are saved. Run the command in the server's folder, or set bandeng.dialogs.path."
+                        .formatted(folder);
+        return """
+                %s (%d MB) holds the database, the scripts, the pictures and the master key, but not your settings.
+                %s
+                Whoever has this file can read all of it: keep it safe.""".formatted(file, Files.size(file) / 1_000_000, scripts);
     }
 
     private static String restore(Environment environment, Path file, boolean replace)
             throws IOException, SQLException {
-        new Restore(flyway(environment), dataDirectory(environment)).restore(file, replace);
-        return "Restored from %s. Start Bandeng, or start it again if it runs.".formatted(file);
+        Restore database = new Restore(flyway(environment), dataDirectory(environment));
+        database.restore(file, replace);
+        return "%s%nRestored from %s. Start Bandeng with your settings, or start it again if it runs."
+                .formatted(restoreDialogs(environment, file, database), file);
+    }
+
+    /** Earlier releases left the dialog folder out of a backup, but their database has every text that was published. */
+    private static String restoreDialogs(Environment environment, Path file, Restore database)
+            throws IOException, SQLException {
+        Path folder = dialogFolder(environment);
+        DialogBackup dialogs = DialogBackup.ofBackup(file);
+        String source = "The scripts are in %s.";
+        if (!dialogs.hasTexts()) {
+            DialogBackup present = DialogBackup.ofFolder(folder);
+            dialogs = present.withTexts(database.publishedDialogs());
+            if (present.hasOwnTexts() || !dialogs.hasTexts()) {
+                return "The backup has no dialog folder, so %s stays as it is.".formatted(folder);
+            }
+            source = "The backup has no dialog folder, so %s got the texts that were published last."
+                    + " If you had deleted a script, delete it again.";
+        }
+        return source.formatted(folder)
+                + dialogs.restoreInto(folder, dataDirectory(environment).resolve("backups"))
+                        .map(" The files that they replace are in %s."::formatted)
+                        .orElse("");
+    }
+
+    static Path dialogFolder(Environment environment) {
+        return Path.of(environment.getProperty("bandeng.dialogs.path", "./dialogs"))
+                .toAbsolutePath()
+                .normalize();
     }
 
     static Path dataDirectory(Environment environment) {

@@ -1,18 +1,27 @@
 package org.bandeng.ops;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Collections;
 import java.util.Enumeration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
 import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.MigrationVersion;
@@ -51,6 +60,7 @@ final class Restore {
      */
     void restore(Path file, boolean replace) throws IOException, SQLException {
         try (ZipFile zip = new ZipFile(file.toFile(), StandardCharsets.UTF_8)) {
+            requireUndamaged(zip);
             prepare(MigrationVersion.fromVersion(text(zip, Backup.VERSION)), replace);
             try (Connection connection =
                     flyway.getConfiguration().getDataSource().getConnection()) {
@@ -60,6 +70,37 @@ final class Restore {
             }
             flyway.migrate();
             restoreFiles(zip);
+        }
+    }
+
+    /** Returns the text of each dialog file that the restored database has published last, by file name. */
+    Map<String, String> publishedDialogs() throws SQLException {
+        try (Connection connection = flyway.getConfiguration().getDataSource().getConnection();
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(
+                        "select distinct on (file) file, content from dialog_version order by file, id desc")) {
+            Map<String, String> texts = new HashMap<>();
+            while (rows.next()) {
+                texts.put(rows.getString(1), rows.getString(2));
+            }
+            return texts;
+        }
+    }
+
+    /** Reads everything once, because a restore may drop the tables before it comes to the damage. */
+    private static void requireUndamaged(ZipFile zip) throws IOException {
+        for (ZipEntry entry : Collections.list(zip.entries())) {
+            boolean whole;
+            try (CheckedInputStream content = new CheckedInputStream(zip.getInputStream(entry), new CRC32())) {
+                content.transferTo(OutputStream.nullOutputStream());
+                whole = content.getChecksum().getValue() == entry.getCrc();
+            } catch (ZipException | EOFException e) {
+                whole = false;
+            }
+            if (!whole) {
+                throw new RefusedException("\"%s\" is damaged at %s. Nothing was changed; use another copy."
+                        .formatted(zip.getName(), entry.getName()));
+            }
         }
     }
 

@@ -49,6 +49,11 @@ public final class TestResident {
         return new TestResident(address, newOpenId(), Clock.systemUTC());
     }
 
+    /** Returns a resident whom the application at the given URL may already know. */
+    public static TestResident known(String openId, String address, Clock clock) {
+        return new TestResident(address, openId, clock);
+    }
+
     private static String newOpenId() {
         return "oTest" + UUID.randomUUID().toString().replace("-", "").substring(0, 23);
     }

@@ -38,6 +38,12 @@ work-unassigned: |-
   {ticket.place}
   {summary}
   现在归{ticket.office}，最晚{due}接单。
+work-outside: 这不在您负责的范围，但是情况紧急，那边还没有人接，所以告诉您。
+work-details: |-
+  您接的编号 {ticket.number}（{ticket.title}）
+  {ticket.place}
+  {summary}
+work-contact: 联系电话：{phone} {name}
 work-taken: 编号 {ticket.number}（{ticket.title}，{ticket.place}）已转给{ticket.office}，您不用办了。
 work-withdrawn: 编号 {ticket.number}（{ticket.title}，{ticket.place}）{ticket.status}，您不用办了。
 work-mentioned: "{staff.name}在编号 {ticket.number}（{ticket.title}，{ticket.place}）里提到您：{note}"

@@ -2,6 +2,8 @@ package org.bandeng.notification;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import lombok.AccessLevel;
+import lombok.With;
 import org.bandeng.community.OpenId;
 import org.bandeng.community.ResidentId;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +25,8 @@ public record PendingMessage(
         ResidentId resident,
         OpenId openId,
         String notice,
-        Map<String, String> facts,
-        String text,
+        @With(AccessLevel.PACKAGE) Map<String, String> facts,
+        @With(AccessLevel.PACKAGE) String text,
         Map<String, String> choices,
         @Nullable Long media,
         boolean aiMade,

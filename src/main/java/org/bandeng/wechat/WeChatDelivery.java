@@ -10,6 +10,7 @@ import org.bandeng.media.MediaService;
 import org.bandeng.notification.Channel;
 import org.bandeng.notification.Delivery;
 import org.bandeng.notification.DeliveryRoute;
+import org.bandeng.notification.MaskedNumbers;
 import org.bandeng.notification.MessageQuota;
 import org.bandeng.notification.PendingMessage;
 import org.springframework.stereotype.Component;
@@ -34,10 +35,13 @@ class WeChatDelivery implements Delivery {
     private final WeChatApi api;
     private final MessageTemplates templates;
     private final MediaService media;
+    private final MaskedNumbers maskedNumbers;
 
     @Override
     public Mono<Outcome> deliver(PendingMessage pendingMessage, DeliveryRoute route) {
-        return Mono.defer(() -> send(pendingMessage, route))
+        return maskedNumbers
+                .complete(pendingMessage)
+                .flatMap(message -> send(message, route))
                 .<Outcome>map(Outcome.Sent::new)
                 .onErrorResume(problem -> Mono.just(outcome(problem, route)));
     }

@@ -37,6 +37,7 @@ public record Script(Head head, List<Step> steps, List<Line> lines) {
      * @param events the events that start the script, such as {@code subscribe}
      * @param examples training sentences for intent recognition
      * @param inPassing whether residents mention this intent beside another one without requesting it: 物业也不管
+     * @param confidential whether its tickets stay out of the open data
      * @param spreads keywords of problems that affect a whole compound, such as 停电; any other report concerns one place
      * @param subjects the things that such a report may be about
      * @param about keywords with which residents later refer to such a report: 灯, 照明
@@ -53,6 +54,7 @@ public record Script(Head head, List<Step> steps, List<Line> lines) {
             Set<String> events,
             List<String> examples,
             boolean inPassing,
+            boolean confidential,
             List<String> spreads,
             Subjects subjects,
             List<String> about) {

@@ -110,6 +110,7 @@ final class Grammar {
             words("on", Shape.TEXTS, EVENTS, "发生什么事的时候开始"),
             key("examples", Shape.TEXTS, "居民会怎么说；机器照着学，开工单的脚本必须有"),
             key("in passing", Shape.FLAG, "居民常在别的事里顺口提到它；一句话里有几件事时，不把它单独拆出来"),
+            key("confidential", Shape.FLAG, "这类工单不放进公开数据（Open311），例如对邻居的投诉"),
             key("spreads", Shape.TEXTS, "说到这些词时，一个原因会让整个小区都有人来报，例如 停电；找同一件事时看整个小区，别的只看同一处"),
             key("subjects", Shape.TEXTS, "这类事常说到的东西，一行一样，叫法用空格隔开，例如 座椅 长椅 凳子；说的不是同一样，就不问是不是同一件事"),
             key("about", Shape.TEXTS, "居民后来提起这件事会用的词，例如 灯"),

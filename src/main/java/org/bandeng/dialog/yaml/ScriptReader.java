@@ -80,6 +80,7 @@ final class ScriptReader {
                         .distinct()
                         .toList(),
                 top.flag("in passing"),
+                top.flag("confidential"),
                 top.texts("spreads"),
                 Subjects.of(top.texts("subjects")),
                 top.texts("about"));

@@ -67,7 +67,7 @@ class TableOwnersTest {
                         "QueueRepository=[conversation_wait, dialog_turn, home_visit_task, message, resident, staff, survey, ticket, ticket_event, ticket_follower, ticket_mention, ticket_task]",
                         "TicketDataStore=[resident]",
                         // It runs without the application.
-                        "Restore=[ticket]");
+                        "Restore=[dialog_version, ticket]");
     }
 
     private static Map<String, Set<String>> featuresByTable(Pattern use) throws IOException {

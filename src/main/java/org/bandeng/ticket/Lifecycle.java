@@ -75,7 +75,7 @@ final class Lifecycle {
                                 next, deadlines.closed(assignment, true, now), command.outcome(), null, now);
             case REMIND ->
                 ticket.nextVersion(next, assignment.withoutReminder(), ticket.outcome(), ticket.waiting(), now);
-            case DISPATCH, DECLINE, ESCALATE, REOPEN ->
+            case DISPATCH, DECLINE, ESCALATE, REOPEN, RESTORE ->
                 ticket.nextVersion(next, newAssignment(ticket, command), null, null, now);
             case RELOCATE, RECATEGORIZE ->
                 command.assignment() == null

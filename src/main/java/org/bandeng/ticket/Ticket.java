@@ -1,5 +1,6 @@
 package org.bandeng.ticket;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.function.UnaryOperator;
 import lombok.AccessLevel;
@@ -49,6 +50,9 @@ public record Ticket(
 
     private static final int MAX_SUMMARY_LENGTH = 400;
 
+    /** After this time the problem may have changed, so the resident reports it anew. Staff have no limit. */
+    public static final Duration RESTORE_WINDOW = Duration.ofHours(24);
+
     /** Returns the responsible office. */
     public String office() {
         return assignment.office();
@@ -82,6 +86,11 @@ public record Ticket(
                 && action.isPossibleBy(actor.kind())
                 && (actor.kind() != Actor.Kind.STEWARD
                         || actor.staff() != null && actor.staff().equals(assignee()));
+    }
+
+    /** Returns whether the reporter may still restore the ticket. The withdrawal is the last change of a withdrawn ticket. */
+    public boolean isRestorableByReporter(Instant now) {
+        return allows(TicketAction.RESTORE) && !now.isAfter(updatedAt.plus(RESTORE_WINDOW));
     }
 
     Ticket nextVersion(

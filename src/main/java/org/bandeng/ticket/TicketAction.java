@@ -50,6 +50,8 @@ public enum TicketAction implements Coded {
     REOPEN(from(RESOLVED, CLOSED), DISPATCHED, by(RESIDENT, NEIGHBOUR, STAFF, SYSTEM)),
     /** 撤回: cancels the request. */
     WITHDRAW(Sets.OPEN, WITHDRAWN, by(RESIDENT, STAFF)),
+    /** 恢复: takes a withdrawal back. The ticket keeps its number and history, and is dispatched again. */
+    RESTORE(from(WITHDRAWN), DISPATCHED, by(RESIDENT, STAFF)),
     /** 合并: replaces the ticket with another one, which its reporters then follow. */
     MERGE(Sets.OPEN, MERGED, by(STAFF)),
 

@@ -222,14 +222,17 @@ public class TicketService {
 
     /** Validates and executes a command. Illegal actions are refused before any assignee is looked up. */
     Mono<Ticket> execute(Ticket ticket, TicketCommand ticketCommand) {
-        if (!ticket.allows(ticketCommand.action(), ticketCommand.actor())) {
+        boolean tooLate = ticketCommand.action() == TicketAction.RESTORE
+                && ticketCommand.actor().kind() == Actor.Kind.RESIDENT
+                && !ticket.isRestorableByReporter(now());
+        if (tooLate || !ticket.allows(ticketCommand.action(), ticketCommand.actor())) {
             return Mono.error(new IllegalTicketActionException(ticket, ticketCommand.action(), ticketCommand.actor()));
         }
         if (ticketCommand.mentionsToResidents()) {
             return Mono.error(new MentionException());
         }
         return switch (ticketCommand.action()) {
-            case DISPATCH, DECLINE, ESCALATE, REOPEN ->
+            case DISPATCH, DECLINE, ESCALATE, REOPEN, RESTORE ->
                 loadAssignmentPolicy()
                         .flatMap(assignmentPolicy -> resolveAssignment(ticket, ticketCommand, assignmentPolicy))
                         .flatMap(complete -> apply(ticket, complete));
@@ -283,6 +286,9 @@ public class TicketService {
                         .map(ticketCommand::withAssignment)
                         .switchIfEmpty(Mono.error(() -> new IllegalTicketActionException(
                                 ticket, ticketCommand.action(), ticketCommand.actor())));
+            case RESTORE ->
+                store.declinedBy(ticket)
+                        .map(declined -> ticketCommand.withAssignment(assignmentPolicy.redispatch(ticket, declined)));
             default ->
                 assignmentOnReopen(ticket, ticketCommand, assignmentPolicy).map(ticketCommand::withAssignment);
         };

@@ -76,8 +76,8 @@ public class TicketTaskService implements TicketListener {
     }
 
     /**
-     * Moves open tasks on a merge and deletes them on a withdrawal. When negative feedback reopens a ticket, adds a follow-up
-     * call that the resolver must not make.
+     * Moves open tasks on a merge. A withdrawal ends a follow-up call, but keeps the subtasks, because the ticket may be
+     * restored. When negative feedback reopens a ticket, adds a follow-up call that the resolver must not make.
      */
     @Override
     public Mono<Void> onEvent(Ticket ticket, TicketEvent event) {
@@ -88,7 +88,8 @@ public class TicketTaskService implements TicketListener {
                     ticket.id());
         }
         if (event.action() == TicketAction.WITHDRAW) {
-            return sql.execute("delete from ticket_task where ticket_id = $1 and done_at is null", ticket.id());
+            return sql.execute(
+                    "delete from ticket_task where ticket_id = $1 and done_at is null and kind <> 'part'", ticket.id());
         }
         boolean discontent = event.action() == TicketAction.REOPEN
                 && (event.cause() == ChangeReason.LOW_MARK || event.cause() == ChangeReason.NOT_FIXED);

@@ -4,6 +4,7 @@
             "chinese",
             "community",
             "conversation",
+            "conversation :: confirmation",
             "conversation :: release",
             "data",
             "dialog",

@@ -180,6 +180,19 @@ class ResidentPagesIT {
         assertThat(submit(page + "/withdraw", Map.of("words", "")).body()).contains("刚刚有了变化");
     }
 
+    @Test
+    void aWithdrawnTicketIsRestoredOnThePageForOneDay() throws Exception {
+        TicketNumber number = accepted();
+        String page = pageOf(number);
+
+        assertThat(submit(page + "/withdraw", Map.of()).body()).contains("撤错了？");
+        assertThat(submit(page + "/restore", Map.of()).body()).contains("已经恢复", "已派单");
+
+        submit(page + "/withdraw", Map.of());
+        program.rows("update ticket set updated_at = updated_at - interval '25 hours' where number = " + number);
+        assertThat(submit(page + "/restore", Map.of()).body()).contains("已撤回").doesNotContain("已经恢复", "撤错了？");
+    }
+
     // Login through WeChat OAuth.
 
     @Test

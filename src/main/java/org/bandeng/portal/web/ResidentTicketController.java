@@ -185,9 +185,18 @@ class ResidentTicketController {
     @PostMapping("/r/t/{token}/withdraw")
     Mono<String> withdraw(@PathVariable String token, @ModelAttribute Withdrawal form) {
         String why = WebComments.normalize(form.words());
+        return apply(token, TicketCommand.of(TicketAction.WITHDRAW, Actor.RESIDENT, why), "withdrawn");
+    }
+
+    @PostMapping("/r/t/{token}/restore")
+    Mono<String> restore(@PathVariable String token) {
+        return apply(token, TicketCommand.of(TicketAction.RESTORE, Actor.RESIDENT, ""), "restored");
+    }
+
+    private Mono<String> apply(String token, TicketCommand command, String success) {
         return changeTicket(token, ticket -> ticketService
-                        .change(ticket.number(), TicketCommand.of(TicketAction.WITHDRAW, Actor.RESIDENT, why))
-                        .thenReturn("withdrawn")
+                        .change(ticket.number(), command)
+                        .thenReturn(success)
                         .onErrorReturn(IllegalTicketActionException.class, "changed"))
                 .map(said -> redirectToTicket(token, said));
     }

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param rating whether to ask for a rating
  * @param mark the latest rating, or null
  * @param withdrawable whether the ticket can still be withdrawn
+ * @param restorable whether the resident can still take the withdrawal back
  */
 record TicketView(
         Ticket ticket,
@@ -23,7 +24,8 @@ record TicketView(
         List<Attachment> media,
         boolean rating,
         @Nullable Integer mark,
-        boolean withdrawable) {
+        boolean withdrawable,
+        boolean restorable) {
 
     /**
      * One entry of the history.

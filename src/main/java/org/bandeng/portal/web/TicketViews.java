@@ -81,7 +81,8 @@ class TicketViews {
                 media,
                 asked.stream().anyMatch(survey -> survey.score() == null) && ticket.allows(TicketAction.RATE),
                 mark,
-                ticket.allows(TicketAction.WITHDRAW));
+                ticket.allows(TicketAction.WITHDRAW),
+                ticket.isRestorableByReporter(clock.instant()));
     }
 
     /** A row of a resident's ticket list. */

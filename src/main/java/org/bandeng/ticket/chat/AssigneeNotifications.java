@@ -55,7 +55,7 @@ class AssigneeNotifications implements TicketListener {
         }
         return switch (event.action()) {
             case OPEN -> event.cause() == ChangeReason.NO_RULE;
-            case ESCALATE, OVERDUE, REOPEN -> true;
+            case ESCALATE, OVERDUE, REOPEN, RESTORE -> true;
             case DISPATCH, DECLINE, RELOCATE, RECATEGORIZE ->
                 ticket.urgent() && ticket.status() == TicketStatus.DISPATCHED;
             default -> false;
@@ -71,7 +71,7 @@ class AssigneeNotifications implements TicketListener {
     private static String assigneeNotificationKey(Ticket ticket, TicketEvent event) {
         boolean closed = ticket.status() == TicketStatus.RESOLVED || ticket.status() == TicketStatus.CLOSED;
         return switch (event.action()) {
-            case DISPATCH, DECLINE, ESCALATE, REOPEN, RELOCATE, RECATEGORIZE ->
+            case DISPATCH, DECLINE, ESCALATE, REOPEN, RESTORE, RELOCATE, RECATEGORIZE ->
                 ticket.status() == TicketStatus.DISPATCHED ? "work-offered" : "";
             case REMIND -> closed ? "" : "work-reminder";
             case OVERDUE -> "work-overdue";

@@ -86,6 +86,7 @@ class TicketNotifications implements TicketListener {
             return switch (event.action()) {
                 case REOPEN -> "reopened";
                 case WITHDRAW -> "withdrawn";
+                case RESTORE -> "reopened";
                 default -> "";
             };
         }
@@ -106,6 +107,7 @@ class TicketNotifications implements TicketListener {
                         : "";
             case REOPEN -> "reopened";
             case WITHDRAW -> "withdrawn";
+            case RESTORE -> "reopened";
             case RELOCATE -> "relocated";
             case MERGE -> "merged";
             default -> "";

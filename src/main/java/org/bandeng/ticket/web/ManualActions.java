@@ -7,6 +7,7 @@ import static org.bandeng.ticket.TicketAction.ESCALATE;
 import static org.bandeng.ticket.TicketAction.NOTE;
 import static org.bandeng.ticket.TicketAction.REOPEN;
 import static org.bandeng.ticket.TicketAction.RESOLVE;
+import static org.bandeng.ticket.TicketAction.RESTORE;
 import static org.bandeng.ticket.TicketAction.RESUME;
 import static org.bandeng.ticket.TicketAction.START;
 import static org.bandeng.ticket.TicketAction.WAIT;
@@ -29,7 +30,7 @@ final class ManualActions {
 
     /** In page order. */
     static final List<TicketAction> ALL =
-            List.of(ACCEPT, START, RESUME, RESOLVE, NOTE, DISPATCH, WAIT, DECLINE, ESCALATE, REOPEN, WITHDRAW);
+            List.of(ACCEPT, START, RESUME, RESOLVE, NOTE, DISPATCH, WAIT, DECLINE, ESCALATE, REOPEN, WITHDRAW, RESTORE);
 
     static final int MAX_NOTE_LENGTH = 300;
 

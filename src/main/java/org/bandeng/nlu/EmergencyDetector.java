@@ -86,6 +86,12 @@ final class EmergencyDetector {
     private static final Pattern NOBODY = Pattern.compile(
             "(?:没有?|无|未)(?:困|夹|伤|压|砸)(?:着|到|住)?人?|(?:里面|里头|里边)(?:也|都)?没有?人|没有?人(?:在)?(?:里面|里头|被困|受伤|困)|没有?困住");
 
+    /** Above the threshold for answers in a dialog, and below that for a second emergency. */
+    private static final double BY_SIGN = 0.9;
+
+    /** The examples are Chinese. A few contain Latin letters, so the model takes any other script for a sign of danger. */
+    private static final Pattern FOREIGN_LETTERS = Pattern.compile("[\\p{L}&&[^\\p{IsHan}]]+");
+
     /** Shorter text cannot be classified and must equal an example. */
     private static final int MIN_LENGTH = 3;
 
@@ -157,7 +163,15 @@ final class EmergencyDetector {
 
     /** Detects a current emergency in the text. */
     Danger detect(String words) {
-        return recent.get(words, this::detectInMessage);
+        return recent.get(words, this::detectBySignOrModel);
+    }
+
+    private Danger detectBySignOrModel(String message) {
+        Danger model = detectInMessage(PlainText.withoutCodes(message));
+        return DangerSigns.in(message)
+                .filter(sign -> !sign.doubtful() && model.probability() < BY_SIGN)
+                .map(sign -> new Danger(model.kind().isEmpty() ? sign.kind() : model.kind(), BY_SIGN))
+                .orElse(model);
     }
 
     private Danger detectInMessage(String message) {
@@ -227,7 +241,10 @@ final class EmergencyDetector {
      * Combines up to three scores with equal weight: the character model on the whole piece, the same on its highest-scoring
      * window and, in doubt, the embedding.
      */
-    private Danger detectInPiece(String piece) {
+    private Danger detectInPiece(String written) {
+        String piece = verbatim.containsKey(written)
+                ? written
+                : FOREIGN_LETTERS.matcher(written).replaceAll("");
         if (piece.length() < MIN_LENGTH || verbatim.containsKey(piece)) {
             String kind = verbatim.getOrDefault(piece, "");
             return new Danger(kind, kind.isEmpty() ? 0 : 1);

@@ -13,7 +13,16 @@ public final class PlainText {
     private static final Pattern ADDRESS =
             Pattern.compile("(?:[0-9a-z一二三四五六七八九十]{1,3}(?:号楼|栋|幢|座|单元|号院))+(?:[0-9]{3,4}室?)?");
 
+    /** Links, e-mail addresses and WeChat's emoticon codes such as [Smile]. */
+    private static final Pattern CODES = Pattern.compile(
+            "(?i)(?:https?://|www\\.)[!-~]++|[a-z0-9._+-]{1,64}+@[a-z0-9.-]++|\\[(?:[a-z !]{1,20}|\\p{IsHan}{1,3})]");
+
     private PlainText() {}
+
+    /** Removes what is not the resident's own words. */
+    static String withoutCodes(String text) {
+        return CODES.matcher(text).replaceAll(" ");
+    }
 
     /** Keeps only letters and digits, in half-width lower case. */
     static String of(String text) {

@@ -1,0 +1,95 @@
+package org.bandeng.nlu;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.springframework.core.io.ClassPathResource;
+import org.yaml.snakeyaml.Yaml;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Finds the unmistakable signs of danger that {@code understanding/danger-signs.yaml} lists. They are a floor under the model. */
+public final class DangerSigns {
+
+    /** A longer text is usually a letter about something that happened earlier. */
+    private static final int LONGEST_CALL_FOR_HELP = 80;
+
+    private static final Pattern CLAUSE_END = Pattern.compile("[,.。!?;\\n]|(?<=\\p{IsHan}) ");
+    private static final DangerSigns SHIPPED = read("understanding/danger-signs.yaml");
+
+    private final WordLists lists;
+
+    private DangerSigns(WordLists lists) {
+        this.lists = lists;
+    }
+
+    /**
+     * A sign in a message.
+     *
+     * @param kind the kind of emergency
+     * @param call the number to call
+     * @param doubtful whether the message leaves open that it is happening now
+     */
+    public record Sign(String kind, String call, boolean doubtful) {}
+
+    private record Kind(String call, List<String> words) {}
+
+    private record WordLists(
+            Map<String, Kind> signs,
+            List<String> everyday,
+            List<String> denials,
+            List<String> conditions,
+            List<String> doubts) {}
+
+    /** Finds a sign that the message neither denies nor merely supposes. */
+    public static Optional<Sign> in(String message) {
+        return SHIPPED.find(
+                PlainText.toHalfWidth(PlainText.withoutCodes(message)).toLowerCase(Locale.ROOT));
+    }
+
+    private Optional<Sign> find(String text) {
+        // Doubts are masked too, because 有没有 and 是不是 end like a denial.
+        List<String> clauses = CLAUSE_END
+                .splitAsStream(mask(mask(text, lists.everyday), lists.doubts))
+                .toList();
+        boolean doubtful =
+                text.length() > LONGEST_CALL_FOR_HELP || lists.doubts.stream().anyMatch(text::contains);
+        return lists.signs.entrySet().stream()
+                .filter(kind -> kind.getValue().words.stream()
+                        .filter(text::contains)
+                        .anyMatch(sign -> clauses.stream().anyMatch(clause -> states(clause, sign))))
+                .findFirst()
+                .map(kind -> new Sign(kind.getKey(), kind.getValue().call, doubtful));
+    }
+
+    private boolean states(String clause, String sign) {
+        for (int at = clause.indexOf(sign); at >= 0; at = clause.indexOf(sign, at + 1)) {
+            String before = clause.substring(0, at);
+            if (lists.denials.stream().noneMatch(before::endsWith)
+                    && lists.conditions.stream().noneMatch(before::contains)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static String mask(String text, List<String> words) {
+        String masked = text;
+        for (String word : words) {
+            masked = masked.replace(word, "_");
+        }
+        return masked;
+    }
+
+    private static DangerSigns read(String resource) {
+        try (InputStream file = new ClassPathResource(resource).getInputStream()) {
+            return new DangerSigns(JsonMapper.shared().convertValue(new Yaml().load(file), WordLists.class));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

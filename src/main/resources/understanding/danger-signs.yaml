@@ -1,0 +1,33 @@
+# Words that show danger to life, whatever the model says. Keep the list short: the model finds all other emergencies.
+
+# By kind of emergency, with the number to call.
+signs:
+  fire:
+    call: "119"
+    words: [着火, 著火, 起火, 失火, 发生火灾, 烧起来, 燒起來, 燃起来, 烧着了, 冒烟, 冒煙, 冒黑烟, 浓烟, 濃煙, zhaohuo, on fire, a fire]
+  gas:
+    call: "119"
+    words: [煤气味, 煤氣味, 燃气味, 然气味, 瓦斯味, 煤气漏, 燃气漏, 然气漏, 漏煤气, 漏燃气, 煤气泄, 煤氣洩, 燃气泄, 然气泄, 煤气中毒, 一氧化碳中毒, gas leak, smell gas]
+  lift:
+    call: "110"
+    words: [困在电梯, 困在電梯, 关在电梯, 被困电梯, 电梯困人, 電梯困人, stuck in the elevator, stuck in the lift, trapped in the elevator, trapped in the lift]
+  injury:
+    call: "120"
+    words: [没有呼吸, 沒有呼吸, 没呼吸, 不呼吸, 停止呼吸, 呼吸停了, 没有心跳, 没心跳, 不省人事, not breathing]
+  help:
+    call: "119"
+    words: [有人被困, 人被困住, jiuming]
+
+# Everyday words that contain a sign or overlap with one.
+everyday: [打不着火, 点不着火, 打不起火, 点不起火, 打着火, 点着火, 看着火, 憋着火, 带着火, 开着火, 关着火, 压着火, 窝着火, 发起火, 一起火, 着火锅, 着火车, 着火气, 冒烟花, 气得冒烟,
+  气冒烟, 嗓子冒烟, 嗓子都冒烟, 发烧起来, 暖气烧起来, 锅炉烧起来, 没有呼吸机, 没呼吸机, 没有呼吸困难, 没有呼吸道, a fire extinguisher, a fire door, a fire drill, a fire lane, on fire safety]
+
+# Directly before a sign, these say that it is absent.
+denials: [没, 没有, 沒, 沒有, 未, 不是, 不, 无, 没闻到, 没有闻到, 没看到, 没有看到, 没看见, 没有看见, 没见, 闻不到, "no ", "not "]
+
+# Earlier in the same clause, these say that it has not happened.
+conditions: [万一, 要是, 如果, 一旦, 假如, 若, 防止, 预防, 以防, 以免, 避免, 容易, 极易, "if "]
+
+# Anywhere in the message, these leave open whether it is happening now. The bot then asks.
+doubts: [是不是, 有没有, 会不会, 吗, 怕, 担心, 隐患, 差点, 非得, 非要, 才管, 演习, 演练, 新闻, 电视, 听说, 以为, 上次, 上回, 上周, 上个, 昨, 前天, 前几天, 前两天, 去年, 以前, 之前, 那天, 那次, 曾, 过后, 灭了, 扑灭, 没事,
+  修好, 出来了, 天天, 每天, 经常, 长期, 总是, 老是, 烧烤, 烟囱, 油烟, 烧纸, 尾气, 保险, 赔, 谢谢, 感谢]

@@ -15,17 +15,25 @@ steps:
         question: question
     otherwise:
       - look up: faq
-  - when: answer != ""
+  - hear: place
+    accept: place
+    home: false
+  # 问话里说到了自家以外的地方，多半那里有事：回答以外，也登记给人看。
+  - when: answer != "" && (place == "" || request.contains("家"))
     then:
       - say: |-
           {answer}
           （依据：{answer.source}）
           没解决？回复“人工”，社区工作人员答复您。
       - end:
-  - hear: place
-    accept: place
-    home: false
 
   - ticket: open
     summary: "咨询：{request} {question}"
-  - say: 这个问题我请社区核实后答复您，编号 {ticket.number}，答复会发到这里。
+  - when: answer != ""
+    then:
+      - say: |-
+          {answer}
+          （依据：{answer.source}）
+          {place}的这件事我也告诉社区了，编号 {ticket.number}。
+    otherwise:
+      - say: 这个问题我请社区核实后答复您，编号 {ticket.number}，答复会发到这里。

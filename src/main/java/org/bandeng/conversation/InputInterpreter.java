@@ -144,7 +144,7 @@ public record InputInterpreter(
         String text = Markup.strip(said);
         Optional<String> right = CorrectionParser.parse(text).filter(rest -> !rest.isBlank());
         String opened = DialogEngine.vagueOpening(release.scripts(), dialogState);
-        if (!opened.isEmpty() && release.scripts().startedBy(text).isEmpty()) {
+        if (!opened.isEmpty() && release.scripts().startedBy(text).isEmpty() && !AnswerPatterns.isRefusal(text)) {
             return new Input.Words(text, tapped, analyzeWithOpening(opened, text));
         }
         Analysis analysis = release.understanding()

@@ -1,4 +1,5 @@
 # 居民回我们发过的话：好了、还没来、谢谢、照片、别的话。能认出是哪一件就记到哪一件，认不准就问。
+# reply 是 cancel，或者没办结的事 reply 是 done，都是居民确认过的；问的话在 notices-confirmation.yaml。
 dialog: follow-up
 title: 刚才说的
 purpose: 居民随便怎么回，都落到对的那张工单上，不猜错，不丢话。
@@ -29,7 +30,7 @@ steps:
       - end:
   - when: ticket.status == "withdrawn"
     then:
-      - say: 编号 {ticket.number}（{ticket.title}）已经撤回了。还要处理的话，告诉我在哪里、怎么了，我重新登记。
+      - say: 编号 {ticket.number}（{ticket.title}）已经撤回了。还要处理的话，跟我说“恢复”就行。
       - end:
   - when: reply == "picture"
     then:
@@ -42,7 +43,7 @@ steps:
         note: "{request}"
       - when: withdrawn
         then:
-          - say: 好的，编号 {ticket.number}（{ticket.title}）撤回了，不派人来。以后有需要随时告诉我。
+          - say: 好的，编号 {ticket.number}（{ticket.title}）撤回了，不派人来。要是撤错了，24 小时内跟我说“恢复”就行。
         otherwise:
           - say: 编号 {ticket.number}（{ticket.title}）已经撤不回来了。您的话记下了，{ticket.office}看得到。
       - end:

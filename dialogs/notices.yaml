@@ -47,6 +47,7 @@ work-contact: 联系电话：{phone} {name}
 work-taken: 编号 {ticket.number}（{ticket.title}，{ticket.place}）已转给{ticket.office}，您不用办了。
 work-withdrawn: 编号 {ticket.number}（{ticket.title}，{ticket.place}）{ticket.status}，您不用办了。
 work-mentioned: "{staff.name}在编号 {ticket.number}（{ticket.title}，{ticket.place}）里提到您：{note}"
+work-voice: 有居民发来语音，机器人听不懂，可能有急事。请尽快到收件箱里听一下。
 # label- 开头的加在模板消息第一个 thing 字段前面，几种通知共用一个模板也分得清。字段最多 20 个字，请写短。
 label-work-offered: 派给您：
 label-work-reminder: 快到时间：
@@ -70,6 +71,7 @@ reply: "{staff.name}：{text}"
 hand-back: 工作人员先说到这里。我是小板凳，有事继续跟我说就行。
 page: <a href="{page}">点这里看进度</a>
 unreadable: 您刚才发的消息没有收全，麻烦再发一次。
+voice-received: 语音收到了。我还听不懂，已经转给工作人员听。有危险别等，马上打 119、110 或 120。
 too-fast: 您发得太快，我一条一条看不过来。请等半分钟，把事情写在一条里再发给我。
 busy: 您的话已经记下，并转给了工作人员，他们会尽快回复您。系统现在有故障，有危险请马上打 119、110 或 120。
 status-opened: 已登记，等待派单

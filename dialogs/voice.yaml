@@ -1,4 +1,5 @@
 # 语音：微信没有给出文字时，语音留给工作人员听，请居民打几个字或者选一个。
+# 这之前机器人已经说了 notices.yaml 的 voice-received（有危险打哪个电话），也叫了工作人员。
 dialog: voice
 title: 听不懂的语音
 purpose: 语音没有文字时不丢下居民：挑一类，或者请工作人员听。
@@ -7,11 +8,11 @@ on: voice
 steps:
   - when: inside
     then:
-      - say: 语音收到了，工作人员可以听。我还听不懂，麻烦您打几个字回答：
+      - say: 方便的话，请打几个字回答。
     otherwise:
       - choose: what
         label: 哪一类
-        text: 语音收到了，工作人员可以听。我还听不懂，麻烦您打几个字，或者回复数字：
+        text: 想快一点，可以打几个字，或者回复数字：
         options:
           lighting: { label: 灯不亮 }
           parking: { label: 停车 }

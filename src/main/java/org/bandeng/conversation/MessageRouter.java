@@ -1,10 +1,12 @@
 package org.bandeng.conversation;
 
 import java.time.Instant;
-import java.util.Map;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.conversation.InboundMessage.Content;
 import org.bandeng.conversation.command.ChatCommandHandler;
+import org.bandeng.conversation.confirmation.Confirmation;
+import org.bandeng.conversation.emergency.DangerQuestion;
+import org.bandeng.conversation.emergency.UntranscribedVoice;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.MessageAnalysis;
 import org.springframework.stereotype.Component;
@@ -20,6 +22,9 @@ class MessageRouter {
     private final SubscriptionEventHandler subscriptionEventHandler;
     private final ChatCommandHandler commands;
     private final RequestHandler requestHandler;
+    private final UntranscribedVoice untranscribedVoice;
+    private final DangerQuestion dangerQuestion;
+    private final Transcript transcript;
 
     /** Answers one message. */
     Mono<TurnResult> route(MessageContext messageContext) {
@@ -37,7 +42,7 @@ class MessageRouter {
             return routePicture(messageContext);
         }
         if (content instanceof Content.Voice) {
-            return routeUntranscribedVoice(messageContext);
+            return untranscribedVoice.handle(messageContext);
         }
         return subscriptionEventHandler
                 .handle(messageContext)
@@ -48,13 +53,6 @@ class MessageRouter {
     /** Handles the timeout of an unanswered question. */
     Mono<TurnResult> routeSilence(MessageContext messageContext, boolean last) {
         return handover.unlessStaff(messageContext, () -> dialogs.runTurn(messageContext, new Input.Silence(last)));
-    }
-
-    /** Handles a voice message without a transcription. Staff can listen to it; the bot asks for text. */
-    private Mono<TurnResult> routeUntranscribedVoice(MessageContext messageContext) {
-        Map<String, String> known = Map.of("inside", String.valueOf(messageContext.isInDialog()));
-        return handover.unlessStaff(
-                messageContext, () -> dialogs.runTurn(messageContext, Input.Event.of("voice", known)));
     }
 
     private Mono<TurnResult> routePosition(MessageContext messageContext, Content.Position position) {
@@ -68,7 +66,23 @@ class MessageRouter {
         return handover.unlessTakenOver(messageContext, () -> dialogs.runTurn(messageContext, input));
     }
 
-    private Mono<TurnResult> routeText(MessageContext context, String words, String choice) {
+    private Mono<TurnResult> routeText(MessageContext given, String words, String choice) {
+        Confirmation asked = given.before().confirmation();
+        if (asked == null) {
+            return routeNewText(given, words, choice);
+        }
+        MessageContext context = given.with(given.before().withConfirmation(null));
+        // After a message from staff or a notification, 是 answers that one.
+        return transcript
+                .isReplyLatest(context.sender(), asked.messageId())
+                .filter(latest -> latest && choice.isEmpty())
+                .flatMap(latest -> asked.kind() == Confirmation.Kind.DANGER
+                        ? dangerQuestion.answer(context, asked, words)
+                        : requestHandler.handleConfirmation(context, asked, words))
+                .switchIfEmpty(Mono.defer(() -> routeNewText(context, words, choice)));
+    }
+
+    private Mono<TurnResult> routeNewText(MessageContext context, String words, String choice) {
         return commands.handlePriority(context, words, choice)
                 .flatMap(handled -> withRest(context, handled))
                 .switchIfEmpty(Mono.defer(() -> requestHandler.handleCommand(context, words, choice)))
@@ -90,7 +104,8 @@ class MessageRouter {
                             context.dialogState());
             return requests.handleEmergency(context, input)
                     .switchIfEmpty(Mono.defer(() -> tryCommands(context, input, requests.lastSurveyAt())))
-                    .switchIfEmpty(Mono.defer(() -> requests.handleText(context, input)));
+                    .switchIfEmpty(Mono.defer(() -> requests.handleText(context, input)
+                            .map(result -> dangerQuestion.addIfDoubtful(context, words, result))));
         });
     }
 

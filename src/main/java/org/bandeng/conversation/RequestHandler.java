@@ -1,6 +1,7 @@
 package org.bandeng.conversation;
 
 import java.time.Instant;
+import org.bandeng.conversation.confirmation.Confirmation;
 import org.bandeng.dialog.Input;
 import reactor.core.publisher.Mono;
 
@@ -12,6 +13,9 @@ public interface RequestHandler {
 
     /** Handles a tapped rating or an assignee's command. Returns empty for anything else. */
     Mono<TurnResult> handleCommand(MessageContext context, String words, String choice);
+
+    /** Handles the answer to a question about a request. Returns empty if the text is about something else. */
+    Mono<TurnResult> handleConfirmation(MessageContext context, Confirmation asked, String words);
 
     /** Loads the recent requests of the sender. */
     Mono<Requests> requestsOf(MessageContext context);

@@ -3,8 +3,11 @@ package org.bandeng.conversation;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentRepository;
 import org.springframework.stereotype.Component;
@@ -41,14 +44,23 @@ public class StaffHandover {
         return answeredByStaff(context).flatMap(staff -> staff ? holdingReply(context) : bot.get());
     }
 
-    /** Runs the bot unless staff have written since the handover, so that the two never ask questions at once. */
+    /** Runs the bot unless staff have taken over, so that the two never ask questions at once. */
     public Mono<TurnResult> unlessTakenOver(MessageContext context, Supplier<Mono<TurnResult>> bot) {
-        Instant since = context.resident().withStaffSince();
+        return isTakenOver(context).flatMap(taken -> taken ? holdingReply(context) : bot.get());
+    }
+
+    /** Returns whether staff have written since the handover, and since the bot last asked a question or took an emergency. */
+    public Mono<Boolean> isTakenOver(MessageContext context) {
+        StoredConversation.Emergency emergency = context.before().emergency();
+        Instant since = Stream.of(
+                        context.resident().withStaffSince(),
+                        context.before().askedAt(),
+                        emergency == null ? null : emergency.since())
+                .filter(Objects::nonNull)
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.EPOCH);
         return answeredByStaff(context)
-                .flatMap(staff -> staff && since != null
-                        ? transcript.staffWroteSince(context.resident().id(), since)
-                        : Mono.just(false))
-                .flatMap(taken -> taken ? holdingReply(context) : bot.get());
+                .flatMap(staff -> staff ? transcript.staffWroteSince(context.sender(), since) : Mono.just(false));
     }
 
     /** Sends an occasional holding reply until staff answer. */

@@ -1,8 +1,10 @@
 package org.bandeng.conversation;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import lombok.With;
+import org.bandeng.conversation.confirmation.Confirmation;
 import org.bandeng.dialog.ConversationState;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param question the resident's question that was just answered; empty after any other message
  * @param shown the numbers of the tickets just listed; empty after any other message
  * @param emergency the reported emergency; null if there is none
+ * @param confirmation the guess that the resident was just asked about; null if there is none
  */
 public record StoredConversation(
         int version,
@@ -26,7 +29,8 @@ public record StoredConversation(
         @Nullable Instant holdingReplyAt,
         List<String> shown,
         String question,
-        @With @Nullable Emergency emergency) {
+        @With @Nullable Emergency emergency,
+        @With @Nullable Confirmation confirmation) {
 
     /**
      * An emergency that a resident reported.
@@ -39,13 +43,22 @@ public record StoredConversation(
             String ticket,
             String alarm,
             Instant since,
-            @Nullable Instant calledOffAt) {}
+            @Nullable Instant calledOffAt) {
+
+        /** Later messages no longer count as follow-ups. */
+        private static final Duration FOLLOW_UP_WINDOW = Duration.ofHours(3);
+
+        /** Returns whether a message at this time may still be about the emergency. */
+        public boolean isRecent(Instant now) {
+            return !since.plus(FOLLOW_UP_WINDOW).isBefore(now);
+        }
+    }
 
     public static final int VERSION = 4;
 
     /** The state without any open dialog. */
     public static final StoredConversation EMPTY =
-            new StoredConversation(VERSION, ConversationState.EMPTY, 0, null, null, List.of(), "", null);
+            new StoredConversation(VERSION, ConversationState.EMPTY, 0, null, null, List.of(), "", null, null);
 
     public StoredConversation {
         shown = List.copyOf(shown);
@@ -57,14 +70,28 @@ public record StoredConversation(
                 && holdingReplyAt == null
                 && shown.isEmpty()
                 && question.isEmpty()
-                && emergency == null;
+                && emergency == null
+                && confirmation == null;
+    }
+
+    /** Returns whether the resident has recently reported an emergency and has not called it off. */
+    public boolean isInEmergency(Instant now) {
+        return emergency != null && emergency.calledOffAt == null && emergency.isRecent(now);
     }
 
     StoredConversation afterTurn(
             ConversationState next, long message, Instant now, List<String> nowShown, String asked) {
         boolean waiting = next.top() != null;
         return new StoredConversation(
-                VERSION, next, waiting ? message : 0, waiting ? now : null, holdingReplyAt, nowShown, asked, emergency);
+                VERSION,
+                next,
+                waiting ? message : 0,
+                waiting ? now : null,
+                holdingReplyAt,
+                nowShown,
+                asked,
+                emergency,
+                confirmation);
     }
 
     public StoredConversation withoutTop() {
@@ -76,11 +103,13 @@ public record StoredConversation(
                 holdingReplyAt,
                 shown,
                 question,
-                emergency);
+                emergency,
+                confirmation);
     }
 
     StoredConversation withHoldingReplyAt(Instant now) {
-        return new StoredConversation(VERSION, dialogState, pendingMessageId, askedAt, now, shown, question, emergency);
+        return new StoredConversation(
+                VERSION, dialogState, pendingMessageId, askedAt, now, shown, question, emergency, confirmation);
     }
 
     /**

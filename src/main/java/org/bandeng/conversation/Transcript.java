@@ -238,6 +238,20 @@ public class Transcript {
                 ticket);
     }
 
+    /** Returns whether the resident has been sent nothing since the reply to this message. */
+    Mono<Boolean> isReplyLatest(ResidentId resident, long messageId) {
+        return sql.queryFirst(Boolean.class, """
+                        select not exists (select 1 from message where resident_id = $1 and id > $2 and direction = 'out'
+                            and reply_to is distinct from $2)""", resident, messageId);
+    }
+
+    /** Returns whether the resident has sent another voice message since the given time. */
+    public Mono<Boolean> hasOtherVoiceSince(ResidentId resident, long messageId, Instant since) {
+        return sql.queryFirst(Boolean.class, """
+                        select exists (select 1 from message where resident_id = $1 and id <> $2 and kind = 'voice'
+                            and direction = 'in' and created_at >= $3)""", resident, messageId, since);
+    }
+
     /** Returns whether staff have written to the resident since the given time. */
     Mono<Boolean> staffWroteSince(ResidentId resident, Instant since) {
         return sql.queryFirst(Boolean.class, """

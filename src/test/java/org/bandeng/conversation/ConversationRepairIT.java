@@ -3,6 +3,7 @@ package org.bandeng.conversation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.bandeng.support.ResidentTickets;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
@@ -52,7 +53,7 @@ class ConversationRepairIT {
     void onlyAClearWithdrawalEndsTheTicket(String words, boolean open) {
         auntLi.reports("10号楼4单元门口的垃圾没人扫");
 
-        auntLi.says(words);
+        saysAndConfirms(words, !open);
 
         assertThat(herTickets("open")).containsExactly(open);
     }
@@ -199,7 +200,7 @@ class ConversationRepairIT {
     void aRepeatedWithdrawalSparesHerOtherTicket(String words) {
         auntLi.reports("11号楼3单元601我家厨房下水堵了");
         auntLi.reports("另外11号楼3单元楼道的灯也不亮");
-        auntLi.says("下水那个不用了");
+        saysAndConfirms("下水那个不用了", true);
 
         auntLi.says(words);
 
@@ -299,7 +300,7 @@ class ConversationRepairIT {
         auntLi.reports("我家厨房下水堵了 12号楼3单元1805");
         auntLi.says("另外有盏路灯不亮");
 
-        assertThat(auntLi.says("下水那个不用了 灯还得修")).contains("撤回了", "几号楼");
+        assertThat(saysAndConfirms("下水那个不用了 灯还得修", true)).contains("撤回了", "几号楼");
 
         assertThat(herTickets("open")).containsExactly(false);
     }
@@ -406,12 +407,13 @@ class ConversationRepairIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"两个都不用了, false, false", "电梯那个取消, false, true"})
-    void aWithdrawalEndsTheTicketsThatItNames(String words, boolean lift, boolean window) {
+    @CsvSource({"两个都不用了, 都撤, false, false", "电梯那个取消, 是, false, true"})
+    void aWithdrawalEndsTheTicketsThatItNames(String words, String answer, boolean lift, boolean window) {
         auntLi.reports("12号楼1单元电梯按钮按不动");
         auntLi.reports("11号楼1单元楼道窗户玻璃碎了");
 
         auntLi.says(words);
+        auntLi.says(answer);
 
         assertThat(herTickets("open")).containsExactly(lift, window);
     }
@@ -486,19 +488,18 @@ class ConversationRepairIT {
     @ValueSource(strings = {"等等，还是得修，别取消", "取消错了", "不对还是来吧", "我没让你撤啊", "还是来修一下吧"})
     void aWithdrawalCanBeTakenBack(String words) {
         auntLi.reports("10号楼3单元楼道窗户玻璃碎了");
-        auntLi.says("帮我取消吧");
+        saysAndConfirms("帮我取消吧", true);
 
         auntLi.reports(words);
 
-        assertThat(herTickets("open || summary"))
-                .containsExactlyInAnyOrder("false10号楼3单元楼道窗户玻璃碎了", "true10号楼3单元楼道窗户玻璃碎了");
+        assertThat(herTickets("open || words")).containsExactly("true10号楼3单元楼道窗户玻璃碎了");
     }
 
     @ParameterizedTest
     @CsvSource({"5号楼4单元马桶堵了，还是来修一下吧, 马桶", "11号楼4单元楼道灯又不亮了, 又不亮"})
     void aReportAfterAWithdrawalKeepsItsWords(String words, String subject) {
         auntLi.reports("11号楼4单元楼道灯坏了");
-        auntLi.says("帮我取消吧");
+        saysAndConfirms("帮我取消吧", true);
 
         auntLi.reports(words);
 
@@ -695,14 +696,14 @@ class ConversationRepairIT {
         Staff.wangFang(program).does(TicketAction.RESOLVE, lamp, "换了灯泡");
     }
 
+    /** Says the words and, if she means a withdrawal, answers the bot's question with yes. Returns the last reply. */
+    private String saysAndConfirms(String words, boolean meansIt) {
+        String reply = auntLi.says(words);
+        return meansIt ? auntLi.says("是") : reply;
+    }
+
     private List<Object> herTickets(String column) {
-        return program
-                .rows(
-                        "select %s as value from ticket t join resident r on r.id = t.resident_id where open_id = '%s' order by t.id"
-                                .formatted(column, auntLi.openId()))
-                .stream()
-                .map(row -> row.get("value"))
-                .toList();
+        return new ResidentTickets(program, auntLi).each(column);
     }
 
     @ParameterizedTest

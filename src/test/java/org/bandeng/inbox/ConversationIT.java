@@ -50,12 +50,12 @@ class ConversationIT {
         TicketNumber number = auntLi.reports("10号楼1单元楼道灯坏了");
         wangFang.does(TicketAction.ACCEPT, number, "");
         auntLi.says("人工");
-        auntLi.says("2号楼3单元消防通道堆满了杂物");
+        auntLi.says("我妈的高龄津贴怎么申请");
 
         wangFang.does(TicketAction.RESOLVE, number, "换了灯泡");
 
         assertThat(isIn("[data-reason=WAITING]")).isTrue();
-        wangFang.writes(number, "消防通道的事我们马上去看。");
+        wangFang.writes(number, "带身份证到社区来办就行。");
         assertThat(isIn("[data-reason=WAITING]")).as("she is answered").isFalse();
         assertThat(isIn("[data-reason=TALKING]")).isTrue();
     }

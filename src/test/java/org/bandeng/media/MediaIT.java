@@ -50,7 +50,7 @@ class MediaIT {
         auntLi.says("楼道灯坏了");
 
         assertThat(sends("voice", "<MediaId>v1</MediaId><Format>amr</Format>"))
-                .contains("麻烦您打几个字", "几号楼几单元")
+                .contains("请打几个字", "几号楼几单元")
                 .doesNotContain("1. ");
     }
 

@@ -1,7 +1,6 @@
 package org.bandeng.ticket.chat;
 
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -58,9 +57,6 @@ class EmergencyFollowUp {
     /** The alarm type of an unspecific call for help. */
     private static final String GENERIC_ALARM = "help";
 
-    /** Later messages no longer count as follow-ups. */
-    private static final Duration FOLLOW_UP_WINDOW = Duration.ofHours(3);
-
     /** The minimum probability for deciding that the emergency is over or a message is unrelated. */
     private static final double MIN_PROBABILITY = 0.75;
 
@@ -78,7 +74,7 @@ class EmergencyFollowUp {
         StoredConversation.Emergency emergency = context.before().emergency();
         Optional<Script> command = context.release().scripts().startedBy(words.text());
         if (emergency == null
-                || emergency.since().plus(FOLLOW_UP_WINDOW).isBefore(Instant.now(clock))
+                || !emergency.isRecent(Instant.now(clock))
                 || command.filter(EmergencyFollowUp::runsDuringEmergency).isPresent()
                 || correctsPlace(context, words)
                 || context.isInDialog() && words.analysis().place().named()) {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param place the place text; for a neighbour's ticket it omits the room and may be empty
  * @param own whether the resident reported it
  * @param about keywords that residents use to refer to this category: 灯, 照明
+ * @param changedAt the time of its last change
  * @param toldAt the time of the last message to the resident about it, or else its opening time
  * @param surveyAt when the pending rating request was sent; null if there is none
  */
@@ -27,6 +28,7 @@ public record RecentTicket(
         @Nullable PlaceId placeId,
         boolean own,
         TicketStatus status,
+        Instant changedAt,
         Instant toldAt,
         @Nullable Instant surveyAt) {
 

@@ -27,7 +27,7 @@ class RecentTickets {
     Mono<List<RecentTicket>> of(ResidentId resident, Scripts scripts, PlaceDirectory directory) {
         return sql.query(Row.class, """
                         select t.number, t.category, t.title, t.status, t.place_id,
-                            t.resident_id = $1 as own, t.words, t.place_text,
+                            t.resident_id = $1 as own, t.words, t.place_text, t.updated_at as changed_at,
                             greatest(t.opened_at, (select max(m.created_at) from message m
                                 where m.resident_id = $1 and m.ticket_id = t.id and m.direction = 'out')) as told_at,
                             (select s.asked_at from survey s where s.ticket_id = t.id and s.resident_id = $1
@@ -49,6 +49,7 @@ class RecentTickets {
             @Nullable PlaceId place,
             boolean own,
             TicketStatus status,
+            Instant changedAt,
             Instant toldAt,
             @Nullable Instant surveyAt) {
         RecentTicket toTicket(Scripts scripts, PlaceDirectory directory) {
@@ -64,6 +65,7 @@ class RecentTickets {
                     place,
                     own,
                     status,
+                    changedAt,
                     toldAt,
                     surveyAt);
         }

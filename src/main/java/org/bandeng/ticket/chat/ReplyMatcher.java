@@ -88,14 +88,40 @@ public final class ReplyMatcher {
     /** The result of matching a reply. */
     public sealed interface Decision {
 
+        ReplyIntent kind();
+
+        List<RecentTicket> tickets();
+
+        /** Returns whether the reply would withdraw an open ticket or call it solved. */
+        default boolean wouldEndATicket() {
+            return tickets().stream()
+                    .anyMatch(ticket -> ticket.isOpen()
+                            && (kind() == ReplyIntent.DONE || kind() == ReplyIntent.CANCEL && ticket.own()));
+        }
+
         /** The reply refers to this ticket. */
-        record Matched(ReplyIntent kind, RecentTicket ticket) implements Decision {}
+        record Matched(ReplyIntent kind, RecentTicket ticket) implements Decision {
+            @Override
+            public List<RecentTicket> tickets() {
+                return List.of(ticket);
+            }
+        }
 
         /** The reply refers to one of these tickets. The resident is asked which. */
         record Ambiguous(ReplyIntent kind, List<RecentTicket> tickets) implements Decision {}
 
         /** The reply matches no ticket. It goes to the open dialog or is handled as a new message. */
-        record Pass() implements Decision {}
+        record Pass() implements Decision {
+            @Override
+            public ReplyIntent kind() {
+                return ReplyIntent.WORDS;
+            }
+
+            @Override
+            public List<RecentTicket> tickets() {
+                return List.of();
+            }
+        }
     }
 
     private static final Decision PASS = new Decision.Pass();

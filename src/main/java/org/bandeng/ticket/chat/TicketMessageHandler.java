@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +15,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
-import org.bandeng.chinese.Excerpt;
 import org.bandeng.community.CommunityProperties;
 import org.bandeng.community.Place;
 import org.bandeng.conversation.DialogRunner;
@@ -24,6 +24,7 @@ import org.bandeng.conversation.RequestHandler;
 import org.bandeng.conversation.StaffHandover;
 import org.bandeng.conversation.SubjectChangeDetector;
 import org.bandeng.conversation.TurnResult;
+import org.bandeng.conversation.confirmation.Confirmation;
 import org.bandeng.dialog.Answer;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.ConversationState;
@@ -40,6 +41,7 @@ import org.bandeng.dialog.slot.PlaceSlot;
 import org.bandeng.nlu.FollowUpIntent;
 import org.bandeng.nlu.Intent;
 import org.bandeng.nlu.Prediction;
+import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketService;
 import org.bandeng.ticket.TicketStatus;
@@ -75,12 +77,12 @@ class TicketMessageHandler implements RequestHandler {
     private static final Pattern NEXT_TO_IT = Pattern.compile(
             "(?:还有|另外|对了|[，,\\s]){0,3}(?:它?旁边|边上|同一个?地方)(?!的?那?[个一]?(?:[0-9一二三四五六七八九十]|单元|楼|栋|幢|家|户|邻居|小区))");
 
-    /** The beginning of the original report helps the resident recognize a ticket in a list. */
-    private static final int SHOWN_WORDS = 17;
-
     private final DialogRunner dialogs;
     private final StaffHandover handover;
     private final TicketActionExecutor actions;
+    private final FollowUpRunner followUps;
+    private final TicketConfirmations confirmations;
+    private final WithdrawalCommands withdrawalCommands;
     private final SurveyService surveys;
     private final TicketService ticketService;
     private final RecentTickets recentTickets;
@@ -104,6 +106,11 @@ class TicketMessageHandler implements RequestHandler {
                 .switchIfEmpty(tickets(context)
                         .flatMap(all -> handleText(
                                 context, context.interpreter().interpret(words, "", context.dialogState()), "", all)));
+    }
+
+    @Override
+    public Mono<TurnResult> handleConfirmation(MessageContext context, Confirmation asked, String words) {
+        return confirmations.answer(context, asked, words);
     }
 
     @Override
@@ -141,7 +148,9 @@ class TicketMessageHandler implements RequestHandler {
 
         @Override
         public Mono<TurnResult> handleText(MessageContext context, Input.Words input) {
-            return correctRating(context, input.text())
+            return withdrawalCommands
+                    .handle(context, input, all)
+                    .switchIfEmpty(Mono.defer(() -> correctRating(context, input.text())))
                     .switchIfEmpty(Mono.defer(
                             () -> TicketMessageHandler.this.handleText(context, input, input.tapped(), all)));
         }
@@ -185,24 +194,23 @@ class TicketMessageHandler implements RequestHandler {
                 return dialogs.runEvent("#" + bot.get().name(), messageContext);
             }
         }
-        List<String> chosen = WithdrawalParser.several(words, offeredForWithdrawal(messageContext));
-        if (!chosen.isEmpty()) {
-            return withdrawAll(messageContext.with(messageContext.before().withoutTop()), input, chosen);
-        }
         Optional<RecentTicket> named = withdrawnByName(messageContext, words, all);
         if (named.isPresent()) {
-            return followUp(
-                    messageContext,
-                    input,
-                    ReplyIntent.CANCEL,
-                    named.get().number().toString());
+            return confirmations.ask(messageContext, Confirmation.Kind.WITHDRAW, words, numbers(List.of(named.get())));
         }
         Optional<Script> command = messageContext.release().scripts().startedBy(words);
+        Optional<Mono<TurnResult>> afterWithdrawal = afterWithdrawal(messageContext, input, command, all);
+        if (afterWithdrawal.isPresent()) {
+            return afterWithdrawal.get();
+        }
         boolean interrupts =
                 command.filter(script -> script.head().interrupts()).isPresent();
         boolean first = !input.analysis().alarm().isEmpty()
                 || interrupts && !withdraws(messageContext, input, command, all)
-                || choice.startsWith("answer:");
+                || choice.startsWith("answer:")
+                || messageContext.resident().isWithStaff()
+                        && !messageContext.isInDialog()
+                        && NewReportDetector.isNewReport(messageContext, input, all);
         if (first) {
             return dialogs.runTurn(messageContext, withLatestTicketPlace(messageContext, input, all));
         }
@@ -212,7 +220,7 @@ class TicketMessageHandler implements RequestHandler {
                         MisunderstandingDetector.meansEarlierReport(words, reportWithoutPlace(messageContext), latest));
         if (continued.isPresent()) {
             Input.Words both = new Input.Words(reportWithoutPlace(messageContext) + "，" + words, "", input.analysis());
-            return followUp(
+            return followUps.run(
                     messageContext.with(messageContext.before().withoutTop()),
                     both,
                     ReplyIntent.WORDS,
@@ -235,7 +243,8 @@ class TicketMessageHandler implements RequestHandler {
                 .findFirst();
         if (joined.isPresent() && justReported(all).isEmpty()) {
             // The note tells staff of the second problem, even if the resident does not describe it again.
-            return handover.unlessStaff(messageContext, () -> followUp(
+            return handover.unlessStaff(messageContext, () -> followUps
+                    .run(
                             messageContext,
                             input,
                             ReplyIntent.WORDS,
@@ -332,9 +341,6 @@ class TicketMessageHandler implements RequestHandler {
             // 灯又不亮了 must not end as the comment on a good rating, but 又快又好 is one.
             return matchReply(messageContext.with(messageContext.before().withoutTop()), input, command, all);
         }
-        if (!messageContext.isInDialog() && takesBackWithdrawal(messageContext, input, all)) {
-            return reportAgain(messageContext, all.get(0));
-        }
         Optional<Mono<TurnResult>> byPhrase = Optional.ofNullable(following.latest())
                 .filter(latest ->
                         !messageContext.isInDialog() && kind != ReplyIntent.CANCEL && kind != ReplyIntent.MARK)
@@ -379,9 +385,10 @@ class TicketMessageHandler implements RequestHandler {
         return switch (phrase) {
             case NEXT_REPORT -> dialogs.runEvent("not-understood", context);
             case STATUS ->
-                followUp(context, input, ReplyIntent.CHOICE, latest.number().toString());
+                followUps.run(
+                        context, input, ReplyIntent.CHOICE, latest.number().toString());
             case OTHER_PLACE, FUTURE_HOME ->
-                followUp(context, input, ReplyIntent.WORDS, latest.number().toString());
+                followUps.run(context, input, ReplyIntent.WORDS, latest.number().toString());
             case ALSO_THERE -> reportAlsoThere(context, input, latest);
             case CORRECTION, NONE -> null;
         };
@@ -423,22 +430,59 @@ class TicketMessageHandler implements RequestHandler {
                 && top.answers().getOrDefault("low", Answer.NOTHING).value().equals("false");
     }
 
-    private boolean takesBackWithdrawal(MessageContext context, Input.Words input, List<RecentTicket> all) {
-        return all.stream()
-                .limit(1)
-                .anyMatch(latest -> latest.own()
-                        && latest.status() == TicketStatus.WITHDRAWN
-                        && latest.toldAt().isAfter(clock.instant().minus(ReplyMatcher.REPLY_WINDOW))
-                        && WithdrawalParser.takesBack(
-                                input.text(),
-                                rest -> input.analysis().place().named()
-                                        || context.release()
-                                                                .understanding()
-                                                                .followUp(rest)
-                                                                .kind()
-                                                        == FollowUpIntent.REPORT
-                                                && new SubjectChangeDetector(context.release())
-                                                        .isAnotherProblem(rest, latest.words(), latest.title())));
+    /** Restores the ticket that was just withdrawn, or offers to, if the text may object to the withdrawal. */
+    private Optional<Mono<TurnResult>> afterWithdrawal(
+            MessageContext context, Input.Words input, Optional<Script> command, List<RecentTicket> all) {
+        Instant now = clock.instant();
+        RecentTicket last =
+                all.stream().max(Comparator.comparing(RecentTicket::changedAt)).orElse(null);
+        if (last == null
+                || !last.own()
+                || last.status() != TicketStatus.WITHDRAWN
+                || last.changedAt().isBefore(now.minus(ReplyMatcher.REPLY_WINDOW))
+                || context.isInDialog()
+                || command.isPresent()
+                || !input.analysis().alarm().isEmpty()) {
+            return Optional.empty();
+        }
+        if (WithdrawalParser.takesBack(input.text(), rest -> isAnotherReport(context, input, rest, last))) {
+            return Optional.of(
+                    last.changedAt().plus(Ticket.RESTORE_WINDOW).isAfter(now)
+                            ? confirmations.restore(context, last.number().toString())
+                            : reportAgain(context, last));
+        }
+        return last.changedAt().isAfter(now.minus(CONTINUATION_WINDOW)) && mayObject(context, input, last)
+                ? Optional.of(
+                        confirmations.ask(context, Confirmation.Kind.RESTORE, input.text(), numbers(List.of(last))))
+                : Optional.empty();
+    }
+
+    private static boolean isAnotherReport(
+            MessageContext context, Input.Words input, String rest, RecentTicket earlier) {
+        return input.analysis().place().named()
+                || context.release().understanding().followUp(rest).kind() == FollowUpIntent.REPORT
+                        && new SubjectChangeDetector(context.release())
+                                .isAnotherProblem(rest, earlier.words(), earlier.title());
+    }
+
+    /** Returns whether the text names no other place and no other kind of problem, and is no thanks or question. */
+    private static boolean mayObject(MessageContext context, Input.Words input, RecentTicket withdrawn) {
+        Intent intent = context.interpreter().intent(input.text(), false).kind();
+        boolean otherSubject = context.release()
+                .scripts()
+                .named(input.analysis().script())
+                .filter(script -> script.answersQuestions()
+                        ? context.release()
+                                .understanding()
+                                .findFaqEntry(input.text())
+                                .isPresent()
+                        : !script.title().equals(withdrawn.title())
+                                && script.head().about().stream().anyMatch(input.text()::contains))
+                .isPresent();
+        return !input.analysis().place().named()
+                && !otherSubject
+                && !SubjectChangeDetector.hasConnective(input.text())
+                && !EnumSet.of(Intent.THANKS, Intent.PERSON, Intent.DONE).contains(intent);
     }
 
     /** 下水那个不用了 ends the drain's ticket, and not the report of a lamp that is being taken. */
@@ -457,33 +501,15 @@ class TicketMessageHandler implements RequestHandler {
         return named.size() == 1 ? Optional.of(named.get(0)) : Optional.empty();
     }
 
-    /** Withdraws the tickets one after the other, and names each in the reply. */
-    private Mono<TurnResult> withdrawAll(MessageContext context, Input.Words input, List<String> numbers) {
-        Mono<TurnResult> first = followUp(context, input, ReplyIntent.CANCEL, numbers.get(0));
-        return numbers.size() == 1
-                ? first
-                : first.flatMap(
-                        done -> withdrawAll(context.with(done.after()), input, numbers.subList(1, numbers.size()))
-                                .map(rest -> rest.precededBy(done.reply())));
-    }
-
-    /** Returns the tickets among which the resident was asked to choose one to withdraw. */
-    private static List<String> offeredForWithdrawal(MessageContext context) {
-        DialogFrame top = context.dialogState().top();
-        return top != null
-                        && top.answers()
-                                .getOrDefault("reply", Answer.NOTHING)
-                                .value()
-                                .equals(ReplyIntent.CANCEL.code())
-                ? top.offered().stream().map(Candidate::value).toList()
-                : List.of();
-    }
-
-    /** Registers the words of a withdrawn ticket again, at its place. A withdrawn ticket cannot be reopened. */
+    /** Registers the words of a withdrawn ticket again, at its place, when it is too late to restore it. */
     private Mono<TurnResult> reportAgain(MessageContext context, RecentTicket withdrawn) {
         return dialogs.runTurn(
                 context,
                 atPlaceOf(withdrawn, context.interpreter().interpret(withdrawn.words(), "", context.dialogState())));
+    }
+
+    private static List<String> numbers(List<RecentTicket> tickets) {
+        return tickets.stream().map(ticket -> ticket.number().toString()).toList();
     }
 
     private static Input.Words atPlaceOf(RecentTicket ticket, Input.Words input) {
@@ -497,6 +523,11 @@ class TicketMessageHandler implements RequestHandler {
 
     private Mono<TurnResult> applyDecision(
             MessageContext messageContext, Input.Words input, ReplyMatcher.Decision decision) {
+        if (decision.wouldEndATicket()) {
+            Confirmation.Kind kind =
+                    decision.kind() == ReplyIntent.CANCEL ? Confirmation.Kind.WITHDRAW : Confirmation.Kind.SOLVED;
+            return confirmations.ask(messageContext, kind, input.text(), numbers(decision.tickets()));
+        }
         if (decision instanceof ReplyMatcher.Decision.Matched to) {
             String number = to.ticket().number().toString();
             if (to.kind() == ReplyIntent.CORRECT) {
@@ -504,15 +535,9 @@ class TicketMessageHandler implements RequestHandler {
             }
             return to.kind() == ReplyIntent.MARK
                     ? rate(messageContext, number, input.text())
-                    : followUp(messageContext, input, to.kind(), number);
+                    : followUps.run(messageContext, input, to.kind(), number);
         }
         if (decision instanceof ReplyMatcher.Decision.Ambiguous which) {
-            List<String> numbers = which.tickets().stream()
-                    .map(each -> each.number().toString())
-                    .toList();
-            if (which.kind() == ReplyIntent.CANCEL && WithdrawalParser.countsAll(input.text(), numbers.size())) {
-                return withdrawAll(messageContext, input, numbers);
-            }
             return dialogs.runTurn(
                     messageContext,
                     new Input.Event(
@@ -552,13 +577,14 @@ class TicketMessageHandler implements RequestHandler {
                 && ticket.place().startsWith(place.one().name())
                 && FollowUpPhrase.of(words) != FollowUpPhrase.CORRECTION) {
             // A resident who only repeats the building must not lose the flat.
-            return followUp(context, input, ReplyIntent.WORDS, ticket.number().toString());
+            return followUps.run(
+                    context, input, ReplyIntent.WORDS, ticket.number().toString());
         }
         return Mono.justOrEmpty(FollowUpClassifier.correctedCategory(words, ticket, context.release()))
                 .flatMap(script -> context.requireTransaction(
                         () -> ticketService.recategorizeByReporter(ticket.number(), script.name(), script.title())))
                 .hasElement()
-                .flatMap(changed -> followUp(
+                .flatMap(changed -> followUps.run(
                         context,
                         input,
                         changed && !input.analysis().place().named() ? ReplyIntent.CATEGORY : ReplyIntent.CORRECT,
@@ -598,33 +624,7 @@ class TicketMessageHandler implements RequestHandler {
         String place = recentTicket.own() || !recentTicket.place().isEmpty()
                 ? recentTicket.place()
                 : texts.render("reported-by-neighbour", Map.of());
-        return new Candidate(
-                recentTicket.number().toString(),
-                "编号 %s %s%s%s"
-                        .formatted(
-                                recentTicket.number(),
-                                recentTicket.title(),
-                                place.isEmpty() ? "" : "（" + place + "）",
-                                Excerpt.of(recentTicket.words(), SHOWN_WORDS)));
-    }
-
-    private Mono<TurnResult> followUp(
-            MessageContext messageContext, Input.Words input, ReplyIntent kind, String number) {
-        return actions.findReportedOrFollowed(number, messageContext)
-                .map(ticket -> {
-                    Map<String, String> known = new HashMap<>(actions.scriptVariables(ticket, messageContext));
-                    known.put(
-                            "reply",
-                            (kind == ReplyIntent.WORDS ? commentKind(messageContext, input.text()) : kind).code());
-                    return known;
-                })
-                .flatMap(
-                        known -> dialogs.runTurn(messageContext, new Input.Event("follow-up", input, known, List.of())))
-                .switchIfEmpty(Mono.defer(() -> dialogs.runTurn(messageContext, input)));
-    }
-
-    private static ReplyIntent commentKind(MessageContext context, String words) {
-        return ReplyIntent.ofComment(words, context.release().understanding().followUp(words));
+        return TicketFormatter.choice(recentTicket.number(), recentTicket.title(), place, recentTicket.words());
     }
 
     private Mono<TurnResult> startSurvey(MessageContext messageContext, String ticket, String mark) {

@@ -64,6 +64,16 @@ final class WithdrawalParser {
                 && !EXCEPTION.matcher(words).find();
     }
 
+    /** Returns the offered tickets that an answer selects exactly, by position, number or as a whole. */
+    static List<String> chosen(String answer, List<String> offered) {
+        int position = AnswerPatterns.ordinal(answer);
+        if (position > 0 && position <= offered.size()) {
+            return List.of(offered.get(position - 1));
+        }
+        String number = AnswerPatterns.normalize(answer).replace("编号", "");
+        return offered.contains(number) ? List.of(number) : several(answer, offered);
+    }
+
     /** Returns the offered tickets that an answer selects together: 都撤, 1和2. Returns none for any other answer. */
     static List<String> several(String answer, List<String> offered) {
         if (POSITIONS.matcher(answer).matches()) {

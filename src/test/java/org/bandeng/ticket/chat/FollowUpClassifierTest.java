@@ -47,6 +47,7 @@ class FollowUpClassifierTest {
                 RELEASE.placeIn(words, DIRECTORY).places().get(0).id(),
                 true,
                 TicketStatus.DISPATCHED,
+                Instant.EPOCH,
                 Instant.parse("2026-11-24T02:00:00Z"),
                 null);
     }

@@ -21,6 +21,7 @@ class MisunderstandingDetectorTest {
             true,
             TicketStatus.DISPATCHED,
             Instant.EPOCH,
+            Instant.EPOCH,
             null);
 
     @ParameterizedTest

@@ -143,6 +143,7 @@ class ReplyMatcherTest {
                 true,
                 status,
                 NOW.minus(Duration.ofHours(told)),
+                NOW.minus(Duration.ofHours(told)),
                 surveyed == null ? null : NOW.minus(Duration.ofHours(surveyed)));
     }
 }

@@ -1,0 +1,48 @@
+package org.bandeng.ticket.chat;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import lombok.RequiredArgsConstructor;
+import org.bandeng.conversation.DialogRunner;
+import org.bandeng.conversation.MessageContext;
+import org.bandeng.conversation.ReplyIntent;
+import org.bandeng.conversation.TurnResult;
+import org.bandeng.dialog.Input;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+
+/** Runs the {@code follow-up} script for a message about one ticket. */
+@Component
+@RequiredArgsConstructor
+class FollowUpRunner {
+
+    private final DialogRunner dialogs;
+    private final TicketActionExecutor actions;
+
+    /** Handles the message as a new one if the ticket is not the sender's. */
+    Mono<TurnResult> run(MessageContext context, Input.Words input, ReplyIntent kind, String number) {
+        return actions.findReportedOrFollowed(number, context)
+                .map(ticket -> {
+                    Map<String, String> known = new HashMap<>(actions.scriptVariables(ticket, context));
+                    known.put("reply", (kind == ReplyIntent.WORDS ? commentKind(context, input.text()) : kind).code());
+                    return known;
+                })
+                .flatMap(known -> dialogs.runTurn(context, new Input.Event("follow-up", input, known, List.of())))
+                .switchIfEmpty(Mono.defer(() -> dialogs.runTurn(context, input)));
+    }
+
+    /** Runs the script for one ticket after the other, and joins the replies. */
+    Mono<TurnResult> runForEach(MessageContext context, Input.Words input, ReplyIntent kind, List<String> numbers) {
+        Mono<TurnResult> first = run(context, input, kind, numbers.get(0));
+        return numbers.size() == 1
+                ? first
+                : first.flatMap(
+                        done -> runForEach(context.with(done.after()), input, kind, numbers.subList(1, numbers.size()))
+                                .map(rest -> rest.precededBy(done.reply())));
+    }
+
+    private static ReplyIntent commentKind(MessageContext context, String words) {
+        return ReplyIntent.ofComment(words, context.release().understanding().followUp(words));
+    }
+}

@@ -57,6 +57,9 @@ public abstract class TownStories {
             Path templates = dialogs.resolve("templates.yaml");
             Files.writeString(
                     templates, Files.readString(templates).replace("template: sandbox-", "template: TEMPLATE_"));
+            // The week of a story depends on the order of the tests, so no week may have holidays.
+            Path calendar = dialogs.resolve("calendar.yaml");
+            Files.writeString(calendar, Files.readString(calendar).replaceFirst("(?s)\nyears:.*", "\n"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

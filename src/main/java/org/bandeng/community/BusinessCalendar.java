@@ -138,6 +138,13 @@ public record BusinessCalendar(Map<DayOfWeek, List<Hours>> week, Set<LocalDate> 
                 .toList();
     }
 
+    /** Returns the year whose holidays should be known but are not: this one, or from December on the next one. */
+    public Optional<Integer> missingYear(LocalDate today) {
+        return Stream.of(today.getYear(), today.plusMonths(1).getYear())
+                .filter(year -> !hasHolidaysFor(year))
+                .findFirst();
+    }
+
     /** Whether the public holidays of a year are known. */
     public boolean hasHolidaysFor(int year) {
         return holidays.stream().anyMatch(day -> day.getYear() == year);

@@ -6,6 +6,8 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.bandeng.yaml.Problem;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,5 +85,13 @@ class BusinessCalendarTest {
                 "calendar.yaml", "hours: { %s }\nyears: { 2026: { %s } }".formatted(hours, year), problems);
 
         assertThat(problems).singleElement().asString().contains(explanation);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2026-11-30,", "2026-12-01, 2027", "2026-12-31, 2027", "2027-03-01, 2027", "2025-12-01, 2025"})
+    void theNextYearIsMissingFromDecemberOn(LocalDate today, Integer missing) {
+        BusinessCalendar only2026 = new BusinessCalendar(Map.of(), Set.of(LocalDate.of(2026, 10, 1)), Set.of());
+
+        assertThat(only2026.missingYear(today).orElse(null)).isEqualTo(missing);
     }
 }

@@ -2,7 +2,6 @@ package org.bandeng.ticket.web;
 
 import java.time.Duration;
 import java.time.LocalDate;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -79,9 +78,6 @@ class RoutingController {
                 calendar.unusualDays(today, today.plusDays(DAYS_SHOWN)).stream()
                         .map(day -> day(day, calendar))
                         .toList());
-        // The State Council announces next year's holidays in November.
-        int year = today.plusDays(ChronoUnit.WEEKS.getDuration().toDays() * 6).getYear();
-        model.addAttribute("unknownYear", calendar.hasHolidaysFor(year) ? "" : String.valueOf(year));
     }
 
     private static Day day(LocalDate date, BusinessCalendar calendar) {

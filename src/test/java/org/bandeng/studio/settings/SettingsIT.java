@@ -64,9 +64,18 @@ class SettingsIT extends TownStories {
     @Test
     void hoursAndHolidaysChangeOnlyAfterThePreview() throws Exception {
         BusinessCalendar before = release().calendar();
+        Document form = page("/inbox/hours");
+        String emptyRow = "holidays."
+                + form.select("[name~=^holidays.\\d+.from][value^=20]").size();
         Document preview = send(
-                page("/inbox/hours"),
-                Map.of("week.6.hours", "9：00到11：00", "holidays.7.from", "2030-12-31", "holidays.7.until", "2031年1月2日"));
+                form,
+                Map.of(
+                        "week.6.hours",
+                        "9：00到11：00",
+                        emptyRow + ".from",
+                        "2030-12-31",
+                        emptyRow + ".until",
+                        "2031年1月2日"));
         assertThat(preview.select("#changes ins").eachText())
                 .hasSize(2)
                 .first()

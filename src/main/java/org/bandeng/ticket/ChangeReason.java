@@ -10,6 +10,8 @@ public enum ChangeReason implements Coded {
     NO_RULE,
     /** Nobody accepted it in time. */
     NOT_ACCEPTED,
+    /** The alert about an emergency did not reach the assignee. */
+    UNREACHED,
     /** The assignee declined the ticket. */
     DECLINED,
     /** The assignee no longer works here. */
@@ -26,6 +28,8 @@ public enum ChangeReason implements Coded {
     LOW_MARK,
     /** A resident says that it is not fixed. */
     NOT_FIXED,
+    /** The opening hours or the holidays changed, which moved the deadlines. */
+    CALENDAR_CHANGED,
     /** The hold expired. */
     WAITED_LONG_ENOUGH,
     /** The ticket was on hold for a resident, who has now answered. */

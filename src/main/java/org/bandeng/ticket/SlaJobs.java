@@ -4,11 +4,13 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.Function;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.data.DueJob;
 import org.bandeng.live.ChangeFeed;
+import org.bandeng.ticket.routing.DeadlineRescheduler;
 import org.bandeng.ticket.routing.RoutingRules;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -35,13 +37,22 @@ public class SlaJobs {
     private final TicketService ticketService;
     private final ResidentRepository residents;
     private final RoutingRules rules;
+    private final DeadlineRescheduler rescheduler;
     private final ResolutionFeedback resolutionFeedback;
     private final ChangeFeed live;
     private final TransactionalOperator transaction;
 
-    /** Processes the tickets whose reminder or deadline is due. */
+    /** Processes the tickets whose reminder or deadline is due. A changed calendar comes first, or a holiday would escalate them. */
     @DueJob
     public Mono<Void> run() {
+        return rescheduler
+                .run()
+                .doOnError(problem -> log.warn("The deadlines could not follow the calendar, trying again", problem))
+                .onErrorComplete()
+                .then(processDue());
+    }
+
+    private Mono<Void> processDue() {
         return Mono.defer(
                 () -> tickets.findDue(ticketService.now(), failed.asMap().keySet(), BATCH_SIZE)
                         .concatMap(number -> process(number).onErrorResume(problem -> {
@@ -61,6 +72,37 @@ public class SlaJobs {
                         .flatMap(this::due)
                         .flatMap(due -> ticketService.applyDecided(due.ticket(), due.command())))
                 .flatMap(ticket -> live.publish(ticket.resident()).thenReturn(ticket));
+    }
+
+    /**
+     * Passes on an emergency whose alert reached nobody. It stays if that would alert nobody new, because a late alert to its
+     * assignee is better than none.
+     *
+     * @param dispatchersHear whether office staff are alerted when a ticket loses its assignee
+     * @param first runs before, in the same transaction and under the ticket's lock
+     * @return the ticket; empty if it no longer has that version
+     */
+    public Mono<Ticket> passOnUnreached(
+            TicketNumber number, int version, boolean dispatchersHear, Function<Ticket, Mono<Void>> first) {
+        return transaction
+                .transactional(tickets.byNumber(number)
+                        .flatMap(ticket -> residents.tryLock(ticket.resident()))
+                        .flatMap(locked -> tickets.byNumber(number))
+                        .filter(ticket -> ticket.version() == version)
+                        .delayUntil(first)
+                        .flatMap(ticket -> ticketService
+                                .escalateOrReassign(ticket, ChangeReason.UNREACHED)
+                                .filter(command -> alertsSomebodyNew(ticket, command, dispatchersHear))
+                                .flatMap(command -> ticketService.applyDecided(ticket, command))
+                                .defaultIfEmpty(ticket)))
+                .delayUntil(ticket -> live.publish(ticket.resident()));
+    }
+
+    private static boolean alertsSomebodyNew(Ticket ticket, TicketCommand command, boolean dispatchersHear) {
+        Assignment next = command.assignment();
+        return command.action() != TicketAction.OVERDUE
+                && next != null
+                && (next.assignee() != null || dispatchersHear && ticket.assignee() != null);
     }
 
     private record Due(Ticket ticket, TicketCommand command) {}

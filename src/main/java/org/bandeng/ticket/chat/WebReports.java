@@ -106,22 +106,24 @@ public class WebReports {
         boolean urgent = !analysis.alarm().isEmpty();
         Script script =
                 urgent ? release.scripts().forEvent("emergency").orElseThrow() : mostLikelyScript(release, analysis);
-        PlaceReading said = release.placeIn(where.isEmpty() ? words : where, directory);
-        Optional<Place> place = said.places().size() == 1
-                ? Optional.of(said.places().get(0))
-                : where.isEmpty() && !said.named() ? home.map(HomeAddress::place) : Optional.empty();
-        String placeText = where.isEmpty()
-                ? place.map(each -> each.fullName() + said.detail()).orElse("")
-                : place.map(each -> each.fullName() + said.detail()).orElse(where);
+        TypedPlace place = where.isEmpty()
+                ? placeIn(release.placeIn(words, directory), home)
+                : TypedPlace.read(where, release, directory);
         return new NewTicket(
-                resident.id(),
-                script.name(),
-                script.title(),
-                words,
-                words,
-                place.map(Place::id).orElse(null),
-                placeText,
-                urgent);
+                resident.id(), script.name(), script.title(), words, words, place.id(), place.text(), urgent);
+    }
+
+    /** Returns the place that the report's text names, or the resident's home if it names none. */
+    private static TypedPlace placeIn(PlaceReading said, Optional<HomeAddress> home) {
+        if (said.places().size() == 1) {
+            Place place = said.places().get(0);
+            return new TypedPlace(place.id(), place.fullName() + said.detail());
+        }
+        return home.filter(any -> !said.named())
+                .map(own -> new TypedPlace(
+                        own.place().id(),
+                        said.detail().isEmpty() ? own.name() : own.place().fullName() + said.detail()))
+                .orElse(new TypedPlace(null, ""));
     }
 
     /** Returns the script of the most probable category. The resident is not asked; staff correct mistakes. */

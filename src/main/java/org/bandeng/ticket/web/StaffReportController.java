@@ -1,20 +1,20 @@
 package org.bandeng.ticket.web;
 
-import java.util.List;
 import java.util.regex.Pattern;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PhoneContacts;
-import org.bandeng.community.Place;
-import org.bandeng.community.PlaceId;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
+import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.data.ValidationException;
 import org.bandeng.inbox.CorrectionOptions;
 import org.bandeng.inbox.TicketActions;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.NewTicket;
 import org.bandeng.ticket.TicketService;
+import org.bandeng.ticket.chat.TypedPlace;
 import org.bandeng.ticket.mention.Mentions;
 import org.bandeng.ui.Form;
 import org.springframework.stereotype.Controller;
@@ -44,6 +44,8 @@ class StaffReportController {
     private final PhoneContacts phoneContacts;
     private final StaffRepository staff;
     private final CorrectionOptions corrections;
+    private final PlaceRepository places;
+    private final PublishedDialogs dialogs;
 
     @GetMapping("/inbox/report")
     String page(Form form, Model model) {
@@ -57,10 +59,8 @@ class StaffReportController {
     @GetMapping("/inbox/report-suggestion")
     @ResponseBody
     Mono<Suggestion> suggest(@RequestParam(defaultValue = "") String words) {
-        return corrections
-                .resolvePlace(words)
-                .map(Place::fullName)
-                .defaultIfEmpty("")
+        return places.directory()
+                .map(directory -> TypedPlace.suggestion(words, dialogs.release(), directory))
                 .map(place -> new Suggestion(corrections.categoryOf(words), place));
     }
 
@@ -85,12 +85,11 @@ class StaffReportController {
         ValidationException.require(form.has("category") && !words.isEmpty() && !where.isEmpty(), "incomplete", "");
         String category = form.value("category");
         String title = corrections.titleOf(category);
-        List<Place> found = form.placeReader().apply(where);
-        PlaceId place = found.size() == 1 ? found.get(0).id() : null;
-        String placeText = place == null ? where : found.get(0).fullName();
-        ValidationException.require(form.scope().contains(place), "elsewhere", "");
-        return reporter.map(
-                        id -> new NewTicket(id, category, title, words, words, place, placeText, form.has("urgent")))
+        return places.directory()
+                .map(directory -> TypedPlace.read(where, dialogs.release(), directory))
+                .doOnNext(place -> ValidationException.require(form.scope().contains(place.id()), "elsewhere", ""))
+                .flatMap(place -> reporter.map(id ->
+                        new NewTicket(id, category, title, words, words, place.id(), place.text(), form.has("urgent"))))
                 .flatMap(ticket ->
                         ticketService.open(ticket, Actor.staff(form.user().id())))
                 .as(transaction::transactional)

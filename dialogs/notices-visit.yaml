@@ -16,7 +16,7 @@ visit-waiting: |-
   也可以先打个电话：{phone}
   闻到煤气味：别按门铃、别开灯，退到楼外打 119；听见呼救打 120 和 110。见到了就说“见到人了”。
 visit-again: |-
-  请再去看一次{name}（{place}），上次没人应。
+  请再去看一次{name}（{place}），还不能确定人没事。
   留意：{note}
   去过了告诉我“见到人了”还是“没人应”。人要是不舒服，先打 120。
 visit-passed-on: |-
@@ -40,7 +40,15 @@ visit-alarm: |-
 visit-well: |-
   {name}联系上了，这次不用再上门、打电话了。人要是不舒服，先打 120，再告诉社区。
   微信发不到{staff.name}那里，请您转告一声。
-visit-remark: 看望{name}（{place}）的同事说：{summary}
+visit-remark: |-
+  看望{name}（{place}）的同事说：{summary}
+  电话：{phone}
+visit-remarks: |-
+  {list}
+  {text}
+visit-remark-whose: |-
+  您说的是哪一位？请带上称呼再说一遍，我好转给一起负责的同事。人要是不舒服，先打 120。
+  {list}
 visit-remark-noted: |-
   {name}的情况我转给一起负责的同事。人要是不舒服，先打 120。确定没事了，再告诉我“见到人了”。
   微信发不到{staff.name}那里，请您现在就给{staff.name}打电话！

@@ -34,6 +34,9 @@ public class VisitRepository {
     }
 
     private record Row(long id, ByteBuffer sealed, StaffId stewardId, StaffId coordinatorId, int day, LocalTime at) {}
+
+    private record RemarkRow(StaffId staffId, ByteBuffer sealed, Instant at) {}
+
     /** Fetches the key, or makes one. Nothing can be read or written before. */
     public Mono<Void> ready() {
         return encryption.initialize();
@@ -106,6 +109,24 @@ public class VisitRepository {
                 status,
                 now,
                 by);
+    }
+
+    Mono<Void> add(Remark remark) {
+        return sql.execute(
+                "insert into visit_remark (visit_id, staff_id, sealed, at) values ($1, $2, $3, $4)",
+                remark.visitId(),
+                remark.staffId(),
+                encryption.encrypt(remark.words()),
+                remark.at());
+    }
+
+    /** Returns what colleagues said during a visit, oldest first. */
+    public Flux<Remark> remarksOf(Visit visit) {
+        return sql.query(
+                        RemarkRow.class,
+                        "select staff_id, sealed, at from visit_remark where visit_id = $1 order by id",
+                        visit.id())
+                .map(row -> new Remark(visit.id(), row.staffId, encryption.decrypt(row.sealed), row.at));
     }
 
     private Flux<Recipient> recipients(String query, Object... parameters) {

@@ -44,6 +44,9 @@ public class VisitService implements JobHandler {
     private static final LocalTime EARLIEST = LocalTime.of(7, 0);
     private static final LocalTime LATEST = LocalTime.of(18, 0);
 
+    /** A reply has room for about 600 characters. The page shows all remarks. */
+    private static final int REMARKS_IN_REPLY = 2;
+
     private final VisitRepository visits;
     private final NotificationService notifications;
     private final StaffRepository staff;
@@ -115,13 +118,61 @@ public class VisitService implements JobHandler {
                 .then();
     }
 
-    /** Passes words that are no finding to the other colleague, and returns the reply. The visit stays open. */
+    /** Keeps words that are no finding, alerts the other colleague, and returns the reply. The visit stays open, or opens again. */
+    @Transactional
     public Mono<Notice> remark(Recipient recipient, Visit visit, String words, StaffId by) {
-        Notice remark = notice("visit-remark", recipient, visit).with("summary", words);
-        return names(colleagues(recipient).filter(each -> !each.equals(by)).filterWhen(each -> notifications
-                        .sendToStaff(each, remark)
-                        .map(told -> !told)))
-                .map(unreached -> notice("visit-remark-noted", recipient, visit).with("staff.name", unreached));
+        Notice remark = remarkNotice(recipient, visit, words).urgent();
+        return scheduler
+                .lock(SILENCE, visit.id())
+                .then(visits.lock(visit.id()))
+                .filter(Visit::isOver)
+                .flatMap(over -> move(over, Visit.Status.AGAIN, by))
+                .then(visits.add(new Remark(visit.id(), by, words, clock.instant())))
+                .then(names(
+                        colleagues(recipient).filter(each -> !each.equals(by)).filterWhen(each -> alert(
+                                        each, remark, recipient, visit)
+                                .map(told -> !told))))
+                .map(unreached -> (visit.isUrgent()
+                                ? notice(recipient, visit)
+                                : notice("visit-remark-noted", recipient, visit))
+                        .with("staff.name", unreached));
+    }
+
+    /** An office's {@code templates.yaml} may lack the remark. The template that asks for a call is always there. */
+    private Mono<Boolean> alert(StaffId colleague, Notice remark, Recipient recipient, Visit visit) {
+        return notifications
+                .sendToStaff(colleague, remark)
+                .flatMap(told -> told
+                        ? Mono.just(true)
+                        : notifications
+                                .alwaysReaches(colleague, "visit-call")
+                                .filter(reaches -> reaches)
+                                .flatMap(reaches -> notifications.sendToStaff(
+                                        colleague,
+                                        notice("visit-call", recipient, visit).urgent()))
+                                .defaultIfEmpty(false));
+    }
+
+    /** Puts the other colleagues' current remarks before a reply, because a template carries no words. */
+    public Mono<Notice> withRemarks(Notice reply, StaffId reader) {
+        return visits.knownTo(reader)
+                .concatMap(recipient -> visits.visitsOf(recipient).take(2).concatMap(visit -> visits.remarksOf(visit)
+                        .filter(remark -> remark.isCurrent(visit, clock.instant())
+                                && !remark.staffId().equals(reader))
+                        .takeLast(REMARKS_IN_REPLY)
+                        .map(remark -> notifications.text(remarkNotice(recipient, visit, remark.words())))))
+                .collectList()
+                .filter(remarks -> !remarks.isEmpty())
+                .map(remarks -> Notice.of("visit-remarks")
+                        .with("list", remarks)
+                        .with("text", notifications.text(reply))
+                        .asConfidential())
+                .map(notice -> reply.question() == null ? notice : notice.asking(reply.question()))
+                .defaultIfEmpty(reply);
+    }
+
+    private static Notice remarkNotice(Recipient recipient, Visit visit, String words) {
+        return notice("visit-remark", recipient, visit).with("summary", words);
     }
 
     /** The notice that says what is to be done now. */

@@ -122,6 +122,11 @@ class VisitStoriesIT extends TownStories {
         IntStream.range(0, 6)
                 .forEach(i ->
                         notifications.send(to, Notice.of("activity-see-you")).block());
+        await("the ordinary notices")
+                .until(() ->
+                        program.rows("select 1 from delivery where status = 'held' and resident_id = " + idOf(resident))
+                                        .size()
+                                == 2);
         notifications
                 .send(to, Notice.of("visit-alarm").with("name", "卫奶奶").urgent())
                 .block();
@@ -147,6 +152,58 @@ class VisitStoriesIT extends TownStories {
         assertThat(program.value("select place_text from ticket where urgent and resident_id = " + idOf(stewardChen)))
                 .asString()
                 .contains("5号楼1单元301");
+    }
+
+    @Test
+    void aRemarkReachesACoordinatorWhoseMessagesAreUsedUp() throws Exception {
+        theVisitIsDue("李奶奶");
+        program.rows("update service_window set remaining = 0 where resident_id = " + idOf(convenor));
+
+        assertThat(stewardChen.says("李奶奶发烧了，一个人躺着起不来")).contains("120").doesNotContain("微信发不到");
+
+        await("a template")
+                .untilAsserted(() -> assertThat(weChat.postsTo("/cgi-bin/message/template/send", convenor.openId()))
+                        .anyMatch(post -> post.toString().contains("请马上给一位邻居打电话")));
+        assertThat(convenor.says("看望")).contains("李奶奶发烧了，一个人躺着起不来", "13900001111");
+    }
+
+    @Test
+    void thePageShowsARemarkFirstAndForADay() throws Exception {
+        assertThat(enters("何爷爷")).isEqualTo(VISITS);
+        assertThat(enters("许奶奶")).isEqualTo(VISITS);
+
+        stewardChen.says("许奶奶两天没吃饭了");
+
+        hears(convenor, "许奶奶两天没吃饭了");
+        assertThat(page(VISITS)
+                        .select("section.card:first-of-type .alert-danger")
+                        .text())
+                .contains("许奶奶两天没吃饭了", "陈秀英");
+        assertThat(program.value("select position(convert_to('吃饭', 'UTF8') in sealed) from visit_remark"))
+                .isEqualTo(0);
+        assertThat(stewardChen.says("见到人了")).contains("许奶奶联系上了");
+        assertThat(page(VISITS).select(".alert-danger").text()).contains("两天没吃饭了");
+        clock.goOn(Duration.ofHours(25));
+        assertThat(page(VISITS).select(".alert-danger").text()).doesNotContain("两天没吃饭了");
+        assertThat(page(VISITS).select("q").text()).contains("两天没吃饭了");
+    }
+
+    @Test
+    void aRemarkAfterGoodNewsOpensTheVisitAgain() throws Exception {
+        theVisitIsDue("吕奶奶");
+        assertThat(stewardChen.says("见到人了")).contains("联系上了");
+
+        stewardChen.says("她说这两天头晕");
+
+        hears(convenor, "她说这两天头晕");
+        assertThat(convenor.says("打通了")).contains("吕奶奶联系上了");
+    }
+
+    @Test
+    void aRemarkWithoutANameAsksForIt() throws Exception {
+        theVisitIsDue("施奶奶", "张爷爷");
+
+        assertThat(stewardChen.says("她两天没吃饭了")).contains("带上称呼", "施奶奶", "120");
     }
 
     @Test

@@ -39,12 +39,16 @@ class VisitCommands implements ChatFeature {
     private final Clock clock;
 
     /** A recipient's latest visit, and the colleague who writes. */
-    private record Latest(Recipient recipient, Visit visit, StaffId colleague) {}
+    private record Latest(Recipient recipient, Visit visit, StaffId colleague) {
+        String name() {
+            return recipient.details().name();
+        }
+    }
 
     @Override
     public List<ChatCommand> commands() {
         return List.of(
-                typed("(?:今天)?看望(?:谁|名单)?", this::said, URGENT, CONFIDENTIAL),
+                typed("(?:今天)?看望(?:谁|名单)?", this::list, URGENT, CONFIDENTIAL),
                 typed(FindingParser.ANY, this::said, URGENT, CONFIDENTIAL),
                 answer(VisitService.DOOR, Visit.Finding.SEEN, Visit.Finding.NO_ANSWER),
                 answer(VisitService.PHONE, Visit.Finding.REACHED, Visit.Finding.NOT_REACHED),
@@ -73,6 +77,14 @@ class VisitCommands implements ChatFeature {
                 .concatMap(recipient ->
                         visits.visitsOf(recipient).next().map(visit -> new Latest(recipient, visit, member.id()))));
     }
+
+    /** Answers 看望 with what is to be done and what colleagues have said. */
+    private Mono<Notice> list(Arguments arguments, MessageContext context) {
+        return latest(context).collectList().filter(all -> !all.isEmpty()).flatMap(all -> choose(
+                        all.stream().filter(each -> !each.visit.isOver()).toList(), null, context)
+                .flatMap(reply -> service.withRemarks(reply, all.get(0).colleague)));
+    }
+
     /** A name in the words decides which visit is meant. If several remain, the colleague is asked. */
     private Mono<Notice> said(Arguments arguments, MessageContext context) {
         String words = arguments.words();
@@ -80,74 +92,83 @@ class VisitCommands implements ChatFeature {
                 .thenMany(latest(context))
                 .collectList()
                 .filter(all -> !all.isEmpty())
-                .flatMap(all -> {
-                    List<Latest> named = all.stream()
-                            .filter(each ->
-                                    words.contains(each.recipient.details().name()))
-                            .toList();
-                    String rest = named.isEmpty()
-                            ? words
-                            : words.replace(named.get(0).recipient.details().name(), "");
-                    Visit.Finding finding = FindingParser.parse(rest)
-                            .filter(found -> !named.isEmpty() || !FindingParser.isAboutWork(words))
-                            .orElse(null);
-                    boolean danger = context.isEmergency(FindingParser.besides(rest));
-                    boolean corrects = finding != null
-                            && !finding.isGood()
-                            && (!named.isEmpty() || all.stream().allMatch(each -> each.visit.isOver()));
-                    List<Latest> open = (named.isEmpty() ? all : named)
-                            .stream()
-                                    .filter(each -> !each.visit.isOver()
-                                            || corrects && each.visit.isCorrectable(clock.instant()))
-                                    .toList();
-                    if (named.isEmpty()
-                                    && (FindingParser.isAboutWork(words)
-                                                    && open.stream().noneMatch(each -> each.visit.isUrgent())
-                                            || open.isEmpty() && (words.length() > 5 || context.isInAssigneeDialog()))
-                            || danger && open.size() != 1) {
-                        return Mono.empty();
-                    }
-                    if (open.size() == 1
-                            && (danger
-                                    || finding == null
-                                            && !words.contains("看望")
-                                            && !open.get(0).visit.isUrgent())) {
-                        Latest own = open.get(0);
-                        String place = context.placeIn(rest).isPresent()
-                                ? ""
-                                : own.recipient.details().place() + "，";
-                        return service.remark(own.recipient, own.visit, words, own.colleague)
-                                .map(reply -> reply.with(ChatCommand.FORWARD, danger ? place + rest : ""));
-                    }
-                    return switch (open.size()) {
-                        case 0 -> Mono.just(Notice.of("visit-none"));
-                        case 1 -> report(open.get(0).visit.id(), finding, context);
-                        default ->
-                            Mono.just(Notice.of(WHICH)
-                                    .asking(ChatQuestion.choice(WHICH, finding == null ? 0 : finding.ordinal() + 1)
-                                            .withOptions(open.stream()
-                                                    .map(each -> ChatQuestion.Option.of(
-                                                            each.visit.id(),
-                                                            each.recipient
-                                                                    .details()
-                                                                    .name()))
-                                                    .toList())
-                                            .asFollowUp()));
-                    };
-                });
+                .flatMap(all -> said(words, all, context));
     }
-    /** 李奶奶没开门 matters on any day of the week. */
+
+    private Mono<Notice> said(String words, List<Latest> all, MessageContext context) {
+        List<Latest> named = all.stream()
+                .filter(each -> words.contains(each.name()))
+                .sorted(Comparator.comparingInt(each -> -words.lastIndexOf(each.name())))
+                .toList();
+        String rest = named.isEmpty() ? words : words.replace(named.get(0).name(), "");
+        boolean work = FindingParser.isAboutWork(words);
+        Visit.Finding finding = FindingParser.parse(rest)
+                .filter(found -> !named.isEmpty() || !work)
+                .orElse(null);
+        boolean danger = context.isEmergency(FindingParser.besides(rest));
+        boolean remark = danger || finding == null;
+        boolean worrying = finding == null ? !work && !context.isInAssigneeDialog() : !finding.isGood();
+        boolean corrects =
+                (danger || worrying) && (!named.isEmpty() || all.stream().allMatch(each -> each.visit.isOver()));
+        List<Latest> open = (named.isEmpty() ? all : remark ? named.subList(0, 1) : named)
+                .stream()
+                        .filter(each -> !each.visit.isOver() || corrects && each.visit.isCorrectable(clock.instant()))
+                        .toList();
+        if (named.isEmpty() && work && open.stream().noneMatch(each -> each.visit.isUrgent())
+                || open.isEmpty()
+                        && (named.isEmpty() ? words.length() > 5 || context.isInAssigneeDialog() : finding == null)
+                || danger && open.size() != 1) {
+            return Mono.empty();
+        }
+        if (!remark || open.isEmpty()) {
+            return choose(open, finding, context);
+        }
+        if (open.size() > 1) {
+            return Mono.just(Notice.of("visit-remark-whose")
+                    .with("list", open.stream().map(Latest::name).toList()));
+        }
+        Latest own = open.get(0);
+        String place =
+                context.placeIn(rest).isPresent() ? "" : own.recipient.details().place() + "，";
+        return service.remark(own.recipient, own.visit, words, own.colleague)
+                .map(reply -> reply.with(ChatCommand.FORWARD, danger ? place + rest : ""));
+    }
+
+    /** Reports the finding for the one open visit, or asks which is meant. */
+    private Mono<Notice> choose(List<Latest> open, Visit.@Nullable Finding finding, MessageContext context) {
+        return switch (open.size()) {
+            case 0 -> Mono.just(Notice.of("visit-none"));
+            case 1 -> report(open.get(0).visit.id(), finding, context);
+            default ->
+                Mono.just(Notice.of(WHICH)
+                        .asking(ChatQuestion.choice(WHICH, finding == null ? 0 : finding.ordinal() + 1)
+                                .withOptions(open.stream()
+                                        .map(each -> ChatQuestion.Option.of(each.visit.id(), each.name()))
+                                        .toList())
+                                .asFollowUp()));
+        };
+    }
+
+    /** 李奶奶没开门 and 李奶奶发烧了 matter on any day of the week. */
     private Mono<Void> openIfWorried(String words, MessageContext context) {
-        return Mono.justOrEmpty(FindingParser.parse(words))
-                .filter(finding -> !finding.isGood() && !FindingParser.isAboutWork(words))
-                .flatMap(bad -> staff.findByResident(context.sender()))
+        return staff.findByResident(context.sender())
                 .flatMapMany(member -> visits.knownTo(member.id()))
                 .filter(recipient -> words.contains(recipient.details().name()))
                 // 王大爷说李奶奶没开门 is about the last name.
                 .sort(Comparator.comparingInt(
                         recipient -> -words.lastIndexOf(recipient.details().name())))
                 .next()
+                .filter(recipient ->
+                        isWorrying(words.replace(recipient.details().name(), ""), context))
                 .flatMap(service::openUnplanned);
+    }
+
+    private static boolean isWorrying(String words, MessageContext context) {
+        return !FindingParser.isAboutWork(words)
+                        && FindingParser.parse(words)
+                                .filter(Visit.Finding::isGood)
+                                .isEmpty()
+                || context.isEmergency(FindingParser.besides(words));
     }
 
     /** Without a finding it asks the visit's question again. */

@@ -1,7 +1,10 @@
 package org.bandeng.visit.web;
 
+import java.time.Clock;
 import java.time.DayOfWeek;
+import java.time.Instant;
 import java.time.LocalTime;
+import java.util.Comparator;
 import java.util.List;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffId;
@@ -9,6 +12,7 @@ import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.ui.Form;
 import org.bandeng.visit.Recipient;
+import org.bandeng.visit.Remark;
 import org.bandeng.visit.Visit;
 import org.bandeng.visit.VisitRepository;
 import org.bandeng.visit.VisitService;
@@ -19,6 +23,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.server.ResponseStatusException;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Lists those whom the user looks after. Nobody else sees them, not even an administrator. */
@@ -33,20 +38,55 @@ class VisitController {
     private final VisitService service;
     private final VisitRepository visits;
     private final StaffRepository staff;
+    private final Clock clock;
 
-    record Row(Recipient recipient, List<Visit> visits, boolean deliverable) {}
+    record Row(Recipient recipient, List<Visit> visits, List<Remark> remarks, boolean deliverable, Instant now) {
+
+        /** The remarks that still need attention. */
+        public List<Remark> current() {
+            return visits.stream()
+                    .flatMap(visit -> of(visit).stream().filter(remark -> remark.isCurrent(visit, now)))
+                    .toList();
+        }
+
+        /** The remarks of a visit that are only history. */
+        public List<Remark> past(Visit visit) {
+            return of(visit).stream()
+                    .filter(remark -> !remark.isCurrent(visit, now))
+                    .toList();
+        }
+
+        public boolean isWorrying() {
+            return !current().isEmpty() || visits.stream().anyMatch(Visit::isUrgent);
+        }
+
+        private List<Remark> of(Visit visit) {
+            return remarks.stream()
+                    .filter(remark -> remark.visitId() == visit.id())
+                    .toList();
+        }
+    }
 
     @GetMapping
     String list(Form form, Model model) {
         model.addAttribute("colleagues", colleagues())
+                .addAttribute("names", staff.names())
                 .addAttribute("orphans", visits.withoutCoordinator().count())
-                .addAttribute("rows", visits.knownTo(form.user().id()).concatMap(recipient -> visits.visitsOf(recipient)
-                        .take(VISITS_SHOWN)
-                        .collectList()
-                        .zipWith(
-                                service.isDeliverable(recipient),
-                                (last, deliverable) -> new Row(recipient, last, deliverable))));
+                .addAttribute(
+                        "rows",
+                        visits.knownTo(form.user().id())
+                                .concatMap(this::row)
+                                .sort(Comparator.comparing(row -> !row.isWorrying())));
         return "visit/list";
+    }
+
+    private Mono<Row> row(Recipient recipient) {
+        return visits.visitsOf(recipient).take(VISITS_SHOWN).collectList().flatMap(last -> Flux.fromIterable(last)
+                .concatMap(visits::remarksOf)
+                .collectList()
+                .zipWith(
+                        service.isDeliverable(recipient),
+                        (remarks, deliverable) -> new Row(recipient, last, remarks, deliverable, clock.instant())));
     }
     /** Adds a recipient, or changes one whose coordinator the user is. */
     @PostMapping

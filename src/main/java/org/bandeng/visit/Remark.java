@@ -1,0 +1,17 @@
+package org.bandeng.visit;
+
+import java.time.Duration;
+import java.time.Instant;
+import org.bandeng.community.StaffId;
+
+/** What a colleague said about a recipient beyond "seen" or "no answer", such as 发烧了. Every remark counts as worrying. */
+public record Remark(long visitId, StaffId staffId, String words, Instant at) {
+
+    /** 见到人了 ends a visit, but not a fever. */
+    private static final Duration CURRENT_FOR = Duration.ofDays(1);
+
+    /** Whether it still needs attention: its visit is open, or it is less than a day old. */
+    public boolean isCurrent(Visit visit, Instant now) {
+        return !visit.isOver() || now.isBefore(at.plus(CURRENT_FOR));
+    }
+}

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.bandeng.community.BusinessCalendar;
 import org.bandeng.community.LinkCodes;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
@@ -27,6 +28,7 @@ import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRelations;
 import org.bandeng.ticket.TicketRepository;
+import org.bandeng.ticket.routing.RoutingRules;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -91,15 +93,20 @@ class ClosedLoopIT {
     @Test
     void theBotSaysItAlertedStaffOnlyIfTheyAreReachable() {
         TestResident fitterQian = bound("钱师傅");
-        assertThat(auntLi.says("12号楼2单元着火了")).contains("已经发消息叫");
+        assertThat(auntLi.says("12号楼2单元着火了")).contains("正在发消息叫");
 
         fitterQian.event("unsubscribe", "");
 
         assertThat(uncleWang.says("12号楼1单元着火了")).contains("没有能直接叫到的人", "119");
     }
 
+    /** Skips public holidays, which would move the deadlines. */
     private void mondayMorning() {
         LocalDate monday = LocalDate.now(clock).with(TemporalAdjusters.next(DayOfWeek.MONDAY));
+        BusinessCalendar calendar = program.bean(RoutingRules.class).calendar();
+        while (!calendar.unusualDays(monday, monday.plusWeeks(2)).isEmpty()) {
+            monday = monday.plusWeeks(1);
+        }
         clock.becomes(monday + "T10:00");
     }
 

@@ -79,7 +79,7 @@ class TicketNotifications implements TicketListener {
     private static String notificationKey(Ticket ticket, TicketEvent event) {
         Actor.Kind by = event.actor().kind();
         boolean byRule = by == Actor.Kind.SYSTEM;
-        if (event.isPrivate()) {
+        if (event.isPrivate() || EmergencyWarnings.covers(event)) {
             return "";
         }
         if (by == Actor.Kind.RESIDENT || by == Actor.Kind.NEIGHBOUR) {

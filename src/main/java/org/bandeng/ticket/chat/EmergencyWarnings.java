@@ -1,0 +1,105 @@
+package org.bandeng.ticket.chat;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import lombok.RequiredArgsConstructor;
+import org.bandeng.community.ResidentId;
+import org.bandeng.community.ResidentRepository;
+import org.bandeng.conversation.release.PublishedDialogs;
+import org.bandeng.notification.Outbox;
+import org.bandeng.notification.OutgoingMessage;
+import org.bandeng.notification.Priority;
+import org.bandeng.notification.TicketDeliveries;
+import org.bandeng.ticket.ChangeReason;
+import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketAction;
+import org.bandeng.ticket.TicketEvent;
+import org.bandeng.ticket.TicketListener;
+import org.bandeng.ticket.TicketRepository;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+
+/**
+ * Warns the reporters of an emergency that nobody is coming yet, and gives the numbers to call. Each warning goes out once, and
+ * again only when a missed deadline moves the ticket up a level: WeChat's five messages must last until somebody accepts.
+ */
+@Component
+@RequiredArgsConstructor
+class EmergencyWarnings implements TicketListener {
+
+    private static final String UNREACHED = "emergency-unreached";
+    private static final String UNACCEPTED = "emergency-unaccepted";
+
+    private final Outbox outbox;
+    private final TicketDeliveries deliveries;
+    private final TicketRepository tickets;
+    private final ResidentRepository residents;
+    private final PublishedDialogs dialogs;
+    private final TicketFormatter formatter;
+    private final Clock clock;
+
+    /** Returns whether a warning takes the place of the event's ordinary notification. */
+    static boolean covers(TicketEvent event) {
+        return event.ticket().urgent()
+                && (event.cause() == ChangeReason.NOT_ACCEPTED || event.cause() == ChangeReason.UNREACHED);
+    }
+
+    @Override
+    public Mono<Void> onEvent(Ticket ticket, TicketEvent event) {
+        if (!ticket.urgent()) {
+            return Mono.empty();
+        }
+        if (!ticket.allows(TicketAction.ACCEPT)) {
+            return deliveries.cancel(ticket.id().value(), List.of(UNREACHED, UNACCEPTED));
+        }
+        if (event.cause() != ChangeReason.NOT_ACCEPTED) {
+            return Mono.empty();
+        }
+        return event.action() == TicketAction.ESCALATE ? warn(ticket, UNACCEPTED) : warnOnce(ticket, UNACCEPTED);
+    }
+
+    /** Says that an alert did not go out. Call it while the ticket is locked. */
+    Mono<Void> unreached(Ticket ticket) {
+        return warnOnce(ticket, UNREACHED);
+    }
+
+    private Mono<Void> warnOnce(Ticket ticket, String notice) {
+        return deliveries
+                .find(List.of(ticket.id().value()), List.of(notice))
+                .count()
+                .flatMap(earlier -> earlier > 0 ? Mono.empty() : warn(ticket, notice));
+    }
+
+    /** An earlier warning that is still unsent is replaced, so that they do not arrive in a heap after an outage. */
+    private Mono<Void> warn(Ticket ticket, String notice) {
+        return deliveries
+                .cancel(ticket.id().value(), List.of(UNREACHED, UNACCEPTED))
+                .thenMany(tickets.reportersOf(ticket))
+                .concatMap(residents::find)
+                .filter(resident -> !resident.openId().isCaller())
+                .concatMap(resident -> outbox.put(message(resident.id(), ticket, notice)))
+                .then();
+    }
+
+    private OutgoingMessage message(ResidentId resident, Ticket ticket, String notice) {
+        Map<String, String> facts = formatter.notificationVariables(ticket);
+        // The reporter's own words for the place are not for neighbours who follow the ticket.
+        if (!resident.equals(ticket.resident())) {
+            facts.put("ticket.place", "");
+        }
+        facts.put("ticket.status", TicketFormatter.status(ticket, dialogs.notices()));
+        facts.put("time", formatter.timestamp(clock.instant()));
+        OutgoingMessage.Options options = new OutgoingMessage.Options(
+                notice, facts, Map.of(), null, ticket.id().value(), null, null, false, false);
+        return new OutgoingMessage(
+                resident,
+                OutgoingMessage.Author.SYSTEM,
+                null,
+                dialogs.notices().render(notice, facts),
+                options,
+                Duration.ZERO,
+                Priority.URGENT);
+    }
+}

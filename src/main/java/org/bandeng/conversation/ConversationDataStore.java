@@ -21,6 +21,7 @@ class ConversationDataStore implements PersonalDataStore {
         return sql.executeEach(
                 resident,
                 "delete from conversation_wait where resident_id = $1",
+                "delete from conversation_fallback where resident_id = $1",
                 "delete from dialog_turn where resident_id = $1",
                 "delete from unreadable where message_id in (select id from message where resident_id = $1)",
                 "delete from message where resident_id = $1",
@@ -32,6 +33,7 @@ class ConversationDataStore implements PersonalDataStore {
         return sql.executeEach(
                 ids,
                 "delete from conversation_wait where message_id = any($1)",
+                "delete from conversation_fallback where resident_id in (select resident_id from message where id = any($1)) and not exists (select 1 from message later where later.resident_id = conversation_fallback.resident_id and later.id <> all($1))",
                 "delete from dialog_turn where (resident_id, message_id) in (select resident_id, id from message where id = any($1))",
                 "delete from unreadable where message_id = any($1)",
                 "update message set reply_to = null where reply_to = any($1)",

@@ -7,17 +7,17 @@ import java.time.LocalDateTime;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentRepository;
+import org.bandeng.conversation.history.FallbackStates;
 import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.notification.MessagingWindow;
 import org.bandeng.notification.Outbox;
-import org.bandeng.notification.OutboxRelay;
 import org.bandeng.notification.OutgoingMessage;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.QueryTimeoutException;
@@ -34,9 +34,6 @@ import reactor.core.scheduler.Schedulers;
 @Slf4j
 public class ConversationService {
 
-    /** The timeout for storing a deferred call. Together with the reply timeout it stays below WeChat's limit of five seconds. */
-    private static final Duration DEFER_TIMEOUT = Duration.ofMillis(300);
-
     /** A turn is aborted after this time to free its connections. A normal turn takes a few milliseconds. */
     private static final Duration TURN_TIMEOUT = Duration.ofSeconds(20);
 
@@ -50,7 +47,7 @@ public class ConversationService {
     private final SpeechToText speechToText;
     private final FallbackClassification fallbackClassification;
     private final Outbox outbox;
-    private final OutboxRelay relay;
+    private final FallbackStates fallbackStates;
     private final MessageMetrics metrics;
     private final PublishedDialogs dialogs;
     private final PendingQuestions pendingQuestions;
@@ -58,53 +55,32 @@ public class ConversationService {
     private final ConversationProperties properties;
     private final Clock clock;
 
-    /**
-     * Processes a message. Processing starts with the first subscription and continues if the subscriber cancels. A reply that
-     * is not ready within {@code replyTimeout} is pushed.
-     *
-     * @param replyTimeout how long the webhook call may wait
-     * @param deferredProcessing stores the call when that time is up
-     * @return the reply to the call; {@link Reply#NONE} if there is none or it is not ready
-     */
-    public Mono<Reply> receive(
-            InboundMessage inboundMessage, Duration replyTimeout, DeferredProcessing deferredProcessing) {
-        AtomicReference<CallState> call = new AtomicReference<>(CallState.WAITS);
-        Instant begin = Instant.now();
-        Mono<Reply> work = conversationLock
-                .acquire(inboundMessage.openId(), inboundMessage.key())
-                .flatMap(turn -> turn instanceof ConversationLock.AlreadyHandled alreadyHandled
-                        ? claim(alreadyHandled.reply())
-                        : process(inboundMessage, (ConversationLock.Acquired) turn))
-                .onErrorResume(ConversationService::isRedisDown, away -> processWithoutState(inboundMessage, away)
-                        .flatMap(this::claim))
-                .doOnSuccess(taken -> metrics.recordSuccess(Duration.between(begin, Instant.now())))
-                .doOnError(problem -> metrics.recordFailure())
-                .onErrorResume(problem -> handleFailure(inboundMessage, problem))
-                .flatMap(reply -> call.compareAndSet(CallState.WAITS, CallState.ANSWERED)
-                        ? Mono.just(reply)
-                        : pushNow(inboundMessage, reply)
-                                .flatMap(pushed ->
-                                        deferredProcessing.markProcessed().thenReturn(pushed)))
-                .cache();
-        return work.timeout(
-                replyTimeout,
-                Mono.defer(() -> call.compareAndSet(CallState.WAITS, CallState.OVER)
-                        ? deferredProcessing
-                                .store()
-                                .timeout(DEFER_TIMEOUT)
-                                .then(showTyping(inboundMessage))
-                                .thenReturn(Reply.NONE)
-                                .onErrorResume(problem -> opensMessagingWindow(inboundMessage)
-                                        ? Mono.just(unsavedReply("system-slow"))
-                                        : Mono.error(problem))
-                        : work));
+    /** Processes a message. It needs only PostgreSQL, and fails if the message could not be stored. */
+    public Mono<Reply> process(InboundMessage inboundMessage) {
+        return Mono.defer(() -> {
+            Instant begin = Instant.now();
+            return conversationLock
+                    .acquire(inboundMessage.openId(), inboundMessage.key())
+                    .map(turn -> turn instanceof ConversationLock.AlreadyHandled alreadyHandled
+                            ? claim(alreadyHandled.reply())
+                            : process(inboundMessage, (ConversationLock.Acquired) turn))
+                    // Only a failure of the lock is Redis's. PostgreSQL's timeouts have the same type.
+                    .onErrorResume(
+                            ConversationService::isRedisDown,
+                            away -> Mono.just(processWithoutRedis(inboundMessage, away)))
+                    .flatMap(work -> work)
+                    .doOnSuccess(taken -> metrics.recordSuccess(Duration.between(begin, Instant.now())))
+                    .doOnError(problem -> metrics.recordFailure());
+        });
     }
 
-    /** The state of the webhook call: waiting, answered with the reply, or timed out. */
-    private enum CallState {
-        WAITS,
-        ANSWERED,
-        OVER
+    /** Stores a message that the bot keeps failing on, and hands it to staff. */
+    public Mono<Reply> giveToStaff(InboundMessage inboundMessage) {
+        return transaction.transactional(inboundMessageWriter
+                .write(inboundMessage, ResidentRepository.NEXT_FENCE)
+                .flatMap(arrival -> arrival.messageId() == null
+                        ? transcript.replyTo(inboundMessage.key())
+                        : giveToStaff(arrival.resident(), arrival.messageId())));
     }
 
     /**
@@ -127,23 +103,12 @@ public class ConversationService {
         Mono<Processed> work = places.directory()
                 .flatMap(directory -> transaction.transactional(residents
                         .lockForTurn(turn.openId(), resident.account(), turn.fence())
-                        .filter(present -> !present.isErased() && turn.state().pendingMessageId() == pendingMessageId)
-                        .flatMap(present -> {
-                            HomeAddress homeAddress = HomeAddress.at(present.home(), present.homeRoom(), directory)
-                                    .orElse(null);
-                            InputInterpreter inputInterpreter = new InputInterpreter(
-                                    dialogs.release(), directory, homeAddress, LocalDateTime.now(clock));
-                            MessageContext context = new MessageContext(
-                                    present,
-                                    turn.state(),
-                                    new InboundMessage.Content.Silent("silence"),
-                                    0,
-                                    null,
-                                    InboundMessageWriter.Subjects.NONE,
-                                    inputInterpreter,
-                                    true);
-                            return messageRouter.routeSilence(context, last).flatMap(result -> write(context, result));
-                        })));
+                        .filter(present -> !present.isErased())
+                        .flatMap(present -> fallbackStates
+                                .take(present.id(), turn.state())
+                                .flatMap(state -> state.pendingMessageId() == pendingMessageId
+                                        ? answerSilence(present, state, directory, last)
+                                        : Mono.just(new Processed(present, state, Reply.NONE, true))))));
         return work.flatMap(taken -> conversationLock.commit(turn, resident.id(), taken.after, Reply.NONE))
                 .switchIfEmpty(Mono.defer(() -> conversationLock.release(turn)))
                 .onErrorResume(problem -> conversationLock
@@ -152,9 +117,20 @@ public class ConversationService {
                         .then(Mono.error(problem)));
     }
 
-    /** Shows the typing indicator in the background, so that the call does not wait. */
-    private Mono<Void> showTyping(InboundMessage inboundMessage) {
-        return Mono.fromRunnable(() -> relay.typing(inboundMessage.openId()).subscribe());
+    private Mono<Processed> answerSilence(
+            Resident resident, StoredConversation state, PlaceDirectory directory, boolean last) {
+        HomeAddress homeAddress =
+                HomeAddress.at(resident.home(), resident.homeRoom(), directory).orElse(null);
+        MessageContext context = new MessageContext(
+                resident,
+                state,
+                new InboundMessage.Content.Silent("silence"),
+                0,
+                null,
+                InboundMessageWriter.Subjects.NONE,
+                new InputInterpreter(dialogs.release(), directory, homeAddress, LocalDateTime.now(clock)),
+                true);
+        return messageRouter.routeSilence(context, last).flatMap(result -> write(context, result));
     }
 
     /** Stores a body whose sender cannot be identified, for staff to inspect. Never fails. */
@@ -179,28 +155,25 @@ public class ConversationService {
                 });
     }
 
-    private Mono<Reply> pushNow(InboundMessage inboundMessage, Reply reply) {
-        Long id = reply.messageId();
-        if (id != null) {
-            return outbox.pushNow(id).thenReturn(reply);
-        }
-        return reply.isEmpty()
-                ? Mono.just(reply)
-                : relay.sendUnrecorded(inboundMessage.openId(), reply.text()).thenReturn(reply);
-    }
-
     private Mono<Reply> process(InboundMessage inboundMessage, ConversationLock.Acquired turn) {
         Mono<Processed> work = places.directory().flatMap(directory -> recognize(inboundMessage, turn, directory)
                 .flatMap(recognized -> processWithoutTransaction(recognized, turn, directory)
-                        .switchIfEmpty(Mono.defer(() -> transaction.transactional(
-                                processInTransaction(recognized, turn.fence(), turn.state(), directory))))));
+                        .switchIfEmpty(Mono.defer(() -> transaction.transactional(processInTransaction(
+                                recognized,
+                                turn.fence(),
+                                arrival -> arrival.hasFallbackState()
+                                        ? fallbackStates.take(arrival.resident().id(), turn.state())
+                                        : Mono.just(turn.state()),
+                                directory))))));
         Mono<Processed> timeout = conversationLock
                 .renew(turn, TURN_TIMEOUT)
                 .then(Mono.error(() -> new TimeoutException("The turn took longer than " + TURN_TIMEOUT)));
         return Mono.firstWithSignal(work, timeout)
                 .flatMap(taken -> conversationLock
                         .commit(turn, taken.resident.id(), taken.after, taken.reply)
-                        .onErrorResume(ConversationService::isRedisDown, away -> Mono.empty())
+                        .onErrorResume(
+                                ConversationService::isRedisDown,
+                                away -> fallbackStates.save(taken.resident.id(), taken.after))
                         .then(taken.again ? claim(taken.reply) : Mono.just(taken.reply)))
                 .onErrorResume(problem -> conversationLock
                         .release(turn)
@@ -295,16 +268,20 @@ public class ConversationService {
     }
 
     private Mono<Processed> processInTransaction(
-            Recognized recognized, long fence, StoredConversation before, PlaceDirectory directory) {
+            Recognized recognized,
+            long fence,
+            Function<InboundMessageWriter.Arrival, Mono<StoredConversation>> stateOf,
+            PlaceDirectory directory) {
         InboundMessage inboundMessage = recognized.incoming();
         return inboundMessageWriter
                 .write(inboundMessage, fence)
                 .switchIfEmpty(Mono.error(() -> new IllegalStateException("A later turn of this resident came first")))
-                .flatMap(arrival -> arrival.messageId() == null
-                        ? transcript
-                                .replyTo(inboundMessage.key())
-                                .map(reply -> new Processed(arrival.resident(), before, reply, true))
-                        : answer(recognized, contextOf(arrival, before, recognized, directory, true)));
+                .flatMap(arrival -> stateOf.apply(arrival)
+                        .flatMap(before -> arrival.messageId() == null
+                                ? transcript
+                                        .replyTo(inboundMessage.key())
+                                        .map(reply -> new Processed(arrival.resident(), before, reply, true))
+                                : answer(recognized, contextOf(arrival, before, recognized, directory, true))));
     }
 
     private MessageContext contextOf(
@@ -361,16 +338,20 @@ public class ConversationService {
                 .thenReturn(processed(context, turnResult, 0));
     }
 
-    /** Stores the message and hands it to staff while Redis is down. An unfinished dialog may be lost, but the message is not. */
-    private Mono<Reply> processWithoutState(InboundMessage inboundMessage, Throwable away) {
-        log.warn("Redis does not answer; the message goes to the staff", away);
-        return transaction.transactional(inboundMessageWriter
-                .write(inboundMessage, ResidentRepository.NEXT_FENCE)
-                .flatMap(arrival -> arrival.messageId() == null
-                        ? transcript.replyTo(inboundMessage.key())
-                        : opensMessagingWindow(inboundMessage)
-                                ? giveToStaff(arrival.resident(), arrival.messageId())
-                                : answerWithoutState(arrival, inboundMessage)));
+    /** Processes a message while Redis is down. The resident's row is the lock, and PostgreSQL keeps the state. */
+    private Mono<Reply> processWithoutRedis(InboundMessage inboundMessage, Throwable away) {
+        log.warn("Redis does not answer; the message is processed without it", away);
+        return places.directory()
+                .flatMap(directory -> recognize(inboundMessage)
+                        .map(message -> new Recognized(message, FallbackClassifier.Opinion.NONE, 0))
+                        .flatMap(recognized -> transaction.transactional(processInTransaction(
+                                        recognized,
+                                        ResidentRepository.NEXT_FENCE,
+                                        arrival -> fallbackStates.load(
+                                                arrival.resident().id()),
+                                        directory)
+                                .delayUntil(taken -> fallbackStates.save(taken.resident.id(), taken.after)))))
+                .flatMap(taken -> taken.again ? claim(taken.reply) : Mono.just(taken.reply));
     }
 
     private Mono<Reply> giveToStaff(Resident resident, long messageId) {
@@ -379,29 +360,8 @@ public class ConversationService {
         return residents.handOver(resident.id()).then(outbox.put(busy)).map(id -> new Reply(busy(), id));
     }
 
-    /** Handles events that need no dialog state: unsubscribing, consents and delivery reports. */
-    private Mono<Reply> answerWithoutState(InboundMessageWriter.Arrival arrival, InboundMessage inboundMessage) {
-        return places.directory()
-                .flatMap(directory -> answer(contextOf(
-                        arrival,
-                        StoredConversation.EMPTY,
-                        new Recognized(inboundMessage, FallbackClassifier.Opinion.NONE, 0),
-                        directory,
-                        true)))
-                .thenReturn(Reply.NONE);
-    }
-
     private String busy() {
         return dialogs.notices().render("busy", Map.of());
-    }
-
-    /** Asks a waiting resident to resend the message. For other events it passes the error on, so that WeChat retries. */
-    private Mono<Reply> handleFailure(InboundMessage inboundMessage, Throwable problem) {
-        if (!opensMessagingWindow(inboundMessage)) {
-            return Mono.error(problem);
-        }
-        log.error("A message could not be taken; the resident was asked to send it again", problem);
-        return Mono.just(unsavedReply("not-saved"));
     }
 
     private static boolean isRedisDown(Throwable problem) {
@@ -416,9 +376,4 @@ public class ConversationService {
      * @param again whether the message had already been answered
      */
     private record Processed(Resident resident, StoredConversation after, Reply reply, boolean again) {}
-
-    /** Creates a reply without using the database. */
-    private Reply unsavedReply(String notice) {
-        return new Reply(dialogs.notices().render(notice, Map.of()), null);
-    }
 }

@@ -8,17 +8,25 @@ import reactor.core.publisher.Mono;
  */
 public interface DeferredProcessing {
 
-    /** Stores the call. WeChat gets "success" only after that. */
+    /** Stores the call in the database, where any instance finds it. WeChat gets "success" only after that. */
     Mono<Void> store();
+
+    /** Stores the call on disk, from where it is processed as soon as the database works. */
+    Mono<Void> spool();
 
     /** Deletes the stored call after processing. Never fails. */
     Mono<Void> markProcessed();
 
-    /** Does nothing; for calls that are already stored. */
-    DeferredProcessing ALREADY_STORED = new DeferredProcessing() {
+    /** For a body that cannot be parsed, and so cannot be processed later. */
+    DeferredProcessing NONE = new DeferredProcessing() {
         @Override
         public Mono<Void> store() {
             return Mono.empty();
+        }
+
+        @Override
+        public Mono<Void> spool() {
+            return Mono.error(new IllegalStateException("An unreadable body is not kept on disk"));
         }
 
         @Override

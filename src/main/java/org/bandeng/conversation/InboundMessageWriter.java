@@ -6,6 +6,7 @@ import lombok.RequiredArgsConstructor;
 import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.InboundMessage.Content;
+import org.bandeng.conversation.history.FallbackStates;
 import org.bandeng.data.Sql;
 import org.bandeng.data.SqlParameters;
 import org.bandeng.notification.MessageQuota;
@@ -37,14 +38,15 @@ class InboundMessageWriter {
                 on conflict (dedup_key) where dedup_key is not null do nothing returning id),
             opened as (%s)
             select %s, (select id from written) as message_id, (select id from medium) as media,
-                exists (select 1 from delivery where resident_id = sender.id and %s) as held, %s
+                exists (select 1 from delivery where resident_id = sender.id and %s) as held, %s, %s as has_fallback_state
             from sender""".formatted(
                     ResidentRepository.LOCK_FOR_TURN,
                     MessageQuota.OPEN_WINDOW.formatted(
                             "select id, :interaction, :until, :remaining from sender where :remaining > 0"),
                     ResidentRepository.COLUMNS,
                     Outbox.HELD,
-                    SUBJECTS);
+                    SUBJECTS,
+                    FallbackStates.EXISTS);
 
     private final Sql sql;
     private final Outbox outbox;
@@ -56,12 +58,14 @@ class InboundMessageWriter {
      * @param messageId its id in the transcript; null if it is a duplicate
      * @param media our id of its picture, voice or video; null if it has none
      * @param subjects the earlier subjects that it may refer to
+     * @param hasFallbackState whether PostgreSQL has a newer state of the conversation than Redis
      */
     record Arrival(
             Resident resident,
             @Nullable Long messageId,
             @Nullable Long media,
-            Subjects subjects) {}
+            Subjects subjects,
+            boolean hasFallbackState) {}
 
     /**
      * The earlier subjects that a resident's message may refer to.

@@ -36,7 +36,7 @@ class MessageMetrics implements HealthIndicator {
                 .maximumExpectedValue(Duration.ofSeconds(20))
                 .register(meters);
         this.failures = Counter.builder("bandeng.messages.failed")
-                .description("Messages that could not be taken; the resident was asked to send them again")
+                .description("Attempts to process a message that failed; the message waits on disk for the next one")
                 .register(meters);
     }
 

@@ -79,7 +79,8 @@ public record StoredConversation(
         return emergency != null && emergency.calledOffAt == null && emergency.isRecent(now);
     }
 
-    StoredConversation afterTurn(
+    /** Returns the state after a run of the dialog engine. */
+    public StoredConversation afterTurn(
             ConversationState next, long message, Instant now, List<String> nowShown, String asked) {
         boolean waiting = next.top() != null;
         return new StoredConversation(

@@ -9,6 +9,7 @@ import lombok.RequiredArgsConstructor;
 import org.bandeng.community.OpenId;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.history.DialogTurn;
+import org.bandeng.conversation.history.FallbackStates;
 import org.bandeng.data.Batcher;
 import org.bandeng.data.Sql;
 import org.bandeng.notification.MessageQuota;
@@ -86,12 +87,12 @@ class TurnRepository {
             + "select received.id as message, coalesce(replied.id, 0) as reply from received left join replied on reply_to = received.id";
 
     /** Selects the senders and reserves an id for each message. The subquery hides the size of the batch, so PostgreSQL can reuse its plan. */
-    private static final String LOOK_UP =
-            """
-            select %s, nextval('message_id_seq') as message_id, null::bigint as media, %s
+    private static final String LOOK_UP = """
+            select %s, nextval('message_id_seq') as message_id, null::bigint as media, false as has_fallback_state, %s
             from resident sender
             where open_id = any(array(select unnest($1::text[]))) and erased_at is null and with_staff_since is null
-              and not exists (select 1 from delivery where resident_id = sender.id and %s)""".formatted(ResidentRepository.COLUMNS, InboundMessageWriter.SUBJECTS, Outbox.HELD);
+              and not exists (select 1 from delivery where resident_id = sender.id and %s) and not %s""".formatted(
+                    ResidentRepository.COLUMNS, InboundMessageWriter.SUBJECTS, Outbox.HELD, FallbackStates.EXISTS);
 
     private final Sql sql;
     private final JsonMapper json;

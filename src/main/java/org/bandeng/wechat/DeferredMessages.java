@@ -10,6 +10,7 @@ import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.DeferredProcessing;
 import org.bandeng.data.PersonalDataStore;
 import org.bandeng.data.Sql;
+import org.bandeng.wechat.spool.CallSpool;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -25,7 +26,10 @@ class DeferredMessages implements PersonalDataStore {
 
     private static final int MAX_ATTEMPTS = 20;
 
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
+
     private final Sql sql;
+    private final CallSpool spool;
     private final ResidentRepository residents;
     private final Clock clock;
 
@@ -38,6 +42,7 @@ class DeferredMessages implements PersonalDataStore {
 
     /** Returns the callbacks that store a call when it times out and delete it after processing. */
     DeferredProcessing processingFor(DeferredCall late) {
+        Instant receivedAt = clock.instant();
         return new DeferredProcessing() {
             @Override
             public Mono<Void> store() {
@@ -47,14 +52,35 @@ class DeferredMessages implements PersonalDataStore {
             }
 
             @Override
+            public Mono<Void> spool() {
+                return spool.add(late.key, late.body, late.call, receivedAt);
+            }
+
+            @Override
             public Mono<Void> markProcessed() {
-                return sql.execute("delete from deferred_message where dedup_key = $1", late.key)
-                        .onErrorResume(problem -> {
-                            log.warn("A late message is done but still kept, it will be looked at again", problem);
-                            return Mono.empty();
-                        });
+                return delete(late.key);
             }
         };
+    }
+
+    /** Deletes a processed call from the disk and the database. Never fails. */
+    Mono<Void> delete(String key) {
+        return spool.remove(key)
+                .then(sql.execute("delete from deferred_message where dedup_key = $1", key))
+                .onErrorResume(problem -> {
+                    log.warn("A late message is done but still kept, it will be looked at again", problem);
+                    return Mono.empty();
+                });
+    }
+
+    /** Returns the calls on disk, oldest first. Returns none while the database does not answer. */
+    Flux<CallSpool.SpooledCall> spooled() {
+        return spool.list()
+                .filter(calls -> !calls.isEmpty())
+                .filterWhen(calls -> sql.queryFirst(Boolean.class, "select true")
+                        .timeout(PROBE_TIMEOUT)
+                        .onErrorReturn(false))
+                .flatMapIterable(calls -> calls);
     }
 
     /** Claims the calls that a crashed instance left unprocessed. */

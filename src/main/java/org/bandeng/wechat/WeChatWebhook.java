@@ -77,10 +77,11 @@ class WeChatWebhook implements HttpHandlerDecoratorFactory {
     private Mono<String> receive(Call call, Plaintext clear) {
         // In compatible mode, the signature of an encrypted call could be reused for a plain one.
         return clear.key != null && !properties.compatible()
-                ? answer(call, clear)
+                ? answer(call, clear, Duration.ZERO)
                 : seen.claimSignature(call.signature, clear.body)
-                        .flatMap(own -> own
-                                ? answer(call, clear)
+                        .timed()
+                        .flatMap(own -> own.get()
+                                ? answer(call, clear, own.elapsedSinceSubscription())
                                 : Mono.error(new Refusal(
                                         HttpStatus.FORBIDDEN, "another body came under its signature before")));
     }
@@ -177,9 +178,9 @@ class WeChatWebhook implements HttpHandlerDecoratorFactory {
                 HttpStatus.FORBIDDEN, "it cannot be decrypted: " + (refused == null ? "" : refused.getMessage()));
     }
 
-    private Mono<String> answer(Call call, Plaintext clear) {
+    private Mono<String> answer(Call call, Plaintext clear, Duration spent) {
         return webhookMessageHandler
-                .handle(clear.body, call.timestamp + call.nonce, call.openId)
+                .handle(clear.body, call.timestamp + call.nonce, call.openId, spent)
                 .filter(answered -> !answered.reply().isEmpty())
                 .map(answered -> renderReply(call, clear, answered))
                 .defaultIfEmpty(PassiveReply.NO_REPLY);

@@ -3,16 +3,21 @@ package org.bandeng.wechat;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.OpenId;
 import org.bandeng.conversation.ConversationService;
 import org.bandeng.conversation.DeferredProcessing;
 import org.bandeng.conversation.InboundMessage;
 import org.bandeng.conversation.Reply;
+import org.bandeng.conversation.inbound.InboundService;
+import org.bandeng.data.DueJob;
 import org.bandeng.notification.MessagingWindow;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Parses verified webhook bodies and passes them to the conversation or the account events. */
@@ -20,9 +25,13 @@ import reactor.core.publisher.Mono;
 @Slf4j
 class WebhookMessageHandler {
 
-    /** No call waits for a recovered message, so its reply is pushed. */
-    private static final Duration NO_WAIT = Duration.ZERO;
+    /** A message that fails so often while the database answers is handed to staff. */
+    private static final int MAX_ATTEMPTS = 10;
 
+    /** The failed attempts by message key. */
+    private final Map<String, Integer> failures = new ConcurrentHashMap<>();
+
+    private final InboundService inbound;
     private final ConversationService conversationService;
     private final AccountEventRepository accountEvents;
     private final DeferredMessages deferredMessages;
@@ -31,11 +40,13 @@ class WebhookMessageHandler {
     private final Clock clock;
 
     WebhookMessageHandler(
+            InboundService inbound,
             ConversationService conversationService,
             AccountEventRepository accountEvents,
             DeferredMessages late,
             WeChatProperties properties,
             Clock clock) {
+        this.inbound = inbound;
         this.conversationService = conversationService;
         this.accountEvents = accountEvents;
         this.deferredMessages = late;
@@ -52,9 +63,10 @@ class WebhookMessageHandler {
      *
      * @param call distinguishes calls whose bodies have no timestamp
      * @param openId the sender according to the call's URL
+     * @param spent how much of the time for the reply the call has already used
      * @return empty if there is nothing to answer
      */
-    Mono<Answered> handle(String body, String call, Optional<OpenId> openId) {
+    Mono<Answered> handle(String body, String call, Optional<OpenId> openId, Duration spent) {
         WeChatMessage weChatMessage;
         try {
             weChatMessage = parser.parse(body, call);
@@ -71,7 +83,8 @@ class WebhookMessageHandler {
                 .flatMap(message -> receive(
                         message,
                         deferredMessages.processingFor(
-                                new DeferredMessages.DeferredCall(weChatMessage.key(), body, call))));
+                                new DeferredMessages.DeferredCall(weChatMessage.key(), body, call)),
+                        spent));
     }
 
     /** Events about somebody's consent come from the platform itself. */
@@ -93,12 +106,12 @@ class WebhookMessageHandler {
                 Instant.now(clock),
                 MessagingWindow.MESSAGE,
                 new InboundMessage.Content.Unreadable(body));
-        return receive(message, DeferredProcessing.ALREADY_STORED);
+        return receive(message, DeferredProcessing.NONE, Duration.ZERO);
     }
 
-    private Mono<Answered> receive(InboundMessage message, DeferredProcessing deferredProcessing) {
-        return conversationService
-                .receive(message, properties.replyWithin(), deferredProcessing)
+    private Mono<Answered> receive(InboundMessage message, DeferredProcessing deferredProcessing, Duration spent) {
+        Duration left = properties.replyWithin().minus(spent);
+        return inbound.receive(message, left.isNegative() ? Duration.ZERO : left, deferredProcessing)
                 .map(reply -> new Answered(message, reply));
     }
 
@@ -109,10 +122,27 @@ class WebhookMessageHandler {
                 deferredMessages.claimAbandoned().concatMap(this::reprocess).then());
     }
 
+    /** Processes the calls that waited on disk for the database, in the order of their arrival. */
+    @DueJob
+    Mono<Void> recoverSpooled() {
+        return Flux.defer(deferredMessages::spooled)
+                .concatMap(kept -> reprocess(new DeferredMessages.DeferredCall(kept.key(), kept.body(), kept.call())))
+                .then();
+    }
+
     private Mono<Void> reprocess(DeferredMessages.DeferredCall left) {
         log.warn("A message that was answered but not done is taken up again");
-        return Mono.justOrEmpty(InboundMessageMapper.toInboundMessage(parser.parse(left.body(), left.call())))
-                .flatMap(message -> conversationService.receive(message, NO_WAIT, deferredMessages.processingFor(left)))
-                .then();
+        return Mono.fromCallable(() -> parser.parse(left.body(), left.call()))
+                .flatMap(parsed -> Mono.justOrEmpty(InboundMessageMapper.toInboundMessage(parsed)))
+                .flatMap(message -> inbound.resume(message)
+                        .onErrorResume(problem -> failures.merge(left.key(), 1, Integer::sum) < MAX_ATTEMPTS
+                                ? Mono.error(problem)
+                                : inbound.giveUp(message)))
+                .then(Mono.fromRunnable(() -> failures.remove(left.key())))
+                .then(deferredMessages.delete(left.key()))
+                .onErrorResume(problem -> {
+                    log.warn("A kept message failed again and stays kept", problem);
+                    return Mono.empty();
+                });
     }
 }

@@ -3,6 +3,7 @@
         allowedDependencies = {
             "community",
             "conversation",
+            "conversation :: inbound",
             "conversation :: release",
             "data",
             "dialog",

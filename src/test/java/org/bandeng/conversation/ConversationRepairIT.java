@@ -131,7 +131,7 @@ class ConversationRepairIT {
     @Test
     void aWithdrawalOfTwoJobsSparesAThird() {
         auntLi.reports("11号楼3单元601我家厨房下水堵了");
-        auntLi.says("下水那个不用了");
+        saysAndConfirms("下水那个不用了", true);
         auntLi.reports("11号楼3单元楼道的灯不亮");
         auntLi.reports("另外11号楼3单元电梯坏了");
 

@@ -3,17 +3,13 @@ package org.bandeng.conversation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.stream.Stream;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
+import org.bandeng.support.ResidentTickets;
 import org.bandeng.support.Staff;
+import org.bandeng.support.StoreProcess;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -24,13 +20,10 @@ import org.junit.jupiter.api.Test;
 /** Redis or PostgreSQL fails at run time: residents get an accurate reply in time, and no report is lost. */
 class StoresAwayIT {
 
-    /** WeChat waits five seconds for an answer. */
-    private static final Duration IN_TIME = Duration.ofSeconds(5);
-
     private final FakeWeChat weChat = TestEnvironment.weChat();
     private final TestProgram program = TestEnvironment.program();
-    private final Store redis = new Store("redis/redis.pid");
-    private final Store postgreSql = new Store("postgresql/data/postmaster.pid");
+    private final StoreProcess redis = StoreProcess.redisOf(program);
+    private final StoreProcess postgreSql = StoreProcess.postgreSqlOf(program);
     private TestResident auntLi;
 
     @BeforeEach
@@ -48,21 +41,17 @@ class StoresAwayIT {
     }
 
     @Test
-    void withoutRedisTheReportIsStoredAndHandedOverToStaff() throws Exception {
+    void aReportGoesOnThroughAFailureOfRedis() throws Exception {
+        assertThat(auntLi.says("楼道灯坏了")).contains("几号楼");
         redis.hangs();
 
-        Instant begin = Instant.now();
-        String answer = auntLi.says("3号楼2单元楼道灯坏了");
-
-        assertThat(Duration.between(begin, Instant.now())).isLessThan(IN_TIME);
-        assertThat(answer).contains("已经记下", "工作人员");
-        assertThat(program.value("select count(*) from message m join resident r on r.id = m.resident_id"
-                        + " where content = '3号楼2单元楼道灯坏了' and open_id = '%s'".formatted(auntLi.openId())))
-                .isEqualTo(1L);
+        assertThat(auntLi.says("11号楼")).contains("几单元");
         assertThat(readiness()).isEqualTo(503);
-        assertThat(program.value("select with_staff_since is not null from resident where open_id = '%s'"
-                        .formatted(auntLi.openId())))
-                .isEqualTo(true);
+
+        redis.goesOn();
+        auntLi.reports("4单元");
+        assertThat(new ResidentTickets(program, auntLi).each("category || place_text"))
+                .containsExactly("lighting幸福里11号楼4单元");
     }
 
     @Test
@@ -88,18 +77,17 @@ class StoresAwayIT {
     }
 
     @Test
-    void withoutPostgreSqlTheResidentIsAskedToResend() throws Exception {
+    void withoutPostgreSqlAReportWaitsOnDisk() throws Exception {
         // The second instance uses the production time limit.
         auntLi = auntLi.via(TestEnvironment.secondInstance());
         auntLi.says("你好");
         postgreSql.hangs();
 
-        Instant begin = Instant.now();
-        String answer = auntLi.says("3号楼2单元楼道灯坏了");
-
-        assertThat(Duration.between(begin, Instant.now())).isLessThan(IN_TIME);
-        assertThat(answer).contains("再发一次").doesNotContain("编号");
+        assertThat(auntLi.says("楼道灯坏了")).contains("已经存下").doesNotContain("编号");
         assertThat(readiness()).isEqualTo(503);
+
+        postgreSql.goesOn();
+        weChat.awaitPush(auntLi.openId(), "几号楼");
     }
 
     @Test
@@ -117,65 +105,29 @@ class StoresAwayIT {
         program.rows("alter table message rename to message_away");
 
         for (int i = 0; i < 3; i++) {
-            assertThat(TestResident.of(program).says("3号楼2单元楼道灯坏了")).contains("没有记下来");
+            assertThat(auntLi.says("我的车位被占了")).contains("已经存下");
         }
 
         assertThat(readiness()).isEqualTo(503);
         program.rows("alter table message_away rename to message");
-        assertThat(TestResident.of(program).says("你好")).isNotEmpty();
-        assertThat(readiness()).isEqualTo(200);
+        weChat.awaitPush(auntLi.openId(), "？");
+        await().until(() -> readiness() == 200);
+    }
+
+    @Test
+    void aMessageThatKeepsFailingGoesToStaff() {
+        program.rows("alter table ticket add constraint refused check (words not like '%打不开的报修') not valid");
+        try {
+            assertThat(auntLi.says("9号楼3单元着火了，打不开的报修")).contains("119", "已经存下");
+
+            weChat.awaitPush(auntLi.openId(), "转给了工作人员");
+        } finally {
+            program.rows("alter table ticket drop constraint refused");
+        }
+        assertThat(auntLi.says("你好")).isNotEmpty();
     }
 
     private int readiness() throws Exception {
         return new Clerk(program).get("/actuator/health/readiness").statusCode();
-    }
-
-    /** An embedded store, identified by its PID file. */
-    private final class Store {
-
-        private final Path pidFile;
-
-        Store(String pidFile) {
-            this.pidFile = Path.of(program.property("bandeng.data-dir")).resolve(pidFile);
-        }
-
-        /** Suspends the process: connections stay open but get no response, as in a network partition. */
-        void hangs() {
-            signal("STOP");
-        }
-
-        void goesOn() {
-            signal("CONT");
-        }
-
-        void isKilled() {
-            process().destroyForcibly();
-        }
-
-        private ProcessHandle process() {
-            try {
-                return ProcessHandle.of(Long.parseLong(
-                                Files.readAllLines(pidFile).get(0).strip()))
-                        .orElseThrow();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-
-        private void signal(String signal) {
-            List<String> command = Stream.concat(
-                            Stream.of("kill", "-" + signal),
-                            Stream.concat(Stream.of(process()), process().descendants())
-                                    .map(process -> String.valueOf(process.pid())))
-                    .toList();
-            try {
-                new ProcessBuilder(command).start().waitFor();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new IllegalStateException(e);
-            }
-        }
     }
 }

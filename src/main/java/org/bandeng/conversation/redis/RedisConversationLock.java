@@ -74,7 +74,15 @@ class RedisConversationLock implements ConversationLock {
                 String.valueOf(WAITER_TIMEOUT.toMillis()),
                 String.valueOf(RATE_WINDOW.toMillis()));
         return retryUntilAcquired(scripts.runForStrings(BEGIN, names, arguments)
-                .mapNotNull(answer -> turn(answer, openId, messageKey, lease)));
+                        .mapNotNull(answer -> turn(answer, openId, messageKey, lease)))
+                .doOnError(problem -> releaseLater(
+                        new Acquired(openId, messageKey, 0, lease + "|" + messageKey, StoredConversation.EMPTY, 0)));
+    }
+
+    /** A stalled Redis runs the abandoned script when it goes on. The release behind it spares the next message a lease's wait. */
+    private void releaseLater(Acquired abandoned) {
+        release(abandoned)
+                .subscribe(null, problem -> log.debug("An abandoned lock may stay until its lease ends", problem));
     }
 
     /** Nearly every first attempt succeeds, so the retry chain is built lazily. */

@@ -1,0 +1,98 @@
+package org.bandeng.conversation.emergency;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.LocalDateTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
+import org.bandeng.chinese.Excerpt;
+import org.bandeng.community.CommunityProperties;
+import org.bandeng.community.OpenId;
+import org.bandeng.conversation.InboundMessage;
+import org.bandeng.conversation.release.DialogRelease;
+import org.bandeng.conversation.release.PublishedDialogs;
+import org.bandeng.dialog.ConversationState;
+import org.bandeng.dialog.DialogEngine;
+import org.bandeng.dialog.Input;
+import org.bandeng.dialog.Variables;
+import org.bandeng.nlu.PersonalData;
+import org.bandeng.notification.GroupRobot;
+import org.bandeng.text.Markup;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+import reactor.util.retry.Retry;
+
+/** Gives the advice and alerts the staff's chat group when an emergency cannot be registered. It uses no store. */
+@Component
+@RequiredArgsConstructor
+@Slf4j
+public class OutageAlarm {
+
+    /** People give the place in a second message, so the group also gets what follows a call for help. */
+    private static final Duration FORWARD_FOR = Duration.ofMinutes(30);
+
+    /** A robot takes 20 messages a minute, so the attempts span more than a minute. */
+    private static final Retry RETRY = Retry.backoff(5, Duration.ofSeconds(3));
+
+    private static final int FORWARDED_LENGTH = 200;
+
+    private final Cache<OpenId, Boolean> inDanger =
+            Caffeine.newBuilder().expireAfterWrite(FORWARD_FOR).build();
+
+    private final PublishedDialogs dialogs;
+    private final GroupRobot robot;
+    private final CommunityProperties community;
+    private final Clock clock;
+
+    /** Alerts the group in the background and returns the advice. Returns empty if the message is no emergency. */
+    public Optional<String> raise(InboundMessage message) {
+        DialogRelease release = dialogs.release();
+        String words = Markup.strip(wordsOf(message.content().forAnalysis()));
+        String alarm = words.isBlank() ? "" : release.understanding().detectEmergency(words, 0);
+        if (!alarm.isEmpty()) {
+            inDanger.put(message.openId(), true);
+            alertGroup("robot-outage", words);
+            return Optional.of(advice(release, words, release.supportedAlarm(alarm)));
+        }
+        if (!words.isBlank() && inDanger.getIfPresent(message.openId()) != null) {
+            alertGroup("robot-outage-more", words);
+        }
+        return Optional.empty();
+    }
+
+    /** Runs the emergency script up to its first action, which would open the ticket. */
+    private String advice(DialogRelease release, String words, String alarm) {
+        Input emergency = new Input.Event("emergency", Input.Words.of(words), Map.of("alarm", alarm), List.of());
+        Variables variables = release.variables(community.name(), null, LocalDateTime.now(clock));
+        return String.join(
+                "\n",
+                DialogEngine.turn(release.scripts(), ConversationState.EMPTY, emergency, variables)
+                        .replies());
+    }
+
+    /** The inbox is down too, so the group gets the words with their address, but without names and telephone numbers. */
+    private void alertGroup(String notice, String words) {
+        String text = dialogs.notices()
+                .render(notice, Map.of("text", Excerpt.of(PersonalData.remove(words), FORWARDED_LENGTH)));
+        Mono.defer(() -> robot.alert(text))
+                .retryWhen(RETRY)
+                .subscribe(
+                        null,
+                        problem -> log.error("The group robot did not take an emergency that is not registered yet"));
+    }
+
+    private static String wordsOf(InboundMessage.Content content) {
+        if (content instanceof InboundMessage.Content.Text text) {
+            return text.text();
+        }
+        if (content instanceof InboundMessage.Content.Position position) {
+            return position.label();
+        }
+        return content instanceof InboundMessage.Content.Voice voice ? voice.recognition() : "";
+    }
+}

@@ -1,0 +1,118 @@
+package org.bandeng.conversation.inbound;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
+import org.bandeng.conversation.ConversationService;
+import org.bandeng.conversation.DeferredProcessing;
+import org.bandeng.conversation.InboundMessage;
+import org.bandeng.conversation.Reply;
+import org.bandeng.conversation.emergency.OutageAlarm;
+import org.bandeng.conversation.release.PublishedDialogs;
+import org.bandeng.notification.MessagingWindow;
+import org.bandeng.notification.Outbox;
+import org.bandeng.notification.OutboxRelay;
+import org.springframework.stereotype.Service;
+import reactor.core.publisher.Mono;
+
+/** Answers a webhook call before WeChat's time is over. A message that is not done by then, or fails, is kept for later. */
+@Service
+@RequiredArgsConstructor
+@Slf4j
+public class InboundService {
+
+    /** Together with the reply timeout, this stays below WeChat's limit of five seconds. */
+    private static final Duration STORE_TIMEOUT = Duration.ofMillis(300);
+
+    private final ConversationService conversation;
+    private final OutageAlarm outageAlarm;
+    private final Outbox outbox;
+    private final OutboxRelay relay;
+    private final PublishedDialogs dialogs;
+
+    /**
+     * Processes a message. Processing starts with the first subscription and continues if the subscriber cancels. A reply that
+     * is not ready within {@code replyTimeout} is pushed.
+     *
+     * @return the reply to the call; {@link Reply#NONE} if there is none or it is not ready
+     */
+    public Mono<Reply> receive(InboundMessage message, Duration replyTimeout, DeferredProcessing later) {
+        // Whichever comes first answers the call: the result or the timeout.
+        AtomicBoolean answered = new AtomicBoolean();
+        Mono<Reply> work = conversation
+                .process(message)
+                .flatMap(reply -> answered.compareAndSet(false, true)
+                        ? Mono.just(reply)
+                        : push(reply).then(later.markProcessed()).thenReturn(reply))
+                .onErrorResume(problem -> {
+                    log.error("A message could not be processed and is kept for another attempt", problem);
+                    return answered.compareAndSet(false, true)
+                            ? spool(message, later, "not-saved")
+                            : later.spool()
+                                    .onErrorResume(lost -> relay.sendUnrecorded(message.openId(), text("not-saved")))
+                                    .thenReturn(Reply.NONE);
+                })
+                .cache();
+        return work.timeout(
+                replyTimeout, Mono.defer(() -> answered.compareAndSet(false, true) ? defer(message, later) : work));
+    }
+
+    /** Processes a message that was kept, and pushes the reply. Fails if the message must be kept longer. */
+    public Mono<Void> resume(InboundMessage message) {
+        return conversation.process(message).flatMap(this::push);
+    }
+
+    /** Hands a kept message to staff, because the bot fails on it although the stores work. */
+    public Mono<Void> giveUp(InboundMessage message) {
+        return conversation.giveToStaff(message).flatMap(this::push);
+    }
+
+    private Mono<Reply> defer(InboundMessage message, DeferredProcessing later) {
+        return later.store()
+                .timeout(STORE_TIMEOUT)
+                .then(Mono.fromSupplier(() -> outageAlarm
+                        .raise(message)
+                        .map(advice -> unrecorded(advice + "\n" + text("danger-kept")))
+                        .orElseGet(() -> showTyping(message))))
+                .onErrorResume(problem -> spool(message, later, "system-slow"));
+    }
+
+    /** Keeps the message on disk. If that fails too, the resident gets the notice {@code unkept}. */
+    private Mono<Reply> spool(InboundMessage message, DeferredProcessing later, String unkept) {
+        if (message.interaction() == MessagingWindow.NONE) {
+            // Nobody waits for an answer. If the disk fails too, the error makes WeChat repeat the event.
+            return later.spool().thenReturn(Reply.NONE);
+        }
+        return later.spool()
+                .thenReturn(true)
+                .doOnError(problem ->
+                        log.error("A message could not be kept; the resident was asked to send it again", problem))
+                .onErrorReturn(false)
+                .map(kept -> unrecorded(outageAlarm
+                        .raise(message)
+                        .map(advice -> advice + "\n" + text(kept ? "danger-kept" : unkept))
+                        .orElseGet(() -> text(kept ? "kept" : unkept))));
+    }
+
+    /** The indicator is shown in the background, so that the call does not wait. */
+    private Reply showTyping(InboundMessage message) {
+        relay.typing(message.openId())
+                .subscribe(null, problem -> log.debug("The typing indicator was not shown", problem));
+        return Reply.NONE;
+    }
+
+    private Mono<Void> push(Reply reply) {
+        Long id = reply.messageId();
+        return id == null ? Mono.empty() : outbox.pushNow(id);
+    }
+
+    private String text(String notice) {
+        return dialogs.notices().render(notice, Map.of());
+    }
+
+    private static Reply unrecorded(String text) {
+        return new Reply(text, null);
+    }
+}

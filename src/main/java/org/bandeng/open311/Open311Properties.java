@@ -1,6 +1,8 @@
 package org.bandeng.open311;
 
 import java.util.Set;
+import org.bandeng.dialog.Script;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
@@ -8,14 +10,30 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Access settings for the Open311 API.
  *
  * @param apiKeys the keys that allow reporting; if there are none, reporting is disabled
- * @param hidden the categories that are not published
+ * @param hidden the categories that are neither published nor offered; null for the default, which publishes no complaints
+ *     about neighbours
  */
 @ConfigurationProperties("bandeng.open311")
 public record Open311Properties(
-        @DefaultValue({}) Set<String> apiKeys,
-        @DefaultValue("neighbour-dispute") Set<String> hidden) {
+        @DefaultValue({}) Set<String> apiKeys, @Nullable Set<String> hidden) {
+
+    private static final String DISPUTE = "neighbour-dispute";
+
+    /** With the building and the time, the neighbour could tell who complained. Other systems may still report most of them. */
+    private static final Set<String> ABOUT_NEIGHBOURS = Set.of(DISPUTE, "noise", "pets", "illegal-building");
+
     public Open311Properties {
         apiKeys = Set.copyOf(apiKeys);
-        hidden = Set.copyOf(hidden);
+        hidden = hidden == null ? null : Set.copyOf(hidden);
+    }
+
+    /** Returns whether a category is listed as a service and can be reported. */
+    boolean offers(Script script) {
+        return hidden == null ? !script.name().equals(DISPUTE) : !hidden.contains(script.name());
+    }
+
+    /** Returns whether the tickets of a category are published. */
+    boolean publishes(Script script) {
+        return !script.head().confidential() && !(hidden == null ? ABOUT_NEIGHBOURS : hidden).contains(script.name());
     }
 }

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
@@ -33,12 +35,20 @@ public class OpenDataMapper {
     private final Open311Properties properties;
     private final Clock clock;
 
-    /** Returns the public categories. */
+    /** Returns the categories that can be reported. */
     public List<Script> services() {
         return dialogs.scripts().all().stream()
                 .filter(Script::opensTicket)
-                .filter(script -> !properties.hidden().contains(script.name()))
+                .filter(properties::offers)
                 .toList();
+    }
+
+    /** Returns the names of the categories whose tickets are published. */
+    public Set<String> published() {
+        return services().stream()
+                .filter(properties::publishes)
+                .map(Script::name)
+                .collect(Collectors.toSet());
     }
 
     public Optional<Script> service(String code) {

@@ -155,6 +155,18 @@ class Open311IT {
         assertThat(get("requests/" + quarrel + ".json").statusCode()).isEqualTo(404);
     }
 
+    @Test
+    void complaintsAboutNeighboursAreNotPublished() throws Exception {
+        TicketNumber noise = TestResident.of(program).reports("5号楼1单元半夜唱歌太吵了");
+
+        assertThat(get("requests.json").body()).doesNotContain("\"" + noise + "\"", "噪音");
+        assertThat(get("requests.json?service_code=noise").body()).isEqualTo("[]");
+        assertThat(get("requests/" + noise + ".json").statusCode()).isEqualTo(404);
+        assertThat(get("services.json").body())
+                .as("other systems still report them")
+                .contains("noise");
+    }
+
     private static JsonNode row(HttpResponse<String> answer, TicketNumber number) {
         for (JsonNode each : JSON.readTree(answer.body())) {
             if (each.path("service_request_id").asString().equals(number.toString())) {

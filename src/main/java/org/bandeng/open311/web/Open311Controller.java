@@ -108,8 +108,7 @@ public class Open311Controller {
     }
 
     private boolean isPublic(Ticket ticket) {
-        return ticket.status() != TicketStatus.WITHDRAWN
-                && data.service(ticket.category()).isPresent();
+        return ticket.status() != TicketStatus.WITHDRAWN && data.published().contains(ticket.category());
     }
 
     private Mono<Open311Response> rows(Flux<Ticket> found) {
@@ -138,8 +137,7 @@ public class Open311Controller {
             throw new Open311Exception(HttpStatus.BAD_REQUEST, "status is open or closed");
         }
         Set<String> wanted = Set.copyOf(parameterValues(given, "service_code"));
-        Set<String> shown = data.services().stream()
-                .map(Script::name)
+        Set<String> shown = data.published().stream()
                 .filter(name -> wanted.isEmpty() || wanted.contains(name))
                 .collect(Collectors.toSet());
         int size = number(given, "page_size", MAX_RESULTS);

@@ -156,6 +156,8 @@ negotiation-offered: |-
   好的。现在各方的方案：
   {list}
   各方都确认了才算数。回复“协商”看有没有新的方案。
+negotiation-withheld: 好的，不给对方看，只有主持的人看得到。
+negotiation-offer-withdrawn: 好的，撤回来了，对方现在看不到了。不过对方可能已经看过。
 negotiation-noted: 好的，记下了。
 negotiation-terms: |-
   “{title}”谈下来的内容，请您一字一句看清楚：
@@ -183,6 +185,7 @@ negotiation-attention: |-
   <a href="{page}">点这里打开</a>
 negotiation-entry-confirmed: 在微信里确认了协议。
 negotiation-entry-refused: 不同意协议。
+negotiation-entry-withheld: 不同意把自己说的方案给对方看。
 negotiation-entry-conditional: 同意，但是有条件，没有算作确认：
 negotiation-entry-kept: 回访：都做到了。
 negotiation-entry-broken: 回访：没有做到。

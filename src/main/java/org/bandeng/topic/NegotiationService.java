@@ -80,6 +80,15 @@ public class NegotiationService implements JobHandler {
                                 ? participants.add(topic.id(), MEMBER, resident, "")
                                 : participants.bind(invitation.id(), resident))));
     }
+    /** Shows a party's statement to the other side on the mediator's word. Fails if the party has withheld it. */
+    @Transactional
+    public Mono<Void> passOn(long id, long statement) {
+        return topics.entry(statement)
+                .filter(entry -> entry.topicId() == id && entry.kind() == TopicEntry.Kind.STATEMENT)
+                .doOnNext(entry -> require(entry.isShareable(), "withheld", ""))
+                .flatMap(entry -> topics.makeOffer(id, statement));
+    }
+
     /** Asks the parties to confirm terms. Confirmations of earlier terms are void. */
     @Transactional
     public Mono<Void> propose(long id, String terms) {

@@ -1,6 +1,7 @@
 package org.bandeng.topic;
 
 import java.time.Instant;
+import java.util.regex.Pattern;
 import org.bandeng.community.ResidentId;
 import org.bandeng.ticket.TicketNumber;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,29 @@ public record TopicEntry(
         @Nullable TicketNumber ticketNumber,
         int round,
         Instant at) {
+
+    private static final Pattern AMOUNT =
+            Pattern.compile("(?<![元楼栋\\p{Nd}])\\p{Nd}{3}|[\\p{Nd}一二两三四五六七八九十][百千万块元%]|方案");
+
+    /** Returns whether a party's words may be an offer or a secret limit. The party is then asked whether to show them. */
+    public static boolean namesAmount(String words) {
+        return AMOUNT.matcher(words).find();
+    }
+
+    /** Returns whether its author was asked to show it, and refused or has not answered. With their consent it is an offer. */
+    public boolean isWithheld() {
+        return isOwnStatement() && namesAmount(content);
+    }
+
+    /** Returns whether the mediator may pass it on to the other side. */
+    public boolean isShareable() {
+        return isOwnStatement() && !isWithheld();
+    }
+
+    /** Anonymous demands and the bot's notes about a party's answers are statements too. */
+    private boolean isOwnStatement() {
+        return kind == Kind.STATEMENT && residentId != null && !author.isEmpty();
+    }
 
     /** What an entry is. */
     public enum Kind {

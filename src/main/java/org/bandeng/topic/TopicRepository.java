@@ -168,6 +168,14 @@ public class TopicRepository {
                 id);
     }
 
+    /** Hides a party's offer from the other side again. */
+    public Mono<Void> withdrawOffer(long topic, long id) {
+        return sql.execute(
+                "update topic_entry set kind = 'statement' where topic_id = $1 and id = $2 and kind = 'offer'",
+                topic,
+                id);
+    }
+
     Mono<Void> linkEntry(long id, TicketNumber ticket) {
         return sql.execute("update topic_entry set ticket_number = $2 where id = $1", id, ticket);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.bandeng.TownStories;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.TestResident;
@@ -111,5 +112,46 @@ class NegotiationStoriesIT extends TownStories {
         assertThat(li.says("别的事")).contains("编号");
         assertThat(li.says("我要他赔2000")).contains("漏水赔偿");
         assertThat(li.says("2号楼着火了")).contains("119");
+    }
+
+    @Test
+    void theMediatorCannotPassOnARefusedOffer() throws Exception {
+        String topic = sends("/inbox/topics", "/closed", "title=空调滴水", "parties=李女士\n周先生");
+        TestResident li = joins(topic, "李女士");
+        TestResident zhou = joins(topic, "周先生");
+        zhou.says("跟你们交个底，4200以内都行");
+        assertThat(zhou.says("别告诉他")).contains("不给对方看");
+        zhou.says("实在不行4300也认了");
+        li.says("我只想睡个安稳觉");
+
+        assertThat(page(topic).text()).contains("不同意把自己说的方案给对方看");
+        assertThat(page(topic).select("li:has(.withheld)").eachText()).hasSize(2);
+        assertThat(page(topic).select("li:has(form[action$=/offer])").text())
+                .contains("安稳觉")
+                .doesNotContain("4200", "4300");
+        for (var entry : program.rows(
+                "select id from topic_entry where author = '周先生' and topic_id = " + found(topic, "(\\d+)"))) {
+            clerk.submit(
+                    page(topic),
+                    topic + "/entries/offer",
+                    Map.of("item", entry.get("id").toString()));
+        }
+        assertThat(shown(phoneOf(li), topic.replace("/inbox", "/r")).text()).doesNotContain("4200", "4300", "不同意把");
+        sends(topic, "/entries/offer");
+        assertThat(shown(phoneOf(zhou), topic.replace("/inbox", "/r")).text()).contains("安稳觉");
+    }
+
+    @Test
+    void aPartyTakesAnOfferBack() throws Exception {
+        String topic = sends("/inbox/topics", "/closed", "title=空调滴水", "parties=李女士\n周先生");
+        TestResident zhou = joins(topic, "周先生");
+        zhou.says("我出4400");
+        zhou.says("给对方看");
+        Object offer = program.value("select max(id) from topic_entry where kind = 'offer'");
+
+        assertThat(zhou.taps("negotiation-share:" + offer + ":2", "不给")).contains("撤回来了");
+        assertThat(shown(phoneOf(joins(topic, "李女士")), topic.replace("/inbox", "/r"))
+                        .text())
+                .doesNotContain("4400");
     }
 }

@@ -11,12 +11,13 @@ import static org.bandeng.topic.Participant.Role.PARTY;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.community.ResidentId;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.command.ChatCommand;
 import org.bandeng.conversation.command.ChatCommand.Arguments;
 import org.bandeng.conversation.command.ChatFeature;
+import org.bandeng.conversation.command.ConfidentialSenders;
 import org.bandeng.notification.ChatQuestion;
 import org.bandeng.notification.Notice;
 import org.bandeng.notification.NotificationService;
@@ -33,13 +34,10 @@ import reactor.core.publisher.Mono;
 /** Takes what the parties of a closed topic write. Nothing of it appears in the ordinary inbox. */
 @Component
 @RequiredArgsConstructor
-class NegotiationCommands implements ChatFeature {
+class NegotiationCommands implements ChatFeature, ConfidentialSenders {
 
     private static final String STATEMENT = "negotiation-statement";
     private static final String SHARE = "negotiation-share";
-
-    private static final Pattern AMOUNT =
-            Pattern.compile("(?<![元楼栋\\p{Nd}])\\p{Nd}{3}|[\\p{Nd}一二两三四五六七八九十][百千万块元%]|方案");
 
     private final NegotiationService service;
     private final TopicRepository topics;
@@ -63,6 +61,11 @@ class NegotiationCommands implements ChatFeature {
                 ChatCommand.of(SHARE, this::share, CONFIDENTIAL),
                 ChatCommand.of(NegotiationService.TERMS, this::confirm, CONFIDENTIAL, ChatCommand.Flag.STRICT),
                 ChatCommand.of(NegotiationService.FOLLOW_UP, this::followUp, CONFIDENTIAL));
+    }
+
+    @Override
+    public Mono<Boolean> includes(ResidentId resident) {
+        return participants.isInClosedTopic(resident);
     }
 
     private Mono<Notice> join(Arguments arguments, MessageContext context) {
@@ -126,7 +129,7 @@ class NegotiationCommands implements ChatFeature {
                             }
                             boolean offer = participant.role() == PARTY
                                     && topic.status() == Topic.Status.OPEN
-                                    && AMOUNT.matcher(words).find();
+                                    && TopicEntry.namesAmount(words);
                             Notice reply = notices.notice(
                                     words.isEmpty() ? "negotiation-photo" : offer ? SHARE : "negotiation-stated",
                                     topic);
@@ -147,11 +150,11 @@ class NegotiationCommands implements ChatFeature {
 
     private Mono<Notice> share(Arguments arguments, MessageContext context) {
         return topics.entry(arguments.number())
-                .filter(entry ->
-                        context.sender().equals(entry.residentId()) && entry.kind() == TopicEntry.Kind.STATEMENT)
+                .filter(entry -> context.sender().equals(entry.residentId())
+                        && (entry.kind() == TopicEntry.Kind.STATEMENT
+                                || entry.kind() == TopicEntry.Kind.OFFER && arguments.option() == 2))
                 .flatMap(entry -> party(entry.topicId(), context)
-                        .flatMap(party -> topics.find(entry.topicId()))
-                        .flatMap(topic -> switch (arguments.option()) {
+                        .flatMap(party -> topics.find(entry.topicId()).flatMap(topic -> switch (arguments.option()) {
                             case 1 ->
                                 topics.makeOffer(topic.id(), entry.id())
                                         .then(notices.toConvenor(topic, notices.notice("negotiation-attention", topic)))
@@ -160,9 +163,19 @@ class NegotiationCommands implements ChatFeature {
                                 topics.deleteEntry(topic.id(), entry.id())
                                         .thenReturn(Notice.of("answer-not-meant")
                                                 .with(ChatCommand.FORWARD, entry.content()));
-                            default -> Mono.just(notices.notice("negotiation-noted", topic));
-                        }));
+                            default -> refuse(entry, party, topic);
+                        })));
     }
+
+    /** A party who tapped the wrong choice can take an offer back, but the other side may have read it. */
+    private Mono<Notice> refuse(TopicEntry entry, Participant party, Topic topic) {
+        return topics.withdrawOffer(topic.id(), entry.id())
+                .then(note(party, "negotiation-entry-withheld", ""))
+                .thenReturn(notices.notice(
+                        entry.kind() == TopicEntry.Kind.OFFER ? "negotiation-offer-withdrawn" : "negotiation-withheld",
+                        topic));
+    }
+
     /** 同意，但是要先付钱 is no confirmation of these terms. */
     private Mono<Notice> confirm(Arguments arguments, MessageContext context) {
         boolean agrees = arguments.option() == 1;

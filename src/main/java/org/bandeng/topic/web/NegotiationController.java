@@ -70,7 +70,7 @@ class NegotiationController {
     /** The mediator passes a party's statement on to the other side. */
     @PostMapping("/entries/offer")
     Mono<String> offer(Topic topic, Form form) {
-        return after(topics.makeOffer(topic.id(), form.number("item")), topic, "discussion");
+        return after(service.passOn(topic.id(), form.number("item")), topic, "discussion");
     }
 
     @PostMapping("/terms")

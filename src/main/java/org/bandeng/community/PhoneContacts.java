@@ -73,11 +73,12 @@ public class PhoneContacts {
 
         /** Masks the number for staff who do not need to call: 138****5678. At least four digits are hidden. */
         public String masked() {
-            int shown = Math.min(7, Math.max(0, phone.length() - 4));
+            String digits = digits(phone);
+            int shown = Math.min(7, Math.max(0, digits.length() - 4));
             int first = Math.min(3, shown);
-            return phone.substring(0, first)
-                    + "*".repeat(phone.length() - shown)
-                    + phone.substring(phone.length() - (shown - first));
+            return digits.substring(0, first)
+                    + "*".repeat(digits.length() - shown)
+                    + digits.substring(digits.length() - (shown - first));
         }
     }
 

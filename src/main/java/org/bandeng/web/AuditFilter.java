@@ -95,10 +95,14 @@ class AuditFilter implements WebFilter {
 
     /** Spring also binds parameters from a form in the body, and from headers, whose dashes it ignores. */
     private static boolean mayHaveSearchText(ServerHttpRequest request) {
-        return request.getQueryParams().containsKey("text")
+        return request.getQueryParams().keySet().stream().anyMatch(AuditFilter::namesSearchText)
                 || request.getHeaders().containsHeader(HttpHeaders.CONTENT_TYPE)
-                || request.getHeaders().headerNames().stream()
-                        .anyMatch(name -> name.replace("-", "").equalsIgnoreCase("text"));
+                || request.getHeaders().headerNames().stream().anyMatch(AuditFilter::namesSearchText);
+    }
+
+    /** Spring takes {@code !text} as the default value of {@code text}. */
+    private static boolean namesSearchText(String name) {
+        return name.replaceAll("[^A-Za-z]", "").equalsIgnoreCase("text");
     }
 
     private static String decoded(String query) {

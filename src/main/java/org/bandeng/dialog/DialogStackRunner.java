@@ -528,17 +528,38 @@ final class DialogStackRunner {
         if (draft) {
             say(phrase("draft-kept", Map.of("title", script.title())));
         }
-        stack.add(begin(script, false, words, Map.of()));
+        stack.add(begin(script, false, withoutRequestsElsewhere(words), Map.of()));
         queueFurtherRequests(words);
         run(null);
     }
 
-    /** Queues the other requests of the same message. */
-    private void queueFurtherRequests(Input.Words words) {
-        List<Input.Words> further = words.analysis().further().stream()
+    /** A request about another place gets its own ticket. Whoever handles the first may have no right to read it. */
+    private Input.Words withoutRequestsElsewhere(Input.Words words) {
+        String rest = words.text();
+        for (Input.Words other : requestsToQueue(words)) {
+            if (!other.analysis()
+                    .place()
+                    .places()
+                    .equals(words.analysis().place().places())) {
+                for (String clause : other.text().split("，", -1)) {
+                    // An earlier occurrence of a short clause may belong to the first request.
+                    rest = rest.replaceFirst("(?s)^(.*[^，,；;。\\s])[，,；;。\\s]*" + Pattern.quote(clause), "$1");
+                }
+            }
+        }
+        return new Input.Words(rest, words.tapped(), words.analysis());
+    }
+
+    private List<Input.Words> requestsToQueue(Input.Words words) {
+        return words.analysis().further().stream()
                 .filter(each -> scriptForIntent(each).isPresent())
                 .limit(Math.max(0, MAX_QUEUED - queued.size()))
                 .toList();
+    }
+
+    /** Queues the other requests of the same message. */
+    private void queueFurtherRequests(Input.Words words) {
+        List<Input.Words> further = requestsToQueue(words);
         queued.addAll(further);
         if (!further.isEmpty()) {
             String titles = further.stream()
@@ -745,7 +766,7 @@ final class DialogStackRunner {
         Optional<Script> script = scriptForIntent(words);
         script.ifPresent(each -> {
             say(phrase("aside-next", Map.of("words", words.text(), "title", each.title())));
-            stack.add(begin(each, false, words, Map.of()));
+            stack.add(begin(each, false, withoutRequestsElsewhere(words), Map.of()));
             queueFurtherRequests(words);
         });
         return script.isPresent() || startQueued();
@@ -834,7 +855,8 @@ final class DialogStackRunner {
         return turns - 1;
     }
 
-    @Nullable Candidate home() {
+    @Nullable
+    Candidate home() {
         return variables.home();
     }
 

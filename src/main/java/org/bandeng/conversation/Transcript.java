@@ -71,6 +71,50 @@ public class Transcript {
                         order by id""", resident, work, limit);
     }
 
+    /**
+     * A message with everything that tells what it is about.
+     *
+     * @param author resident, bot, staff or system
+     * @param ticketId the ticket that it is attached to, or null
+     * @param replyTo the inbound message that it answers, or null
+     * @param continuesDialog whether a dialog was waiting for it
+     * @param leavesDialog whether a dialog was unfinished after it: waiting, paused or cancelled
+     */
+    public record LinkedMessage(
+            long id,
+            String author,
+            @Nullable StaffId staff,
+            String kind,
+            String text,
+            @Nullable Long ticketId,
+            @Nullable Long replyTo,
+            boolean continuesDialog,
+            boolean leavesDialog,
+            Instant at) {}
+
+    /** Returns the resident's latest messages, oldest first. */
+    public Flux<LinkedMessage> linkedMessages(ResidentId resident, int limit) {
+        return sql.query(LinkedMessage.class, """
+                select m.id, m.author, m.staff_id, m.kind, m.content as text, m.ticket_id, m.reply_to, m.created_at as at,
+                    coalesce(not turn.first, false) as continues_dialog,
+                    coalesce(turn.ending in ('', 'paused', 'cancelled'), false) as leaves_dialog
+                from (select * from message where resident_id = $1 and kind <> 'report' order by id desc limit $2) m
+                    left join lateral (select first, ending from dialog_turn where message_id = m.id order by id limit 1) turn on true
+                order by m.id""", resident, limit);
+    }
+
+    /** The message that brought a picture, voice or video, and its ticket or null. */
+    public record MediaMessage(long id, @Nullable Long ticketId) {}
+
+    /** Finds the message with a medium in its owner's conversation; empty if it was uploaded elsewhere. */
+    public Mono<MediaMessage> messageWith(ResidentId owner, long media) {
+        return sql.queryFirst(
+                MediaMessage.class,
+                "select id, ticket_id from message where resident_id = $1 and media_id = $2 order by id limit 1",
+                owner,
+                media);
+    }
+
     /** Erases the text of a vote or confidential message, and hides the reply to it. */
     public Mono<Void> redact(long messageId) {
         return sql.execute("update message set kind = 'sealed', content = '' where id = $1", messageId);
@@ -250,6 +294,14 @@ public class Transcript {
         return sql.queryFirst(Boolean.class, """
                         select exists (select 1 from message where resident_id = $1 and id <> $2 and kind = 'voice'
                             and direction = 'in' and created_at >= $3)""", resident, messageId, since);
+    }
+
+    /** Returns whether a notice about a ticket was sent, or waits to be sent, as its whole text and not as a template. */
+    public Mono<Boolean> hasTextOf(ResidentId recipient, long ticket, String notice) {
+        return sql.queryFirst(Boolean.class, """
+                select exists (select 1 from message m join delivery d on d.message_id = m.id
+                    where m.ticket_id = $1 and m.resident_id = $2 and m.notice = $3
+                      and d.status <> 'failed' and coalesce(d.channel, 'service') = 'service')""", ticket, recipient, notice);
     }
 
     /** Returns whether staff have written to the resident since the given time. */

@@ -7,6 +7,7 @@ import org.bandeng.community.ResidentRepository;
 import org.bandeng.community.ScopeRepository;
 import org.bandeng.conversation.Transcript;
 import org.bandeng.media.MediaService;
+import org.bandeng.ticket.TicketId;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketVisibility;
@@ -25,10 +26,11 @@ public class AccessService {
     private final PhoneContacts contacts;
     private final MediaService media;
     private final Transcript transcript;
+    private final ConversationAccess conversations;
 
     /** Returns which tickets the user may see. */
     public Mono<TicketVisibility> visibilityOf(StaffUser user) {
-        return scopes.of(user.id()).map(scope -> new TicketVisibility(user.id(), scope));
+        return scopes.of(user.id()).map(scope -> new TicketVisibility(user.id(), user.role(), scope));
     }
 
     /** Returns whether the ticket exists and the user may see it. */
@@ -49,15 +51,35 @@ public class AccessService {
     }
 
     /**
-     * Returns whether the user may see the sender of a picture, voice message or video. Returns false for confidential media,
+     * Returns whether the user may see a picture, voice message or video. Returns false for confidential media,
      * which only their own feature shows.
      */
     public Mono<Boolean> canSeeMedia(StaffUser user, long medium) {
         return media.ownerOf(medium)
                 .filterWhen(owner -> transcript.isConfidential(owner, medium).map(confidential -> !confidential))
                 .filterWhen(owner -> isAnonymousOffice(owner).map(anonymous -> !anonymous))
-                .flatMap(owner -> canSeeResident(user, owner))
+                .flatMap(owner -> visibilityOf(user).flatMap(visibility -> isMediumVisible(visibility, owner, medium)))
                 .defaultIfEmpty(false);
+    }
+
+    /** A ticket's page shows all its pictures, also those of a repairer who lives elsewhere. */
+    private Mono<Boolean> isMediumVisible(TicketVisibility visibility, ResidentId owner, long medium) {
+        return transcript
+                .messageWith(owner, medium)
+                .flatMap(message -> message.ticketId() == null
+                        ? isMessageVisible(visibility, owner, message.id())
+                        : tickets.find(new TicketId(message.ticketId())).map(visibility::mayWorkOn))
+                .switchIfEmpty(isResidentVisible(visibility, owner));
+    }
+
+    /** Returns whether the user may see a resident and this message of their conversation. */
+    public Mono<Boolean> canSeeMessage(StaffUser user, ResidentId resident, long message) {
+        return visibilityOf(user).flatMap(visibility -> isMessageVisible(visibility, resident, message));
+    }
+
+    private Mono<Boolean> isMessageVisible(TicketVisibility visibility, ResidentId resident, long message) {
+        return isResidentVisible(visibility, resident)
+                .flatMap(visible -> visible ? conversations.mayRead(resident, message, visibility) : Mono.just(false));
     }
 
     /** Features keep their confidential pictures under an office without a name. */
@@ -84,7 +106,7 @@ public class AccessService {
     }
 
     public Mono<QueueRepository.Reader> reader(StaffUser user) {
-        return visibilityOf(user).map(visibility -> new QueueRepository.Reader(visibility, user.isHandler()));
+        return visibilityOf(user).map(visibility -> new QueueRepository.Reader(visibility, visibility.seesResidents()));
     }
 
     /**
@@ -94,6 +116,7 @@ public class AccessService {
     public Mono<Boolean> mayCall(StaffUser user, ResidentId resident) {
         return user.isDispatcher()
                 ? Mono.just(true)
-                : tickets.reportedBy(resident, 20).any(ticket -> user.id().equals(ticket.assignee()));
+                : visibilityOf(user)
+                        .flatMap(visibility -> tickets.reportedBy(resident, 20).any(visibility::mayCall));
     }
 }

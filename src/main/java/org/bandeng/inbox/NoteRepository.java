@@ -14,6 +14,7 @@ import org.bandeng.data.Sql;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketVisibility;
+import org.bandeng.ticket.mention.Mentions;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
@@ -44,13 +45,20 @@ public class NoteRepository implements PersonalDataStore {
             @Nullable TicketNumber ticket,
             Instant at) {}
 
-    /** Returns the notes about a resident and those on the resident's visible tickets, the latest hundred. */
-    public Flux<Note> of(ResidentId resident, TicketVisibility visibility) {
+    /**
+     * Returns the notes about a resident and those on the resident's visible tickets, the latest hundred.
+     *
+     * @param all false to leave out the notes about the resident that the reader neither wrote nor is mentioned in
+     */
+    public Flux<Note> of(ResidentId resident, TicketVisibility visibility, boolean all) {
         Flux<Row> own = sql.query(
-                Row.class,
-                "select id, staff_id, content, at from resident_note where resident_id = $1 order by at desc limit $2",
-                resident,
-                MAX_NOTES);
+                        Row.class,
+                        "select id, staff_id, content, at from resident_note where resident_id = $1 order by at desc limit $2",
+                        resident,
+                        MAX_NOTES)
+                .collectList()
+                .flatMapIterable(rows -> rows)
+                .filterWhen(row -> all ? Mono.just(true) : isFromOrTo(visibility.staff(), row));
         return staff.names()
                 .flatMapMany(names -> own.map(row ->
                                 new Note("r" + row.id, names.getOrDefault(row.staff, ""), row.content, null, row.at))
@@ -63,6 +71,15 @@ public class NoteRepository implements PersonalDataStore {
                                         row.at()))))
                 .sort(Comparator.comparing(Note::at).reversed())
                 .take(MAX_NOTES);
+    }
+
+    private Mono<Boolean> isFromOrTo(@Nullable StaffId reader, Row note) {
+        return note.staff.equals(reader) || !Mentions.containsMention(note.content)
+                ? Mono.just(note.staff.equals(reader))
+                : staff.withAccounts()
+                        .collectList()
+                        .map(colleagues -> Mentions.mentionedIn(note.content, colleagues).stream()
+                                .anyMatch(mentioned -> mentioned.id().equals(reader)));
     }
 
     private record Row(long id, StaffId staff, String content, Instant at) {}

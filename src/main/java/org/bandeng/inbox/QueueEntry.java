@@ -1,6 +1,8 @@
 package org.bandeng.inbox;
 
 import java.time.Instant;
+import lombok.AccessLevel;
+import lombok.With;
 import org.bandeng.community.StaffId;
 import org.bandeng.nlu.PersonalData;
 import org.bandeng.ticket.TicketAction;
@@ -13,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param number the ticket number; null for a conversation
  * @param title what the resident said first
+ * @param quotedId the message that the title of a conversation quotes, or null
  * @param subject the ticket's category, or the resident's name for a conversation
  * @param owner the responsible person or office; empty if none
  * @param since when the reason began to apply
@@ -23,7 +26,8 @@ public record QueueEntry(
         @Nullable TicketNumber number,
         long residentId,
         Reason reason,
-        String title,
+        @With(AccessLevel.PACKAGE) String title,
+        @Nullable Long quotedId,
         String subject,
         String place,
         String owner,
@@ -69,6 +73,7 @@ public record QueueEntry(
                 residentId,
                 reason,
                 PersonalData.mask(title),
+                quotedId,
                 subject,
                 PersonalData.mask(place),
                 owner,

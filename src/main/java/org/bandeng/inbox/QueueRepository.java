@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.OpenId;
 import org.bandeng.community.PlaceId;
+import org.bandeng.community.ResidentId;
 import org.bandeng.community.Scope;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.Sql;
@@ -29,6 +30,9 @@ public class QueueRepository {
     /** Search scans only this many recent messages. They have no text index because it would slow down the webhook. */
     private static final int SEARCHED_MESSAGES = 200_000;
 
+    /** Search checks the conversations of at most this many residents for a message that the reader may see. */
+    private static final int MATCHED_RESIDENTS = 100;
+
     /** Selects the rows that the reader may see. Every statement starts with it; {@link #query} binds its parameters. */
     private static final String VISIBLE = """
                 with tickets as not materialized (select t.*, first_missed(t, $5) as missed from ticket t where $1 or place_id = any($2) or assignee_id = $3),
@@ -49,15 +53,16 @@ public class QueueRepository {
     /** Selects the queue entry columns for each row of {@code page}. */
     private static final String ENTRIES = """
                 select t.number, p.resident_id, p.reason, p.since, t.status, coalesce(t.version, 0) as version, t.due_at, first_missed(t, $5) as late_since,
-                    coalesce(p.title, nullif(t.words, ''), t.summary, (select content from message where resident_id = r.id and direction = 'in' and kind in ('text', 'voice')
-                        and created_at >= p.began order by length(content) < 5, id limit 1), '') as title,
-                    coalesce(t.title, r.name) as subject, coalesce(t.place_text, '') as place, s.id as owner_id, coalesce(s.name, t.office, '') as owner,
+                    coalesce(p.title, nullif(t.words, ''), t.summary, quoted.content, '') as title, quoted.id as quoted_id,
+                coalesce(t.title, r.name) as subject, coalesce(t.place_text, '') as place, s.id as owner_id, coalesce(s.name, t.office, '') as owner,
                     (select score from survey where ticket_id = t.id and score is not null order by id desc limit 1) as mark,
                     coalesce(t.open and (seen.at is null
                         or exists (select 1 from ticket_event e where e.ticket_id = t.id and e.at > seen.at and e.staff_id is distinct from $3)
                         or exists (select 1 from message m where m.resident_id = r.id and m.direction = 'in' and m.created_at > seen.at)), p.reason = 'waiting') as unread
                 from page p join resident r on r.id = p.resident_id left join ticket t on t.id = p.ticket_id
-                    left join staff s on s.id = p.owner_id left join ticket_seen seen on seen.ticket_id = t.id and seen.staff_id = $3
+                    left join lateral (select id, content from message where p.title is null and t.id is null and resident_id = r.id and direction = 'in'
+                    and kind in ('text', 'voice') and created_at >= p.began order by length(content) < 5, id limit 1) quoted on true
+                left join staff s on s.id = p.owner_id left join ticket_seen seen on seen.ticket_id = t.id and seen.staff_id = $3
                 order by p.position""";
 
     /**
@@ -70,13 +75,14 @@ public class QueueRepository {
                         select id, case when waits then 'waiting' else 'talking' end as reason, since, began - interval '30 minutes' as began, staff_id
                             from with_staff where waits or since > $5 - interval '1 day'
                         union all select r.id, 'home_visit', d.created_at, null, null from home_visit_task d join residents r on r.id = resident_id where done_at is null
+                        and ($1 or exists (select 1 from message m where m.id = d.message_id and (m.ticket_id is null or m.ticket_id in (select id from tickets))))
                         union all select r.id, 'mentioned', at, null, $3 from resident_note join residents r on r.id = resident_id where unread_by <> '{}' and $3 = any(unread_by)
                         union all select r.id, 'unfinished', turn.at, turn.at - interval '10 seconds', null
                             from ((select resident_id from conversation_wait order by due_at desc limit 200)
                                 union (select resident_id from dialog_turn where ending = 'paused' and at > $5 - interval '1 day' order by at desc limit 200)) asked
                             join residents r on r.id = asked.resident_id
                             join lateral (select at from dialog_turn where resident_id = r.id and first order by id desc limit 1) turn on true
-                            where not exists (select 1 from ticket where resident_id = r.id and updated_at >= turn.at - interval '10 seconds')
+                            where $1 and not exists (select 1 from ticket where resident_id = r.id and updated_at >= turn.at - interval '10 seconds')
                                 and not exists (select 1 from staff where resident_id = r.id)) c
                     left join lateral (select id, assignee_id from tickets where resident_id = c.id and open and c.reason <> 'unfinished'
                         order by urgent desc, id desc limit 1) t on true)
@@ -149,24 +155,37 @@ public class QueueRepository {
                 tickets.stream().map(Ticket::id).toList());
     }
 
-    /** Finds residents by name, by telephone number or by their recent messages. The title of a row is the message that was found. */
-    public Flux<QueueEntry> search(Reader reader, String text, String phoneHash, int limit) {
+    /** The messages of one resident that contain a text, latest first. */
+    record Match(ResidentId residentId, List<Long> messageIds) {}
+
+    /** Finds a text in the recent messages of the reader's residents, latest first. The caller must drop the hidden messages. */
+    Flux<Match> matchingMessages(Reader reader, String text) {
+        return query(
+                Match.class, reader, """
+                select resident_id, ids as message_ids from (
+                    select resident_id, array_agg(id order by id desc) as ids, max(id) as latest from message
+                    where $4 and id > (select max(id) from message) - $7 and author in ('resident', 'staff') and kind in ('text', 'voice') and content ~* $6
+                    group by resident_id) found join residents r on r.id = resident_id
+                where not starts_with(open_id, $8) order by latest desc limit $9""", SearchText.regex(text), SEARCHED_MESSAGES, OpenId.OFFICE, MATCHED_RESIDENTS);
+    }
+
+    /** Finds residents by name or telephone number, and the senders of these messages. Such a message is the title of its row. */
+    Flux<QueueEntry> search(Reader reader, String text, String phoneHash, List<Long> messages, int limit) {
         return query(
                 QueueEntry.class,
                 reader,
                 """
                 , found as (
-                    select resident_id, content, created_at as at from message where $4 and id > (select max(id) from message) - $8
-                        and author in ('resident', 'staff') and kind in ('text', 'voice') and content ~* $6
+                    select resident_id, content, created_at as at from message where id = any($8::bigint[])
                     union all select id, '', coalesce(last_message_at, $5) from resident where name <> '' and name ~* $6 or phone_hash = $7),
                 page as (select null::bigint as ticket_id, resident_id, 'none' as reason, at as since, at as began, content as title,
-                    null::bigint as owner_id, row_number() over (order by at desc) as position
+                        null::bigint as owner_id, row_number() over (order by at desc) as position
                     from (select distinct on (resident_id) * from found order by resident_id, at desc) latest join residents r on r.id = resident_id
                     where not starts_with(open_id, $10) order by position limit $9)
                 """ + ENTRIES,
                 SearchText.regex(text),
                 phoneHash,
-                SEARCHED_MESSAGES,
+                messages,
                 limit,
                 OpenId.OFFICE);
     }

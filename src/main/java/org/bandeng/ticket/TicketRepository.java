@@ -75,6 +75,14 @@ public class TicketRepository {
                         order by id desc limit $2""", resident, limit);
     }
 
+    /** Returns the tickets that the resident reported or follows, and those with these ids or numbers. */
+    public Flux<Ticket> concerning(ResidentId resident, List<TicketId> ids, List<TicketNumber> numbers) {
+        return sql.query(Ticket.class, "select " + COLUMNS + """
+                from ticket where id in (
+                    select id from ticket where resident_id = $1 union select ticket_id from ticket_follower where resident_id = $1
+                    union select unnest($2::bigint[]) union select id from ticket where number = any($3::bigint[]))""", resident, ids, numbers);
+    }
+
     /** Returns whether the resident reported or follows a visible ticket. */
     public Mono<Boolean> hasVisibleTicket(ResidentId resident, TicketVisibility visibility) {
         return sql.queryFirst(

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.Scope;
+import org.bandeng.community.StaffMember;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.Staff;
@@ -73,7 +74,7 @@ class HotIssuesIT {
 
     private List<String> hotIssuesIn(Set<PlaceId> places) {
         return program.bean(IssueRepository.class)
-                .hottest(new TicketVisibility(null, Scope.of(places)), 50)
+                .hottest(new TicketVisibility(null, StaffMember.Role.VIEWER, Scope.of(places)), 50)
                 .map(issue -> String.valueOf(issue.id()))
                 .collectList()
                 .block();

@@ -34,6 +34,7 @@ class QueueEntryTest {
                 7,
                 QueueEntry.Reason.NONE,
                 "灯坏了13812345678",
+                null,
                 "照明报修",
                 "东门13987654321",
                 "",

@@ -20,6 +20,7 @@ import org.bandeng.conversation.Transcript;
 import org.bandeng.data.ValidationException;
 import org.bandeng.inbox.AccessService;
 import org.bandeng.inbox.CannedAnswerRepository;
+import org.bandeng.inbox.ConversationAccess;
 import org.bandeng.inbox.CorrectionOptions;
 import org.bandeng.inbox.DraftRepository;
 import org.bandeng.inbox.NoteRepository;
@@ -31,6 +32,7 @@ import org.bandeng.notification.MessageQuota;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRepository;
+import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ticket.chat.TicketFormatter;
 import org.bandeng.ticket.mention.Mentions;
 import org.bandeng.ui.Form;
@@ -65,6 +67,7 @@ public class ConversationController {
     private final ResidentRepository residents;
     private final TicketRepository tickets;
     private final AccessService access;
+    private final ConversationAccess conversations;
     private final Transcript transcript;
     private final StaffReplyService replies;
     private final MessageQuota messageQuota;
@@ -136,26 +139,41 @@ public class ConversationController {
      */
     private Mono<Resident> addThread(StaffUser user, Resident resident, Model model) {
         model.addAttribute("resident", resident)
-                .addAttribute("homeVisits", homeVisits.findOpen(resident.id()))
                 .addAttribute(
                         "reach",
-                        messageQuota.statusOf(resident.id()).map(quota -> QuotaView.of(resident, quota, times)))
+                        messageQuota.statusOf(resident.id()).map(quota -> QuotaView.of(resident, quota, times)));
+        return access.visibilityOf(user)
+                .flatMap(visibility -> conversations
+                        .partOf(resident.id(), visibility)
+                        .flatMap(part -> addPart(user, visibility, resident, part, model)))
+                .thenReturn(resident);
+    }
+
+    private Mono<Void> addPart(
+            StaffUser user, TicketVisibility visibility, Resident resident, ConversationAccess.Part part, Model model) {
+        boolean everywhere = visibility.scope().isEverywhere();
+        model.addAttribute("scoped", !everywhere)
+                .addAttribute("homeVisits", homeVisits.findOpen(resident.id()).filter(task -> part.messages()
+                        .test(task.messageId())))
+                // An unfinished report has no place yet, and so is in no scope.
                 .addAttribute(
                         "underWay",
-                        resident.openId().isCaller() ? List.of() : openDialogs.findByResident(resident.openId()));
-        return access.visibilityOf(user)
-                .flatMap(visibility -> transcript
-                        .latestMessages(resident.id(), visibility.scope().isEverywhere(), LINES)
-                        .collectList()
-                        .doOnNext(lines -> model.addAttribute("card", card(user, resident, lines))
-                                .addAttribute(
-                                        "items",
-                                        Flux.fromIterable(lines)
-                                                .map(line -> new Item(line.at(), ThreadLine.of(line, times), null))
-                                                .concatWith(notes.of(resident.id(), visibility)
-                                                        .map(note -> new Item(note.at(), null, note)))
-                                                .sort(Comparator.comparing(Item::at)))))
-                .thenReturn(resident);
+                        everywhere && !resident.openId().isCaller()
+                                ? openDialogs.findByResident(resident.openId())
+                                : List.of());
+        return transcript
+                .latestMessages(resident.id(), everywhere, LINES)
+                .filter(line -> part.messages().test(line.id()))
+                .collectList()
+                .doOnNext(lines -> model.addAttribute("card", card(user, resident, lines))
+                        .addAttribute(
+                                "items",
+                                Flux.fromIterable(lines)
+                                        .map(line -> new Item(line.at(), ThreadLine.of(line, times), null))
+                                        .concatWith(notes.of(resident.id(), visibility, part.notes())
+                                                .map(note -> new Item(note.at(), null, note)))
+                                        .sort(Comparator.comparing(Item::at))))
+                .then();
     }
 
     /** A message or a note. */
@@ -215,6 +233,7 @@ public class ConversationController {
                 .then(Mono.justOrEmpty(TicketNumber.parse(form.value("ticket"))))
                 .flatMap(tickets::byNumber)
                 .filter(ticket -> ticket.resident().equals(resident))
+                .filterWhen(ticket -> access.visibilityOf(form.user()).map(visibility -> visibility.covers(ticket)))
                 .map(ticket -> ticket.id().value())
                 .singleOptional()
                 .flatMap(ticket -> send(resident, ticket.orElse(null), form, Uploads.chosen(picture)))

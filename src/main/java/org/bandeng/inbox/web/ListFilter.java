@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,13 +19,11 @@ import org.bandeng.community.StaffId;
 import org.bandeng.data.Coded;
 import org.bandeng.inbox.QueueRepository;
 import org.bandeng.inbox.SearchText;
-import org.bandeng.nlu.PersonalData;
 import org.bandeng.ticket.Level;
 import org.bandeng.ticket.TicketStatus;
 import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ticket.search.TicketCursor;
 import org.bandeng.ticket.search.TicketFilter;
-import org.bandeng.web.StaffUser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.UriComponentsBuilder;
 
@@ -63,8 +60,7 @@ public record ListFilter(
     private static final String DUE = "due";
 
     /** Builds the user's ticket filter, limited by {@code visibility}. */
-    public TicketFilter asTicketFilter(
-            StaffUser user, TicketVisibility visibility, PlaceDirectory directory, ZoneId zone) {
+    public TicketFilter asTicketFilter(TicketVisibility visibility, PlaceDirectory directory, ZoneId zone) {
         boolean mine = MINE.equals(view);
         TicketFilter.View part = mine
                 ? TicketFilter.View.OPEN
@@ -82,8 +78,6 @@ public record ListFilter(
                 .withUntil(last)
                 .withTag(text(tag))
                 .withText(searchText())
-                .withByReporter(user.isHandler())
-                .withMask(user.isHandler() ? UnaryOperator.identity() : PersonalData::mask)
                 .withByDeadline(DUE.equals(order));
     }
 

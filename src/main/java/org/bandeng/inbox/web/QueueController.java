@@ -13,6 +13,7 @@ import org.bandeng.inbox.AccessService;
 import org.bandeng.inbox.Alert;
 import org.bandeng.inbox.CorrectionOptions;
 import org.bandeng.inbox.QueueEntry;
+import org.bandeng.inbox.QueuePreviews;
 import org.bandeng.inbox.QueueRepository;
 import org.bandeng.inbox.SavedViewRepository;
 import org.bandeng.ticket.Level;
@@ -40,6 +41,7 @@ public class QueueController {
     private static final int MAX_RESIDENT_RESULTS = 10;
 
     private final QueueRepository queue;
+    private final QueuePreviews previews;
     private final TicketQueries lists;
     private final HotIssues hotIssues;
     private final CredentialNotices credentials;
@@ -76,19 +78,12 @@ public class QueueController {
     Mono<String> rows(
             @AuthenticationPrincipal StaffUser user, @ModelAttribute("filter") ListFilter filter, Model model) {
         return access.reader(user).map(reader -> {
-            Mono<Page> page = page(user, reader, filter);
             model.addAttribute("counts", queue.counts(reader))
                     .addAttribute("savedViews", views.of(user.id()))
                     .addAttribute("issues", filter.isHot() ? hotIssues.of(reader.visibility()) : List.of())
-                    .addAttribute(
-                            "page",
-                            user.isHandler()
-                                    ? page
-                                    : page.map(all -> new Page(
-                                            all.rows.stream()
-                                                    .map(QueueEntry::masked)
-                                                    .toList(),
-                                            all.more)));
+                    .addAttribute("page", page(reader, filter).flatMap(page -> previews.asSeenBy(
+                                    reader.visibility(), page.rows)
+                            .map(rows -> new Page(rows, page.more))));
             return "inbox/queue :: rows";
         });
     }
@@ -100,7 +95,7 @@ public class QueueController {
      */
     record Page(List<QueueEntry> rows, String more) {}
 
-    private Mono<Page> page(StaffUser user, QueueRepository.Reader reader, ListFilter filter) {
+    private Mono<Page> page(QueueRepository.Reader reader, ListFilter filter) {
         if (filter.isHot()) {
             return Mono.just(new Page(List.of(), ""));
         }
@@ -114,20 +109,20 @@ public class QueueController {
                                         rows.subList(0, size),
                                         "?view=" + view.name().toLowerCase(Locale.ROOT)
                                                 + (size < MAX_ROWS ? "&rows=" + 2 * size : "&order=due"))))
-                .switchIfEmpty(Mono.defer(() -> search(user, reader, filter)));
+                .switchIfEmpty(Mono.defer(() -> search(reader, filter)));
     }
 
-    private Mono<Page> search(StaffUser user, QueueRepository.Reader reader, ListFilter filter) {
+    private Mono<Page> search(QueueRepository.Reader reader, ListFilter filter) {
         String text = filter.searchText();
         Function<String, Mono<TicketQueries.Page>> find = words -> places.directory()
                 .flatMap(directory -> lists.page(
-                        filter.asTicketFilter(user, reader.visibility(), directory, times.zone())
+                        filter.asTicketFilter(reader.visibility(), directory, times.zone())
                                 .withText(words),
                         filter.cursor(),
                         ROWS));
         Flux<QueueEntry> residents = text.length() < 2 || filter.isNarrowed() || filter.cursor() != null
                 ? Flux.empty()
-                : queue.search(reader, text, contacts.hash(text), MAX_RESIDENT_RESULTS);
+                : previews.search(reader, text, contacts.hash(text), MAX_RESIDENT_RESULTS);
         // 三栋二单元 finds the tickets of 3号楼2单元.
         return find.apply(text)
                 .flatMap(found -> found.tickets().isEmpty() && text.matches("\\S*(?:[楼栋幢]|单元)|\\d+-\\d")

@@ -22,7 +22,7 @@ import org.springframework.web.util.pattern.PathPatternParser;
 import reactor.core.publisher.Mono;
 
 /**
- * Checks access to every inbox URL of a ticket, resident or media file. Anything outside the user's area returns 404, so
+ * Checks access to every inbox URL of a ticket, resident, message or media file. Anything outside the user's area returns 404, so
  * guessing ids does not reveal what exists.
  */
 @Component
@@ -32,6 +32,8 @@ class ScopeFilter implements WebFilter {
 
     private static final PathPattern TICKET = pattern("/inbox/tickets/{number}/{*rest}");
     private static final PathPattern RESIDENT = pattern("/inbox/residents/{id}/{*rest}");
+    private static final PathPattern MESSAGE =
+            pattern("/inbox/residents/{id}/{list:messages|home-visits}/{message}/{*rest}");
     private static final PathPattern MEDIUM = pattern("/inbox/media/{id}");
 
     private static final Pattern ID = Pattern.compile("[1-9][0-9]{0,17}");
@@ -63,9 +65,16 @@ class ScopeFilter implements WebFilter {
         if (!ticket.isEmpty()) {
             return access.canSeeTicket(user, ticket.getOrDefault("number", ""));
         }
+        Map<String, String> message = variables(MESSAGE, path);
+        if (!message.isEmpty()) {
+            return id(message, "id")
+                    .flatMap(resident ->
+                            id(message, "message").map(id -> access.canSeeMessage(user, new ResidentId(resident), id)))
+                    .orElse(DENIED);
+        }
         Map<String, String> resident = variables(RESIDENT, path);
         if (!resident.isEmpty()) {
-            return id(resident)
+            return id(resident, "id")
                     .map(id -> access.canSeeResident(user, new ResidentId(id)))
                     .orElse(DENIED);
         }
@@ -73,7 +82,7 @@ class ScopeFilter implements WebFilter {
         Map<String, String> medium = variables(MEDIUM, path);
         return medium.isEmpty()
                 ? Mono.just(true)
-                : id(medium).map(id -> access.canSeeMedia(user, id)).orElse(DENIED);
+                : id(medium, "id").map(id -> access.canSeeMedia(user, id)).orElse(DENIED);
     }
 
     private static Map<String, String> variables(PathPattern pattern, PathContainer path) {
@@ -82,8 +91,8 @@ class ScopeFilter implements WebFilter {
     }
 
     /** Parses an id in canonical decimal form. Returns empty for any other way of writing a number. */
-    private static Optional<Long> id(Map<String, String> variables) {
-        return Optional.of(variables.getOrDefault("id", ""))
+    private static Optional<Long> id(Map<String, String> variables, String name) {
+        return Optional.of(variables.getOrDefault(name, ""))
                 .filter(id -> ID.matcher(id).matches())
                 .map(Long::valueOf);
     }

@@ -12,7 +12,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.LinkCodes;
-import org.bandeng.community.ScopeRepository;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.MessageContext;
@@ -24,7 +23,6 @@ import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRepository;
-import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ticket.routing.Routing;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
@@ -100,7 +98,7 @@ class AssigneeCommandParser {
     private final TicketRepository tickets;
     private final TicketFormatter formatter;
     private final Clock clock;
-    private final ScopeRepository scopes;
+    private final TicketViewers viewers;
 
     private static void register(String command, String... words) {
         for (String word : words) {
@@ -179,14 +177,17 @@ class AssigneeCommandParser {
         return context.isInAssigneeDialog() ? context.with(context.before().withoutTop()) : context;
     }
 
-    /** Builds the event for a command with a ticket number. Stewards can access only tickets that are or were assigned to them. */
+    /** Builds the event for a command with a ticket number. The role and the scope of an account also apply in WeChat. */
     private Mono<Input.Event> forTicketNumber(
             MessageContext context, StaffMember member, String command, String number, String said) {
         Map<String, String> known = variables(context, command, said);
 
         return Mono.justOrEmpty(TicketNumber.parse(Normalizer.normalize(number, Normalizer.Form.NFKC)))
                 .flatMap(tickets::byNumber)
-                .filterWhen(ticket -> mayAccess(member, ticket))
+                .filterWhen(ticket -> member.role() == StaffMember.Role.VIEWER
+                        ? tickets.wasAssignedTo(ticket, member.id())
+                        : Mono.just(true))
+                .flatMap(ticket -> viewers.asSeenBy(member, ticket))
                 .map(ticket -> {
                     known.putAll(
                             formatter.scriptVariables(ticket, context.release().notices()));
@@ -252,14 +253,5 @@ class AssigneeCommandParser {
 
     private static Input.Event event(Map<String, String> known, List<Candidate> offered) {
         return new Input.Event("work", Input.Words.of(""), known, offered);
-    }
-
-    /** The role and the scope of an account also apply in WeChat. */
-    private Mono<Boolean> mayAccess(StaffMember member, Ticket ticket) {
-        boolean ownOnly = member.role() == StaffMember.Role.STEWARD || member.role() == StaffMember.Role.VIEWER;
-        return scopes.of(member.id())
-                .flatMap(scope -> !ownOnly && new TicketVisibility(member.id(), scope).covers(ticket)
-                        ? Mono.just(true)
-                        : tickets.wasAssignedTo(ticket, member.id()));
     }
 }

@@ -28,6 +28,7 @@ import org.bandeng.ticket.TicketCommand;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketService;
+import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ticket.mention.MentionException;
 import org.bandeng.ticket.routing.Routing;
 import org.springframework.stereotype.Component;
@@ -47,6 +48,7 @@ class AssigneeCommands {
     private final TicketService ticketService;
     private final Transcript transcript;
     private final TicketFormatter formatter;
+    private final TicketViewers viewers;
     private final Clock clock;
 
     /** Executes a command. The outcome reports success or failure and the ticket's state. */
@@ -72,24 +74,38 @@ class AssigneeCommands {
     private Mono<Input.Outcome> executeOnTicket(DialogAction.Work work, StaffMember member, MessageContext context) {
         return Mono.justOrEmpty(TicketNumber.parse(work.ticket()))
                 .flatMap(tickets::byNumber)
+                .filterWhen(ticket -> viewers.asSeenBy(member, ticket).hasElement())
                 .flatMap(ticket -> saysTooLittle(work, context)
-                        ? Mono.just(outcome(ticket, false, "words", context))
-                        : attempt(work, ticket, member, context));
+                        ? Mono.just(Result.refused(ticket, "words"))
+                        : (work.command().equals("accept")
+                                        ? viewers.acceptorOf(member, ticket)
+                                        : viewers.actorOf(member, ticket))
+                                .flatMap(actor -> attempt(work, ticket, actor, context)))
+                .flatMap(result -> viewers.asSeenBy(member, result.ticket)
+                        .defaultIfEmpty(TicketVisibility.outline(result.ticket, ""))
+                        .map(seen -> outcome(seen, result, context)));
     }
 
-    private Mono<Input.Outcome> attempt(
-            DialogAction.Work work, Ticket ticket, StaffMember member, MessageContext context) {
+    /** The ticket after a command. {@code lacks} names the unmet precondition: photo, part, words or mention. */
+    private record Result(Ticket ticket, boolean done, String lacks) {
+
+        static Result refused(Ticket ticket, String lacks) {
+            return new Result(ticket, false, lacks);
+        }
+    }
+
+    private Mono<Result> attempt(DialogAction.Work work, Ticket ticket, Actor who, MessageContext context) {
         // Attach the photos first, so that they count for the resolution.
         return Mono.just(ticket)
-                .filter(each -> each.allows(TicketAction.NOTE, Actor.of(member)))
+                .filter(each -> each.allows(TicketAction.NOTE, who))
                 .flatMap(each -> attachPhotos(work, each, context))
-                .then(Mono.defer(() -> apply(work, ticket, member, context)))
-                .map(changed -> outcome(changed, true, "", context))
-                .onErrorResume(IllegalTicketActionException.class, no -> Mono.just(outcome(ticket, false, "", context)))
-                .onErrorResume(PhotoMissingException.class, no -> Mono.just(outcome(ticket, false, "photo", context)))
-                .onErrorResume(TasksOpenException.class, no -> Mono.just(outcome(ticket, false, "part", context)))
-                .onErrorResume(MentionException.class, no -> Mono.just(outcome(ticket, false, "mention", context)))
-                .defaultIfEmpty(outcome(ticket, false, "", context));
+                .then(Mono.defer(() -> apply(work, ticket, who, context)))
+                .map(changed -> new Result(changed, true, ""))
+                .onErrorReturn(IllegalTicketActionException.class, Result.refused(ticket, ""))
+                .onErrorReturn(PhotoMissingException.class, Result.refused(ticket, "photo"))
+                .onErrorReturn(TasksOpenException.class, Result.refused(ticket, "part"))
+                .onErrorReturn(MentionException.class, Result.refused(ticket, "mention"))
+                .defaultIfEmpty(Result.refused(ticket, ""));
     }
 
     /** Returns whether a note that others will read is uninformative, such as a bare number or symbol. */
@@ -105,11 +121,10 @@ class AssigneeCommands {
     }
 
     /** Returns the updated ticket. Returns empty if the target colleague is unknown or the sender may not add a photo. */
-    private Mono<Ticket> apply(DialogAction.Work work, Ticket ticket, StaffMember member, MessageContext context) {
-        Actor who = Actor.of(member);
+    private Mono<Ticket> apply(DialogAction.Work work, Ticket ticket, Actor who, MessageContext context) {
         return switch (work.command()) {
             case "accept" ->
-                change(ticket, TicketCommand.of(TicketAction.ACCEPT, who, "").withAssignee(member.id()));
+                change(ticket, TicketCommand.of(TicketAction.ACCEPT, who, "").withAssignee(who.staff()));
             case "decline" -> change(ticket, TicketCommand.of(TicketAction.DECLINE, who, work.note()));
             case "start" ->
                 change(
@@ -159,12 +174,11 @@ class AssigneeCommands {
                 .map(all -> all.get(0).id());
     }
 
-    /** @param lacks the unmet precondition: a photo, a finished subtask, a meaningful note, or a note without a mention */
-    private Input.Outcome outcome(Ticket ticket, boolean done, String lacks, MessageContext context) {
+    private Input.Outcome outcome(Ticket ticket, Result result, MessageContext context) {
         Map<String, String> values = new HashMap<>(
                 formatter.scriptVariables(ticket, context.release().notices()));
-        values.put("done", String.valueOf(done));
-        values.put("lacks", lacks);
+        values.put("done", String.valueOf(result.done));
+        values.put("lacks", result.lacks);
         return Input.Outcome.of(values);
     }
 }

@@ -1,16 +1,17 @@
 package org.bandeng.ticket.chat;
 
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
+import static org.bandeng.ticket.chat.AssigneePushes.DETAILS;
+import static org.bandeng.ticket.chat.AssigneePushes.OFFERED;
+import static org.bandeng.ticket.chat.AssigneePushes.UNASSIGNED;
+
 import java.util.Objects;
 import lombok.RequiredArgsConstructor;
-import org.bandeng.community.ResidentId;
+import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.Transcript;
-import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.notification.Outbox;
+import org.bandeng.notification.OutboxRelay;
 import org.bandeng.notification.OutgoingMessage;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.ChangeReason;
@@ -22,30 +23,95 @@ import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketStatus;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Notifies assignees in WeChat when a ticket is assigned to them, needs attention or is taken away. */
+/** Decides who hears in WeChat that a ticket is assigned to them, needs attention, is taken away or has no assignee. */
 @Component
 @RequiredArgsConstructor
 class AssigneeNotifications implements TicketListener {
 
     private final Outbox outbox;
-    private final PublishedDialogs dialogs;
+    private final OutboxRelay relay;
     private final StaffRepository staff;
     private final TicketRepository tickets;
+    private final PhoneContacts contacts;
     private final Transcript transcript;
-    private final TicketFormatter formatter;
+    private final TicketViewers viewers;
+    private final AssigneePushes pushes;
 
     @Override
     public Mono<Void> onEvent(Ticket ticket, TicketEvent event) {
-        Mono<Void> holder = event.action() == TicketAction.ACCEPT
-                ? sendLatestPhoto(ticket.assignee(), ticket, event)
-                : notifyStaff(ticket.assignee(), assigneeNotificationKey(ticket, event), ticket, event);
-        return holder.then(tickets.assigneeBefore(ticket)
-                        .filter(before -> !before.equals(ticket.assignee()))
+        return notifyAssignee(ticket, event)
+                .then(tickets.assigneeBefore(ticket)
+                        // Whoever had a withdrawn ticket already knows that it is not theirs.
+                        .filter(before -> !before.equals(ticket.assignee()) && event.action() != TicketAction.RESTORE)
                         .flatMap(before -> notifyStaff(before, "work-taken", ticket, event)))
-                .then(Mono.defer(
-                        () -> needsDispatcher(ticket, event) ? notifyDispatchers(ticket, event) : Mono.empty()));
+                .then(Mono.defer(() -> notifyOffice(ticket, event)));
+    }
+
+    private Mono<Void> notifyAssignee(Ticket ticket, TicketEvent event) {
+        if (event.action() == TicketAction.ACCEPT) {
+            return sendMissingDetails(ticket, event).then(sendLatestPhoto(ticket, event));
+        }
+        String notice = assigneeNotificationKey(ticket, event);
+        return notifyStaff(ticket.assignee(), notice, ticket, event)
+                .then(
+                        notice.equals(OFFERED) && !isActor(ticket.assignee(), event)
+                                ? sendLatestPhoto(ticket, event)
+                                : Mono.empty());
+    }
+
+    /**
+     * Gives the number to somebody who accepted a ticket without the text of an offer, which a template lacks. An emergency may
+     * have been taken from outside its scope, where the alert had no details either.
+     */
+    private Mono<Void> sendMissingDetails(Ticket ticket, TicketEvent event) {
+        return Mono.justOrEmpty(ticket.assignee())
+                .flatMap(staff::find)
+                .filterWhen(member -> Mono.justOrEmpty(member.weChat())
+                        .flatMap(resident ->
+                                transcript.hasTextOf(resident, ticket.id().value(), OFFERED))
+                        .map(offered -> !offered))
+                .filterWhen(member -> contacts.contact(ticket.resident())
+                        .map(contact -> ticket.urgent() || !contact.phone().isEmpty()))
+                .flatMap(member -> pushes.send(member, DETAILS, ticket, event));
+    }
+
+    private Mono<Void> notifyOffice(Ticket ticket, TicketEvent event) {
+        if (needsDispatcher(ticket, event)) {
+            boolean overdue = event.action() == TicketAction.OVERDUE;
+            return officeStaff(event)
+                    .collectList()
+                    .flatMapIterable(office -> AlertAudience.of(ticket, overdue, office))
+                    .concatMap(each -> pushes.send(each.member(), UNASSIGNED, ticket, event))
+                    .then();
+        }
+        return addsToUnassignedEmergency(ticket, event)
+                ? officeStaff(event)
+                        .filter(each -> each.visibility().mayWorkOn(ticket))
+                        .concatMap(each -> pushes.send(each.member(), "work-added", ticket, event))
+                        .then()
+                : Mono.empty();
+    }
+
+    private Flux<AlertAudience.Colleague> officeStaff(TicketEvent event) {
+        return staff.findOfficeStaffWithWeChat()
+                .filter(member -> !isActor(member.id(), event))
+                .collectList()
+                .flatMapIterable(all -> all)
+                .concatMap(member -> viewers.visibilityOf(member)
+                        .zipWhen(
+                                visibility -> relay.canReach(Objects.requireNonNull(member.weChat()), UNASSIGNED),
+                                (visibility, reachable) -> new AlertAudience.Colleague(member, visibility, reachable)));
+    }
+
+    /** 里面还有个孩子 must not wait until somebody has accepted the ticket. */
+    private static boolean addsToUnassignedEmergency(Ticket ticket, TicketEvent event) {
+        return ticket.urgent()
+                && ticket.status().isOpen()
+                && ticket.assignee() == null
+                && (event.action() == TicketAction.ADD || event.action() == TicketAction.URGE);
     }
 
     /** Returns whether the ticket is unassigned and cannot wait until somebody checks the inbox. */
@@ -62,17 +128,11 @@ class AssigneeNotifications implements TicketListener {
         };
     }
 
-    private Mono<Void> notifyDispatchers(Ticket ticket, TicketEvent event) {
-        return staff.findOfficeStaffWithWeChat()
-                .concatMap(member -> notifyStaff(member.id(), "work-unassigned", ticket, event))
-                .then();
-    }
-
     private static String assigneeNotificationKey(Ticket ticket, TicketEvent event) {
         boolean closed = ticket.status() == TicketStatus.RESOLVED || ticket.status() == TicketStatus.CLOSED;
         return switch (event.action()) {
             case DISPATCH, DECLINE, ESCALATE, REOPEN, RESTORE, RELOCATE, RECATEGORIZE ->
-                ticket.status() == TicketStatus.DISPATCHED ? "work-offered" : "";
+                ticket.status() == TicketStatus.DISPATCHED ? OFFERED : "";
             case REMIND -> closed ? "" : "work-reminder";
             case OVERDUE -> "work-overdue";
             case URGE -> "work-urged";
@@ -84,22 +144,19 @@ class AssigneeNotifications implements TicketListener {
     }
 
     private Mono<Void> notifyStaff(@Nullable StaffId who, String notice, Ticket ticket, TicketEvent event) {
-        boolean own = who == null
-                || notice.isEmpty()
-                || Objects.equals(who, event.actor().staff());
-        return own
-                ? Mono.empty()
-                : Mono.justOrEmpty(who)
-                        .flatMap(staff::find)
-                        .flatMap(member -> Mono.justOrEmpty(member.weChat()))
-                        .flatMap(resident -> outbox.put(message(resident, notice, ticket, event)))
-                        .then(Mono.defer(() ->
-                                notice.equals("work-offered") ? sendLatestPhoto(who, ticket, event) : Mono.empty()));
+        return Mono.justOrEmpty(who)
+                .filter(id -> !notice.isEmpty() && !isActor(id, event))
+                .flatMap(staff::find)
+                .flatMap(member -> pushes.send(member, notice, ticket, event));
+    }
+
+    private static boolean isActor(@Nullable StaffId who, TicketEvent event) {
+        return Objects.equals(who, event.actor().staff());
     }
 
     /** Sends the latest resident photo that the assignee has not seen. Sends only one, because WeChat's message quota is small. */
-    private Mono<Void> sendLatestPhoto(@Nullable StaffId who, Ticket ticket, TicketEvent event) {
-        return Mono.justOrEmpty(who)
+    private Mono<Void> sendLatestPhoto(Ticket ticket, TicketEvent event) {
+        return Mono.justOrEmpty(ticket.assignee())
                 .flatMap(staff::find)
                 .flatMap(member -> Mono.justOrEmpty(member.weChat()))
                 .flatMap(resident -> transcript
@@ -112,43 +169,5 @@ class AssigneeNotifications implements TicketListener {
                                         event.id())
                                 .keepingReserve())))
                 .then();
-    }
-
-    private OutgoingMessage message(ResidentId resident, String notice, Ticket ticket, TicketEvent event) {
-        Map<String, String> facts = formatter.notificationVariables(ticket);
-        facts.put("ticket.status", TicketFormatter.status(ticket, dialogs.notices()));
-        facts.put("summary", ticket.summary());
-        facts.put("time", formatter.timestamp(event.at()));
-        facts.put("note", event.action() == TicketAction.OPEN ? "" : event.note());
-        OutgoingMessage message = OutgoingMessage.ofEvent(
-                resident,
-                notice,
-                facts,
-                dialogs.notices().render(notice, facts),
-                choices(notice, ticket),
-                ticket.id().value(),
-                event.id(),
-                false);
-        boolean alarm = ticket.urgent() && (notice.equals("work-offered") || notice.equals("work-unassigned"));
-        return alarm ? message : message.keepingReserve();
-    }
-
-    private static Map<String, String> choices(String notice, Ticket ticket) {
-        List<String> actions =
-                switch (notice) {
-                    case "work-unassigned" -> List.of("accept 接单", "hand-over 转给别人");
-                    case "work-offered" -> List.of("accept 接单", "decline 退回", "hand-over 转给别人");
-                    case "work-reminder", "work-overdue", "work-urged", "work-resumed" ->
-                        ticket.status() == TicketStatus.DISPATCHED
-                                ? List.of("accept 接单", "decline 退回")
-                                : List.of("resolve 办好了", "explain 办不了", "hand-over 转给别人");
-                    default -> List.of();
-                };
-        Map<String, String> choices = new LinkedHashMap<>();
-        actions.forEach(command -> {
-            String[] parts = command.split(" ", 2);
-            choices.put("work:%s:%s".formatted(parts[0], ticket.number()), parts[1]);
-        });
-        return choices;
     }
 }

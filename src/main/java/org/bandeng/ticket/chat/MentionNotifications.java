@@ -10,6 +10,7 @@ import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.release.PublishedDialogs;
+import org.bandeng.nlu.PersonalData;
 import org.bandeng.notification.Outbox;
 import org.bandeng.notification.OutgoingMessage;
 import org.bandeng.ticket.Ticket;
@@ -56,15 +57,29 @@ class MentionNotifications implements TicketListener {
                 .filter(called -> !called.id().equals(event.actor().staff()))
                 .concatMap(called -> mentions.save(ticket.id(), called.id(), Instant.now(clock))
                         .then(Mono.justOrEmpty(called.weChat())
-                                .flatMap(resident -> outbox.put(message(resident, caller, ticket, event)))))
+                                .flatMap(resident -> ticketViewers
+                                        .asSeenBy(called, ticket)
+                                        .zipWith(
+                                                noteFor(called, ticket, event),
+                                                (seen, note) -> message(resident, caller, seen, note, event)))
+                                .flatMap(outbox::put)))
                 .then();
     }
 
-    private OutgoingMessage message(ResidentId resident, String caller, Ticket ticket, TicketEvent event) {
+    /** A former assignee no longer sees the ticket, but the note was written to them. */
+    private Mono<String> noteFor(StaffMember called, Ticket ticket, TicketEvent event) {
+        return ticketViewers
+                .visibilityOf(called)
+                .map(visibility -> visibility.covers(ticket)
+                        ? visibility.mask(ticket, event.note())
+                        : PersonalData.mask(event.note()));
+    }
+
+    private OutgoingMessage message(ResidentId resident, String caller, Ticket ticket, String note, TicketEvent event) {
         Map<String, String> facts = new HashMap<>(formatter.notificationVariables(ticket));
         facts.put("staff.name", caller);
         facts.put("ticket.status", TicketFormatter.status(ticket, dialogs.notices()));
-        facts.put("note", event.note());
+        facts.put("note", note);
         facts.put("time", formatter.timestamp(event.at()));
         return OutgoingMessage.ofEvent(
                 resident,

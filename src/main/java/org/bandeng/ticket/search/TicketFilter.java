@@ -1,7 +1,6 @@
 package org.bandeng.ticket.search;
 
 import java.time.Instant;
-import java.util.function.UnaryOperator;
 import lombok.With;
 import org.bandeng.community.Scope;
 import org.bandeng.community.StaffId;
@@ -21,9 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param mark a rating that the ticket received
  * @param from the earliest opening time, inclusive
  * @param until the latest opening time, exclusive
- * @param text space-separated words that must all occur in the number, place or summary
- * @param mask hides text that the user may not see; hidden text never matches a search
- * @param byReporter whether the text may also be the name of a reporter without WeChat, or 居民 plus a reporter's id
+ * @param text space-separated words that must all occur in the number, place or summary as the user sees them; for
+ *     users who see residents also a reporter's name, or 居民 plus a reporter's id
  * @param byDeadline whether to sort by deadline; otherwise urgent tickets come first, then the most recently changed
  */
 @With
@@ -40,8 +38,7 @@ public record TicketFilter(
         @Nullable Instant until,
         String tag,
         String text,
-        UnaryOperator<String> mask,
-        boolean byReporter,
+
         boolean byDeadline) {
 
     public TicketFilter {
@@ -72,21 +69,6 @@ public record TicketFilter(
 
     /** Starts a filter for a view of the tickets that a user may see. */
     public static TicketFilter in(View view, TicketVisibility visibility) {
-        return new TicketFilter(
-                view,
-                visibility,
-                null,
-                "",
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                "",
-                "",
-                UnaryOperator.identity(),
-                false,
-                false);
+        return new TicketFilter(view, visibility, null, "", null, null, null, null, null, null, "", "", false);
     }
 }

@@ -87,20 +87,20 @@ public class TicketQueries {
      * digit.
      */
     private static boolean matchesAfterMasking(Ticket ticket, TicketFilter filter) {
-        if (filter.text().isBlank() || filter.byReporter()) {
+        if (filter.text().isBlank() || filter.visibility().seesResidents()) {
             return true;
         }
         String shown = String.join(
                         " ",
                         ticket.number().toString(),
-                        filter.mask().apply(ticket.placeText()),
-                        filter.mask().apply(ticket.summary()))
+                        filter.visibility().mask(ticket, ticket.placeText()),
+                        filter.visibility().mask(ticket, ticket.summary()))
                 .toLowerCase(Locale.ROOT);
         return Stream.of(filter.text().toLowerCase(Locale.ROOT).split("\\s+")).allMatch(shown::contains);
     }
 
     private Flux<Ticket> rows(TicketFilter filter, @Nullable TicketCursor after, int limit) {
-        String name = filter.byReporter() ? filter.text() : "";
+        String name = filter.visibility().seesResidents() ? filter.text() : "";
         Flux<ResidentId> waiting =
                 filter.view() == TicketFilter.View.TO_ANSWER ? residents.findWithStaff() : Flux.empty();
         return reporters(name.strip())

@@ -14,7 +14,6 @@ import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.inbox.AccessService;
 import org.bandeng.inbox.CorrectionOptions;
 import org.bandeng.inbox.ReadMarkRepository;
-import org.bandeng.inbox.ViewerPrivacy;
 import org.bandeng.inbox.web.ConversationController;
 import org.bandeng.inbox.web.ThreadLine;
 import org.bandeng.ticket.Actor;
@@ -118,22 +117,22 @@ class TicketController {
         Routing routing = dialogs.release().config(Routing.class);
         Mono<Map<StaffId, String>> names = staff.names().cache();
         Mono<List<TicketEvent>> history = tickets.history(ticket)
-                .map(event -> ViewerPrivacy.maskFor(event, user))
+                .map(event -> visibility.mask(ticket, event))
                 .collectList()
                 .cache();
         Mono<TicketService.Outlook> outlook = ticketService.outlook(ticket).cache();
-        Mono<RelatedData> around = relatedData(ticket, user, visibility).cache();
+        Mono<RelatedData> around = relatedData(ticket, visibility).cache();
         Flux<StaffMember> viewers = ticketViewers.viewersOf(ticket).cache();
         Flux<StaffMember> handlers = Mono.justOrEmpty(ticket.assignee())
                 .flatMap(staff::find)
                 .concatWith(viewers.filter(member -> member.role() != StaffMember.Role.VIEWER))
                 .cache();
-        model.addAttribute("ticket", ViewerPrivacy.maskFor(ticket, user))
+        model.addAttribute("ticket", visibility.mask(ticket))
                 .addAttribute("details", lists.details(List.of(ticket)).next())
                 .addAttribute("opened", times.show(ticket.openedAt()))
                 .addAttribute("due", formatter.due(ticket))
                 .addAttribute("place", places.directory().map(directory -> directory.nameOf(ticket.place())))
-                .addAttribute("map", user.isHandler() ? ThreadLine.mapOf(ticket.placeText()) : "")
+                .addAttribute("map", visibility.mayWorkOn(ticket) ? ThreadLine.mapOf(ticket.placeText()) : "")
                 .addAttribute("names", names)
                 .addAttribute("assignee", names.mapNotNull(all -> all.get(ticket.assignee())))
                 .addAttribute("steps", history.zipWith(names, this::steps))
@@ -146,9 +145,9 @@ class TicketController {
                         "same",
                         issues.othersInSameIssue(ticket)
                                 .filter(visibility::covers)
-                                .map(other -> ViewerPrivacy.maskFor(other, user)))
+                                .map(visibility::mask))
                 .addAttribute("around", around)
-                .addAttribute("phone", around.map(known -> phone(user, ticket, known)))
+                .addAttribute("phone", around.map(known -> phone(visibility, ticket, known)))
                 .addAttribute(
                         "staff",
                         outlook.flatMapIterable(TicketService.Outlook::people)
@@ -197,10 +196,10 @@ class TicketController {
         }
     }
 
-    private Mono<RelatedData> relatedData(Ticket ticket, StaffUser user, TicketVisibility visibility) {
+    private Mono<RelatedData> relatedData(Ticket ticket, TicketVisibility visibility) {
         return tasks.of(ticket.id()).collectList().flatMap(parts -> tickets.relatedTo(ticket)
                 .filter(visibility::covers)
-                .map(other -> ViewerPrivacy.maskFor(other, user))
+                .map(visibility::mask)
                 .collectList()
                 .flatMap(related -> tickets.recurrence(ticket)
                         .zipWith(
@@ -232,12 +231,13 @@ class TicketController {
     }
 
     /** Returns the phone number of a reporter without WeChat. It is masked for everybody except the assignee and dispatchers. */
-    private static String phone(StaffUser user, Ticket ticket, RelatedData around) {
+    private static String phone(TicketVisibility visibility, Ticket ticket, RelatedData around) {
         if (around.caller() == null) {
             return "";
         }
-        boolean rings = user.isDispatcher() || user.isHandler() && user.id().equals(ticket.assignee());
-        return rings ? around.caller().phone() : around.caller().masked();
+        return visibility.mayCall(ticket)
+                ? around.caller().phone()
+                : around.caller().masked();
     }
 
     /** Returns whether an urgent ticket is unaccepted and has no assignee with WeChat. */
@@ -262,10 +262,10 @@ class TicketController {
 
     /** Finds the proposed merge target, if the user may see it. */
     private Mono<Ticket> mergeTarget(StaffUser user, String number) {
-        return access.canSeeTicket(user, number)
-                .filter(sees -> sees)
-                .flatMap(sees -> tickets.byNumber(TicketNumber.valueOf(number)))
-                .map(ticket -> ViewerPrivacy.maskFor(ticket, user));
+        return access.visibilityOf(user).flatMap(visibility -> Mono.justOrEmpty(TicketNumber.parse(number))
+                .flatMap(tickets::byNumber)
+                .filter(visibility::covers)
+                .map(visibility::mask));
     }
 
     private Mono<Ticket> ticket(TicketNumber number) {

@@ -24,12 +24,12 @@ import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.inbox.AccessService;
-import org.bandeng.inbox.ViewerPrivacy;
 import org.bandeng.inbox.web.ListFilter;
 import org.bandeng.text.FormulaEscaper;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketId;
 import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ticket.search.TicketQueries;
 import org.bandeng.ticket.survey.SurveyService;
 import org.bandeng.web.StaffUser;
@@ -133,17 +133,20 @@ class TicketExportController {
 
     /** Returns the rows. Each cell is a text, number or time. */
     private Flux<List<Object>> rows(StaffUser user, ListFilter filter, Locale locale) {
-        return places.directory().flatMapMany(directory -> access.visibilityOf(user)
-                .flatMapMany(visibility ->
-                        lists.all(filter.asTicketFilter(user, visibility, directory, clock.getZone()), MAX_ROWS))
+        return Mono.zip(places.directory(), access.visibilityOf(user))
+                .flatMapMany(both -> rows(both.getT2(), both.getT1(), filter, locale));
+    }
+
+    private Flux<List<Object>> rows(
+            TicketVisibility visibility, PlaceDirectory directory, ListFilter filter, Locale locale) {
+        return lists.all(filter.asTicketFilter(visibility, directory, clock.getZone()), MAX_ROWS)
                 .buffer(BATCH_SIZE)
                 .concatMap(batch -> lookUp(batch).flatMapIterable(related -> batch.stream()
                         .map(ticket -> Stream.concat(
-                                        row(ViewerPrivacy.maskFor(ticket, user), related.staff, related.ratings, locale)
-                                                .stream(),
-                                        details(ticket, related, directory, user, locale))
+                                        row(visibility.mask(ticket), related.staff, related.ratings, locale).stream(),
+                                        details(ticket, related, directory, visibility, locale))
                                 .toList())
-                        .toList())));
+                        .toList()));
     }
 
     /** What the rows of one batch show besides their tickets. */
@@ -164,7 +167,7 @@ class TicketExportController {
     }
 
     private Stream<Object> details(
-            Ticket ticket, Related related, PlaceDirectory directory, StaffUser user, Locale locale) {
+            Ticket ticket, Related related, PlaceDirectory directory, TicketVisibility visibility, Locale locale) {
         TicketQueries.Details details = Objects.requireNonNull(related.details.get(ticket.id()));
         String reporter = related.reporters.getOrDefault(
                 ticket.resident(),
@@ -179,7 +182,7 @@ class TicketExportController {
                 .orElse("");
         return Stream.of(
                 ticket.urgent() ? message("inbox.urgent", locale) : "",
-                user.isHandler() ? reporter : "",
+                visibility.mayWorkOn(ticket) ? reporter : "",
                 time(details.resolvedAt()),
                 time(details.lateSince()),
                 grid);

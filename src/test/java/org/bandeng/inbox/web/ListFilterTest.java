@@ -11,7 +11,6 @@ import org.bandeng.inbox.QueueRepository;
 import org.bandeng.support.SampleTown;
 import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ticket.search.TicketFilter;
-import org.bandeng.web.SampleUsers;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -70,8 +69,7 @@ class ListFilterTest {
             """)
     void viewersCannotSearchForPersonalData(Role role, boolean allowed) {
         TicketFilter filter = search(role, Map.of());
-        assertThat(filter.byReporter()).isEqualTo(allowed);
-        assertThat(filter.mask().apply("13812345678").contains("1234")).isEqualTo(allowed);
+        assertThat(filter.visibility().seesResidents()).isEqualTo(allowed);
     }
 
     @ParameterizedTest
@@ -101,10 +99,7 @@ class ListFilterTest {
     private static TicketFilter search(Role role, Map<String, String> fields) {
         return form(fields)
                 .asTicketFilter(
-                        SampleUsers.withRole(role),
-                        new TicketVisibility(ME, Scope.EVERYWHERE),
-                        SampleTown.DIRECTORY,
-                        SampleTown.ZONE);
+                        new TicketVisibility(ME, role, Scope.EVERYWHERE), SampleTown.DIRECTORY, SampleTown.ZONE);
     }
 
     private static ListFilter form(Map<String, String> fields) {

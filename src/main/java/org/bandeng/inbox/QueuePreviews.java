@@ -1,0 +1,54 @@
+package org.bandeng.inbox;
+
+import java.util.List;
+import java.util.Objects;
+import lombok.RequiredArgsConstructor;
+import org.bandeng.community.ResidentId;
+import org.bandeng.ticket.TicketVisibility;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Limits the texts in the queue's rows, and the messages that the search finds, to those that the reader may see. */
+@Component
+@RequiredArgsConstructor
+public class QueuePreviews {
+
+    private final QueueRepository queue;
+    private final ConversationAccess conversations;
+
+    /** Masks the rows for a viewer, and empties a title that quotes a hidden message. */
+    public Mono<List<QueueEntry>> asSeenBy(TicketVisibility visibility, List<QueueEntry> rows) {
+        return Flux.fromIterable(rows)
+                .concatMap(row -> asSeenBy(visibility, row))
+                .collectList();
+    }
+
+    private Mono<QueueEntry> asSeenBy(TicketVisibility visibility, QueueEntry row) {
+        if (!visibility.seesResidents()) {
+            return Mono.just(Objects.equals(row.ownerId(), visibility.staff()) ? row : row.masked());
+        }
+        Long quoted = row.quotedId();
+        return quoted == null
+                ? Mono.just(row)
+                : conversations
+                        .mayRead(new ResidentId(row.residentId()), quoted, visibility)
+                        .map(readable -> readable ? row : row.withTitle(""));
+    }
+
+    /** Finds residents by name, by telephone number or by the recent messages that the reader may see. */
+    public Flux<QueueEntry> search(QueueRepository.Reader reader, String text, String phoneHash, int limit) {
+        return queue.matchingMessages(reader, text)
+                .collectList()
+                .flatMapIterable(matches -> matches)
+                .concatMap(match -> conversations
+                        .partOf(match.residentId(), reader.visibility())
+                        .flatMapIterable(part -> match.messageIds().stream()
+                                .filter(part.messages()::test)
+                                .limit(1)
+                                .toList()))
+                .take(limit)
+                .collectList()
+                .flatMapMany(messages -> queue.search(reader, text, phoneHash, messages, limit));
+    }
+}

@@ -1,0 +1,133 @@
+package org.bandeng.ticket.chat;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import lombok.RequiredArgsConstructor;
+import org.bandeng.community.PhoneContacts;
+import org.bandeng.community.ResidentId;
+import org.bandeng.community.StaffMember;
+import org.bandeng.conversation.release.PublishedDialogs;
+import org.bandeng.dialog.NotificationTexts;
+import org.bandeng.notification.MaskedNumbers;
+import org.bandeng.notification.Outbox;
+import org.bandeng.notification.OutgoingMessage;
+import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketAction;
+import org.bandeng.ticket.TicketEvent;
+import org.bandeng.ticket.TicketStatus;
+import org.bandeng.ticket.TicketVisibility;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+
+/** Writes a push about a ticket for one colleague. It contains only what {@link TicketVisibility} lets them see. */
+@Component
+@RequiredArgsConstructor
+class AssigneePushes {
+
+    static final String OFFERED = "work-offered";
+    static final String UNASSIGNED = "work-unassigned";
+    static final String DETAILS = "work-details";
+
+    /** The pushes after which somebody goes to the place or calls. */
+    private static final Set<String> WITH_NUMBER = Set.of(OFFERED, UNASSIGNED, DETAILS);
+
+    /** The pushes that cannot wait while an emergency is open. */
+    private static final Set<String> ALARMS = Set.of(OFFERED, UNASSIGNED, DETAILS, "work-added", "work-urged");
+
+    private final Outbox outbox;
+    private final PublishedDialogs dialogs;
+    private final TicketViewers viewers;
+    private final PhoneContacts contacts;
+    private final TicketFormatter formatter;
+
+    /** Sends a notice to a colleague who has WeChat and may hear of the ticket. */
+    Mono<Void> send(StaffMember member, String notice, Ticket ticket, TicketEvent event) {
+        Mono<Ticket> seen = viewers.asSeenBy(member, ticket)
+                .switchIfEmpty(
+                        notice.equals(UNASSIGNED) && ticket.urgent() ? viewers.outlineForAlert(ticket) : Mono.empty());
+        return Mono.justOrEmpty(member.weChat())
+                .flatMap(resident -> viewers.visibilityOf(member)
+                        .flatMap(visibility -> seen.map(shown -> new Push(resident, visibility, notice, shown, event))))
+                .flatMap(push -> contactFacts(push).map(contact -> message(push, contact)))
+                .flatMap(outbox::put)
+                .then();
+    }
+
+    /** A push whose ticket is already masked for its recipient. */
+    private record Push(
+            ResidentId recipient, TicketVisibility visibility, String notice, Ticket ticket, TicketEvent event) {}
+
+    private Mono<Map<String, String>> contactFacts(Push push) {
+        ResidentId reporter = push.ticket.resident();
+        return Mono.just(reporter)
+                .filter(any -> WITH_NUMBER.contains(push.notice) && push.visibility.mayCall(push.ticket))
+                .flatMap(contacts::contact)
+                .filter(contact -> !contact.phone().isEmpty())
+                .map(contact -> MaskedNumbers.factsOf(reporter, contact))
+                .defaultIfEmpty(Map.of());
+    }
+
+    private OutgoingMessage message(Push push, Map<String, String> contact) {
+        Ticket ticket = push.ticket;
+        Map<String, String> facts = formatter.notificationVariables(ticket);
+        facts.putAll(contact);
+        facts.put("ticket.status", TicketFormatter.status(ticket, dialogs.notices()));
+        facts.put("summary", ticket.summary());
+        facts.put("time", formatter.timestamp(push.event.at()));
+        facts.put(
+                "note",
+                push.event.action() == TicketAction.OPEN ? "" : push.visibility.mask(ticket, push.event.note()));
+        OutgoingMessage message = OutgoingMessage.ofEvent(
+                push.recipient,
+                push.notice,
+                facts,
+                text(push, facts),
+                choices(push),
+                ticket.id().value(),
+                push.event.id(),
+                false);
+        return ticket.urgent() && ticket.status().isOpen() && ALARMS.contains(push.notice)
+                ? message.urgent()
+                : message.keepingReserve();
+    }
+
+    /** The number is a notice of its own, so that it also follows a text that an office has edited. */
+    private String text(Push push, Map<String, String> facts) {
+        NotificationTexts texts = dialogs.notices();
+        String text = texts.renderFilledLines(push.notice, facts);
+        if (facts.containsKey("phone")) {
+            return text + "\n" + texts.render("work-contact", facts).strip();
+        }
+        return push.notice.equals(UNASSIGNED) && !push.visibility.covers(push.ticket)
+                ? text + "\n" + texts.render("work-outside", facts)
+                : text;
+    }
+
+    private static Map<String, String> choices(Push push) {
+        Map<String, String> choices = new LinkedHashMap<>();
+        for (String action : actions(push)) {
+            String[] parts = action.split(" ", 2);
+            choices.put("work:%s:%s".formatted(parts[0], push.ticket.number()), parts[1]);
+        }
+        return choices;
+    }
+
+    private static List<String> actions(Push push) {
+        if (!push.visibility.mayWorkOn(push.ticket)) {
+            return push.notice.equals(UNASSIGNED) && push.visibility.role().isAtLeast(StaffMember.Role.HANDLER)
+                    ? List.of("accept 接单")
+                    : List.of();
+        }
+        return switch (push.notice) {
+            case UNASSIGNED -> List.of("accept 接单", "hand-over 转给别人");
+            case OFFERED -> List.of("accept 接单", "decline 退回", "hand-over 转给别人");
+            case "work-reminder", "work-overdue", "work-urged", "work-resumed" ->
+                push.ticket.status() == TicketStatus.DISPATCHED
+                        ? List.of("accept 接单", "decline 退回")
+                        : List.of("resolve 办好了", "explain 办不了", "hand-over 转给别人");
+            default -> List.of();
+        };
+    }
+}

@@ -1,0 +1,85 @@
+package org.bandeng.ticket;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Set;
+import org.bandeng.community.PlaceId;
+import org.bandeng.community.Scope;
+import org.bandeng.community.StaffId;
+import org.bandeng.community.StaffMember.Role;
+import org.bandeng.ticket.TicketVisibility.Access;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TicketVisibilityTest {
+
+    private static final StaffId ME = new StaffId(7);
+    private static final StaffId COLLEAGUE = new StaffId(8);
+    private static final PlaceId HERE = new PlaceId(3);
+    private static final Scope MINE = Scope.of(Set.of(HERE));
+    private static final Scope ANOTHER = Scope.of(Set.of(new PlaceId(5)));
+    private static final String WORDS = "请打13812345678";
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # role     | no scope | in scope | out of scope | assigned out of scope
+            STEWARD    | NONE     | NONE     | NONE         | CONTACT
+            VIEWER     | MASKED   | MASKED   | NONE         | CONTACT
+            HANDLER    | FULL     | FULL     | NONE         | CONTACT
+            DISPATCHER | CONTACT  | CONTACT  | NONE         | CONTACT
+            ADMIN      | CONTACT  | CONTACT  | NONE         | CONTACT
+            """)
+    void roleScopeAndAssignmentDecide(Role role, Access everywhere, Access inside, Access outside, Access assigned) {
+        Ticket others = ticketOf(COLLEAGUE);
+
+        assertThat(List.of(
+                        new TicketVisibility(ME, role, Scope.EVERYWHERE).accessTo(others),
+                        new TicketVisibility(ME, role, MINE).accessTo(others),
+                        new TicketVisibility(ME, role, ANOTHER).accessTo(others),
+                        new TicketVisibility(ME, role, ANOTHER).accessTo(ticketOf(ME))))
+                .containsExactly(everywhere, inside, outside, assigned);
+    }
+
+    @Test
+    void anUnknownPlaceIsInNoScope() {
+        Ticket nowhere = ticketOf(COLLEAGUE).withPlace(null, "河边");
+
+        assertThat(new TicketVisibility(ME, Role.DISPATCHER, MINE).covers(nowhere))
+                .isFalse();
+        assertThat(TicketVisibility.ALL.covers(nowhere)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"STEWARD, ''", "VIEWER, 请打138****5678", "HANDLER, 请打13812345678"})
+    void everyTextOfAnEventIsMasked(Role role, String shown) {
+        Ticket ticket = ticketOf(COLLEAGUE);
+        TicketEvent note = new TicketEvent(1, TicketAction.NOTE, Actor.SYSTEM, ticket, null, WORDS, true);
+
+        TicketEvent seen = new TicketVisibility(ME, role, MINE).mask(ticket, note);
+
+        assertThat(List.of(
+                        seen.note(),
+                        seen.ticket().summary(),
+                        seen.ticket().words(),
+                        seen.ticket().placeText()))
+                .containsOnly(shown);
+    }
+
+    @Test
+    void aPastAssignmentDoesNotUnmaskTheHistory() {
+        TicketEvent earlier = new TicketEvent(1, TicketAction.NOTE, Actor.SYSTEM, ticketOf(ME), null, WORDS, true);
+
+        assertThat(new TicketVisibility(ME, Role.VIEWER, MINE)
+                        .mask(ticketOf(COLLEAGUE), earlier)
+                        .note())
+                .isEqualTo("请打138****5678");
+    }
+
+    private static Ticket ticketOf(StaffId assignee) {
+        return SampleTickets.standing(TicketStatus.DISPATCHED, assignee)
+                .withPlace(HERE, "")
+                .mapTexts(text -> WORDS);
+    }
+}

@@ -1,0 +1,381 @@
+package org.bandeng.ticket.chat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bandeng.community.AreaRoleRepository;
+import org.bandeng.community.LinkCodes;
+import org.bandeng.community.PhoneContacts;
+import org.bandeng.community.PlaceId;
+import org.bandeng.community.PlaceRepository;
+import org.bandeng.community.ResidentId;
+import org.bandeng.community.ScopeRepository;
+import org.bandeng.community.StaffId;
+import org.bandeng.community.StaffMember.Role;
+import org.bandeng.community.StaffRepository;
+import org.bandeng.dialog.yaml.NotificationFiles;
+import org.bandeng.support.FakeWeChat;
+import org.bandeng.support.Staff;
+import org.bandeng.support.TestEnvironment;
+import org.bandeng.support.TestProgram;
+import org.bandeng.support.TestResident;
+import org.bandeng.ticket.Actor;
+import org.bandeng.ticket.Assignment;
+import org.bandeng.ticket.Level;
+import org.bandeng.ticket.NewTicket;
+import org.bandeng.ticket.OnHold;
+import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketAction;
+import org.bandeng.ticket.TicketCommand;
+import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.TicketRepository;
+import org.bandeng.ticket.TicketService;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Sends each kind of push to each role and scope. The tickets are in 5号楼. */
+class StaffPushesIT {
+
+    private static final String ROOM = "5号楼1单元602";
+    private static final String WORDS = "楼上半夜砸墙，请打13987654321";
+    private static final String PHONE = "13812345678";
+    private static final String INSIDE = "幸福里5号楼";
+    private static final String OUTSIDE = "幸福里3号楼";
+
+    private final TestProgram program = TestEnvironment.program();
+    private final FakeWeChat weChat = TestEnvironment.weChat();
+    private final TicketService service = program.bean(TicketService.class);
+    private final Actor dispatcher = Actor.staff(Staff.wangFang(program).id());
+    private final List<Colleague> colleagues = new ArrayList<>();
+    private final List<TicketNumber> opened = new ArrayList<>();
+
+    private record Colleague(StaffId id, String name, TestResident phone) {}
+
+    @BeforeEach
+    void weChatWorks() {
+        weChat.works();
+    }
+
+    /** Other tests share the program, and must meet neither these colleagues nor their emergencies. */
+    @AfterEach
+    void everybodyLeaves() {
+        colleagues.forEach(
+                each -> program.bean(StaffRepository.class).deactivate(each.id).block());
+        program.bean(AreaRoleRepository.class).invalidateCache();
+        opened.stream()
+                .filter(number -> ticket(number).status().isOpen())
+                .forEach(number -> change(number, TicketAction.WITHDRAW, dispatcher, "测试结束"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # role     | scope     | sees of a colleague's ticket
+            STEWARD    |           | nothing
+            VIEWER     |           | masked
+            VIEWER     | 幸福里5号楼 | masked
+            VIEWER     | 幸福里3号楼 | nothing
+            HANDLER    |           | words
+            HANDLER    | 幸福里5号楼 | words
+            HANDLER    | 幸福里3号楼 | nothing
+            DISPATCHER |           | number
+            DISPATCHER | 幸福里5号楼 | number
+            DISPATCHER | 幸福里3号楼 | nothing
+            ADMIN      |           | number
+            ADMIN      | 幸福里5号楼 | number
+            ADMIN      | 幸福里3号楼 | nothing
+            """)
+    void eachPushShowsWhatThePageShows(Role role, @Nullable String scope, String sees) {
+        Colleague me = colleague(role, scope);
+        Colleague other = colleague(Role.STEWARD, null);
+
+        TicketNumber others = report(false);
+        leaveUnassigned(others);
+        goesThroughEverything(others, other, me);
+        Map<String, String> aboutOthers = pushes(me, others);
+        assertThat(aboutOthers.keySet())
+                .containsExactlyInAnyOrderElementsOf(
+                        sees.equals("nothing") ? List.of() : List.of("work-unassigned", "work-mentioned"));
+        aboutOthers.values().forEach(text -> assertThat(text)
+                .contains(ROOM, sees.equals("masked") ? "139****4321" : "13987654321"));
+        if (!sees.equals("nothing")) {
+            String delivered = weChat.awaitPush(me.phone.openId(), "还没有人接").toString();
+            assertThat(delivered.contains(PHONE)).as(delivered).isEqualTo(sees.equals("number"));
+            assertThat(delivered.contains("work:accept")).as(delivered).isEqualTo(!sees.equals("masked"));
+        }
+
+        TicketNumber own = report(false);
+        goesThroughEverything(own, me, me);
+        assertThat(pushes(me, own))
+                .containsKeys(
+                        "work-offered",
+                        "work-reminder",
+                        "work-overdue",
+                        "work-urged",
+                        "work-added",
+                        "work-resumed",
+                        "work-mentioned",
+                        "work-withdrawn")
+                .allSatisfy((notice, text) -> assertThat(text).contains(ROOM).doesNotContain("139****4321"));
+        assertThat(weChat.awaitPush(me.phone.openId(), "派给您一单").toString()).contains(ROOM, PHONE, "李阿姨");
+    }
+
+    /** A new kind of push needs a case in this class. */
+    @Test
+    void noKindOfPushIsLeftOut() {
+        assertThat(NotificationFiles.names())
+                .filteredOn(name -> name.startsWith("work-"))
+                .containsExactlyInAnyOrder(
+                        "work-offered",
+                        "work-reminder",
+                        "work-overdue",
+                        "work-urged",
+                        "work-added",
+                        "work-resumed",
+                        "work-mentioned",
+                        "work-withdrawn",
+                        "work-unassigned",
+                        "work-taken",
+                        "work-details",
+                        "work-contact",
+                        "work-outside",
+                        "work-voice");
+    }
+
+    private void goesThroughEverything(TicketNumber number, Colleague assignee, Colleague mentioned) {
+        assign(number, assignee);
+        change(number, TicketAction.REMIND, Actor.SYSTEM, "");
+        service.change(
+                        number,
+                        TicketCommand.of(TicketAction.OVERDUE, Actor.SYSTEM, "")
+                                .withAssignment(ticket(number).assignment()))
+                .block();
+        change(number, TicketAction.URGE, Actor.RESIDENT, WORDS);
+        change(number, TicketAction.ADD, Actor.RESIDENT, WORDS);
+        assertThat(assignee.phone.taps("work:accept:" + number, "接单")).contains("接单了");
+        service.change(
+                        number,
+                        TicketCommand.hold(
+                                dispatcher,
+                                OnHold.Reason.RESIDENT,
+                                program.bean(Clock.class).instant().plus(Duration.ofDays(1)),
+                                "什么时候在家"))
+                .block();
+        change(number, TicketAction.RESUME, Actor.SYSTEM, "");
+        mention(number, mentioned);
+        change(number, TicketAction.WITHDRAW, dispatcher, "不用办了");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"STEWARD,", "VIEWER, 幸福里3号楼", "HANDLER, 幸福里3号楼", "DISPATCHER, 幸福里3号楼", "ADMIN, 幸福里3号楼"})
+    void formerAssigneesLearnAndChangeNothing(Role role, @Nullable String scope) {
+        Colleague me = colleague(role, scope);
+        TicketNumber number = report(false);
+        assign(number, me);
+        assign(number, colleague(Role.STEWARD, null));
+        service.relocate(number, ticket(number).version(), place(), "5号楼1单元703", dispatcher.staff())
+                .block();
+        mention(number, me);
+        int version = ticket(number).version();
+
+        assertThat(me.phone.taps("work:accept:" + number, "接单"))
+                .contains("不能接", ROOM)
+                .doesNotContain("703");
+        assertThat(me.phone.says("退回 " + number + " 不归我管")).contains("不能这样办").doesNotContain("703");
+        assertThat(me.phone.says("我的任务")).doesNotContain(number.toString());
+        assertThat(ticket(number).version()).isEqualTo(version);
+        assertThat(pushes(me, number)).containsKey("work-taken").allSatisfy((notice, text) -> assertThat(text)
+                .doesNotContain("703"));
+        assertThat(pushes(me, number).getOrDefault("work-mentioned", "")).doesNotContain("13987654321");
+    }
+
+    @Test
+    void aRestoredTicketIsOfferedAgain() {
+        Colleague steward = colleague(Role.STEWARD, null);
+        program.rows(
+                "insert into post (staff_id, role, place_id, rank, duty) values (%d, '红管家', %d, 1, '') returning id"
+                        .formatted(steward.id.value(), place().value()));
+        program.bean(AreaRoleRepository.class).invalidateCache();
+        TicketNumber number = report(false);
+        change(number, TicketAction.WITHDRAW, dispatcher, "弄错了");
+
+        change(number, TicketAction.RESTORE, dispatcher, "");
+
+        assertThat(program.rows("select notice from message where notice like 'work-%' and ticket_id = "
+                        + ticket(number).id().value() + " order by id"))
+                .map(row -> row.get("notice"))
+                .containsExactly("work-offered", "work-withdrawn", "work-offered");
+    }
+
+    @Test
+    void theAlertAboutAVoiceMessageNamesNobody() {
+        Colleague outsider = colleague(Role.DISPATCHER, OUTSIDE);
+        Colleague viewer = colleague(Role.VIEWER, null);
+        TestResident resident = TestResident.of(program);
+
+        resident.posts(resident.message(
+                "voice",
+                "<MediaId>a-voice</MediaId><Format>amr</Format><MsgId>" + TestResident.nextMsgId() + "</MsgId>"));
+
+        assertThat(program.rows("""
+                        select open_id, facts::text from message m join resident r on r.id = m.resident_id
+                        where notice = 'work-voice' and open_id in ('%s', '%s')""".formatted(outsider.phone.openId(), viewer.phone.openId())))
+                .containsExactly(Map.of("open_id", outsider.phone.openId(), "facts", "{}"));
+    }
+
+    @Test
+    void aCorrectedPlaceIsNotToldToTheFormerAssignee() {
+        Colleague me = colleague(Role.STEWARD, null);
+        TicketNumber number = report(false);
+        assign(number, me);
+
+        service.locate(number, place(), "5号楼1单元703").block();
+
+        assertThat(pushes(me, number).get("work-taken")).contains(ROOM).doesNotContain("703");
+    }
+
+    @Test
+    void anOverdueEmergencyLeavesItsScopeWithoutDetails() {
+        Colleague outsider = colleague(Role.HANDLER, OUTSIDE);
+        Colleague viewer = colleague(Role.VIEWER, OUTSIDE);
+        Colleague insider = colleague(Role.HANDLER, INSIDE);
+        TicketNumber number = report(true);
+        leaveUnassigned(number);
+        change(number, TicketAction.ADD, Actor.RESIDENT, "屋里还有孩子");
+
+        assertThat(pushes(viewer, number)).isEmpty();
+        assertThat(pushes(insider, number).get("work-added")).contains("屋里还有孩子");
+        assertThat(pushes(outsider, number)).containsOnlyKeys("work-unassigned");
+        assertThat(pushes(outsider, number).get("work-unassigned"))
+                .contains("5号楼1单元", "不在您负责的范围")
+                .doesNotContain("602", "砸墙", "138", "李阿姨");
+        assertThat(program.rows("select d.urgent from message m join delivery d on d.message_id = m.id"
+                        + " where notice in ('work-unassigned', 'work-added') and ticket_id = "
+                        + ticket(number).id().value()))
+                .isNotEmpty()
+                .containsOnly(Map.of("urgent", true));
+
+        assertThat(outsider.phone.taps("work:accept:" + number, "接单")).contains("接单了");
+        assertThat(weChat.awaitPush(outsider.phone.openId(), "您接的").toString()).contains(ROOM, "砸墙", PHONE);
+    }
+
+    @Test
+    void theCallersNumberIsStoredOnlyEncrypted() {
+        Colleague repairer = colleague(Role.STEWARD, null);
+        assign(report(false), repairer);
+
+        assertThat(weChat.awaitPush(repairer.phone.openId(), "派给您一单").toString())
+                .contains(PHONE);
+        assertThat(program.rows("select content, facts::text from message where notice like 'work-%'")
+                        .toString())
+                .contains("138****5678")
+                .doesNotContain(PHONE);
+    }
+
+    @Test
+    void onlyTheAssigneeGetsTheRoomAndPhotoOfAChatReport() {
+        Colleague repairer = colleague(Role.STEWARD, null);
+        Colleague viewer = colleague(Role.VIEWER, INSIDE);
+        TestResident resident = TestResident.of(program);
+        TicketNumber number = resident.reports("5号楼1单元602门口的灯坏了");
+        opened.add(number);
+        resident.sendsPicture("the-lamp");
+        await().until(() -> !program.rows("select 1 from media where status = 'stored' and resident_id = "
+                        + ticket(number).resident().value())
+                .isEmpty());
+        leaveUnassigned(number);
+        assign(number, repairer);
+
+        assertThat(pushes(repairer, number)).containsKey("work-picture");
+        assertThat(pushes(repairer, number).get("work-offered")).contains("602");
+        assertThat(pushes(viewer, number)).containsOnlyKeys("work-unassigned");
+    }
+
+    private Colleague colleague(Role role, @Nullable String scope) {
+        String name = "同事" + System.nanoTime() % 1_000_000 + "号";
+        StaffId id = program.bean(StaffRepository.class)
+                .add("push" + System.nanoTime(), name, role, "{noop}never-used")
+                .block()
+                .id();
+        assertThat(program.bean(ScopeRepository.class)
+                        .restrictTo(id, Stream.ofNullable(scope).toList())
+                        .block())
+                .isEmpty();
+        Colleague colleague = new Colleague(id, name, TestResident.of(program));
+        colleagues.add(colleague);
+        colleague.phone.says("绑定 " + program.bean(LinkCodes.class).issue(id).block());
+        return colleague;
+    }
+
+    private TicketNumber report(boolean urgent) {
+        ResidentId caller = program.bean(PhoneContacts.class).add("李阿姨", PHONE).block();
+        TicketNumber number = service.open(
+                        new NewTicket(caller, "noise", "噪音扰民", WORDS, WORDS, place(), ROOM, urgent), dispatcher)
+                .block()
+                .number();
+        opened.add(number);
+        return number;
+    }
+
+    private PlaceId place() {
+        return program.bean(PlaceRepository.class).directory().block().places().stream()
+                .filter(each -> each.fullName().equals("幸福里5号楼1单元"))
+                .findFirst()
+                .orElseThrow()
+                .id();
+    }
+
+    private void leaveUnassigned(TicketNumber number) {
+        Assignment before = ticket(number).assignment();
+        Assignment nobody = new Assignment(Level.STREET, "街道办事处", null, null, before.dueAt(), before.resolveBy());
+        service.change(
+                        number,
+                        TicketCommand.of(TicketAction.OVERDUE, Actor.SYSTEM, "").withAssignment(nobody))
+                .block();
+    }
+
+    private void assign(TicketNumber number, Colleague assignee) {
+        service.change(
+                        number,
+                        TicketCommand.of(TicketAction.DISPATCH, dispatcher, "").withAssignee(assignee.id))
+                .block();
+    }
+
+    private void mention(TicketNumber number, Colleague colleague) {
+        service.change(
+                        number,
+                        TicketCommand.of(TicketAction.NOTE, dispatcher, "@" + colleague.name + " " + WORDS)
+                                .inPrivate())
+                .block();
+    }
+
+    private void change(TicketNumber number, TicketAction action, Actor actor, String note) {
+        service.change(number, TicketCommand.of(action, actor, note)).block();
+    }
+
+    private Ticket ticket(TicketNumber number) {
+        return program.bean(TicketRepository.class).byNumber(number).block();
+    }
+
+    /** Returns the text and the template's values of each kind of push, also of those that wait for WeChat's quota. */
+    private Map<String, String> pushes(Colleague colleague, TicketNumber number) {
+        return program
+                .rows("""
+                select notice, content || facts::text as said from message m join resident r on r.id = m.resident_id
+                where direction = 'out' and open_id = '%s' and ticket_id = %d""".formatted(
+                                colleague.phone.openId(), ticket(number).id().value()))
+                .stream()
+                .collect(Collectors.toMap(
+                        row -> (String) row.get("notice"), row -> (String) row.get("said"), String::concat));
+    }
+}

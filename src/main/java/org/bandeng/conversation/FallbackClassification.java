@@ -7,6 +7,7 @@ import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.FallbackClassifier.Inquiry;
 import org.bandeng.conversation.FallbackClassifier.Opinion;
+import org.bandeng.conversation.command.ConfidentialMessages;
 import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.dialog.ConversationState;
@@ -34,12 +35,17 @@ class FallbackClassification {
 
     private final PublishedDialogs dialogs;
     private final ResidentRepository residents;
+    private final ConfidentialMessages confidential;
     private final @Nullable FallbackClassifier classifier;
 
     FallbackClassification(
-            PublishedDialogs dialogs, ResidentRepository residents, ObjectProvider<FallbackClassifier> outside) {
+            PublishedDialogs dialogs,
+            ResidentRepository residents,
+            ConfidentialMessages confidential,
+            ObjectProvider<FallbackClassifier> outside) {
         this.dialogs = dialogs;
         this.residents = residents;
+        this.confidential = confidential;
         this.classifier = outside.getIfAvailable();
     }
 
@@ -54,7 +60,9 @@ class FallbackClassification {
     private Mono<Opinion> classify(
             FallbackClassifier asked, InboundMessage message, StoredConversation before, PlaceDirectory directory) {
         String words = words(message.content().forAnalysis());
-        if (words.length() < MIN_LENGTH || !isUnclear(words, before.dialogState(), directory)) {
+        if (words.length() < MIN_LENGTH
+                || confidential.isConfidentialCommand(words)
+                || !isUnclear(words, before.dialogState(), directory)) {
             return Mono.just(Opinion.NONE);
         }
         DialogRelease release = dialogs.release();
@@ -66,8 +74,10 @@ class FallbackClassification {
                 inDialog ? Map.of() : release.categoryDescriptions());
         return residents
                 .findByOpenId(message.openId())
-                .filter(resident -> resident.withStaffSince() != null)
-                .map(answeredByStaff -> Opinion.NONE)
+                .filterWhen(resident -> resident.withStaffSince() != null
+                        ? Mono.just(true)
+                        : confidential.writesInConfidence(resident.id()))
+                .map(notForTheModel -> Opinion.NONE)
                 .switchIfEmpty(Mono.defer(() -> asked.classify(inquiry).defaultIfEmpty(Opinion.NONE)));
     }
 

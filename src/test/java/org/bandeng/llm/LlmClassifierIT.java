@@ -17,10 +17,17 @@ import com.github.tomakehurst.wiremock.client.MappingBuilder;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import java.util.List;
 import java.util.Map;
+import org.bandeng.community.LinkCodes;
+import org.bandeng.community.StaffId;
+import org.bandeng.community.StaffMember;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.support.FakeWeChat;
+import org.bandeng.support.Staff;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
+import org.bandeng.topic.NegotiationService;
+import org.bandeng.topic.Topic;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -86,6 +93,28 @@ class LlmClassifierIT {
     void aClearMessageIsNotSentOut() {
         assertThat(auntLi.says("3号楼2单元楼道灯坏了")).contains("照片");
         auntLi.says("没有");
+
+        MODEL.verify(0, postRequestedFor(urlEqualTo("/v1/chat/completions")));
+    }
+
+    @Test
+    void mediationStatementsAndVisitNotesAreNotSentOut() {
+        StaffId mediator = Staff.wangFang(program).id();
+        Topic topic = program.bean(NegotiationService.class)
+                .open(new Topic.Draft("调解", true, null, "漏水赔偿", ""), mediator, List.of("楼上", "楼下"), "")
+                .block();
+        Object code = program.value("select min(code) from topic_participant where topic_id = " + topic.id());
+        StaffId visitor = program.bean(StaffRepository.class)
+                .add("visitor" + System.nanoTime(), "郑红", StaffMember.Role.STEWARD, "{noop}never-used")
+                .block()
+                .id();
+        TestResident steward = TestResident.of(program);
+
+        assertThat(auntLi.says("我的码是" + code)).contains("参加");
+        assertThat(auntLi.says(MUMBLED)).contains("只有主持的人看得到");
+        steward.says("绑定 " + program.bean(LinkCodes.class).issue(visitor).block());
+        steward.says("李奶奶" + MUMBLED);
+        steward.says(UNCLEAR);
 
         MODEL.verify(0, postRequestedFor(urlEqualTo("/v1/chat/completions")));
     }

@@ -37,6 +37,12 @@ final class WeChatMessageParser {
             "SubscribeMsgSentEvent/List/TemplateId",
             "SubscribeMsgSentEvent/List/MsgID");
 
+    /**
+     * Single permissions for web pages, such as 204 for the microphone and 206 for the location. Bandeng stores nothing that it
+     * got through them, so their withdrawal leaves nothing to erase.
+     */
+    private static final Pattern PAGE_PERMISSIONS = Pattern.compile("\\s*20[1-7](?:[,\\s]+20[1-7]){0,6}\\s*");
+
     /** The scene prefix in a subscribe event's key. Other ways of subscribing have other prefixes. */
     private static final String SCENE = "qrscene_";
 
@@ -185,7 +191,10 @@ final class WeChatMessageParser {
 
     private static Body authorization(String event, MessageXml xml) {
         String openId = xml.get("OpenID").isEmpty() ? xml.get("FromUserName") : xml.get("OpenID");
-        return new WeChatMessage.UserAuthorization(new OpenId(openId), !event.equals("user_info_modified"), event);
+        boolean withdrawn = event.equals("user_authorization_revoke")
+                ? !PAGE_PERMISSIONS.matcher(xml.get("RevokeInfo")).matches()
+                : event.equals("user_authorization_cancellation");
+        return new WeChatMessage.UserAuthorization(new OpenId(openId), withdrawn, event);
     }
 
     /** Parses a number; null if the text is empty or invalid. */

@@ -151,6 +151,23 @@ class WeChatMessageParserTest {
         assertThat(withdrawn.content()).isEqualTo(new Content.ConsentWithdrawn("user_authorization_revoke"));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            user_authorization_revoke       | 204     | false
+            user_authorization_revoke       | 206     | false
+            user_authorization_revoke       | 204,206 | false
+            user_authorization_revoke       | 1       | true
+            user_authorization_cancellation | 204     | true
+            """)
+    void aSinglePermissionErasesNobody(String event, String revoked, boolean erases) {
+        String elements =
+                "<Event>%s</Event><OpenID>oSomebody</OpenID><RevokeInfo>%s</RevokeInfo>".formatted(event, revoked);
+
+        assertThat(InboundMessageMapper.toInboundMessage(parser.parse(message("event", elements), "call"))
+                        .isPresent())
+                .isEqualTo(erases);
+    }
+
     @Test
     void twoDeliveriesOfOneMessageHaveOneKey() {
         String body = message("text", "<Content>灯</Content><MsgId>9223372036854775807</MsgId>");

@@ -9,6 +9,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
 import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
 import org.springframework.data.redis.core.script.DefaultRedisScript;
 import org.springframework.data.redis.core.script.RedisScript;
@@ -23,6 +24,8 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * <p>Only one caller at a time asks WeChat. Callers within an instance share one request. Instances take a short lock and then
  * check the cache again. A rejected token is removed only if it is still the cached one.
+ *
+ * <p>While Redis is down, each instance keeps its own copy. WeChat gives all of them the same token unless a refresh is forced.
  */
 @Component
 @RequiredArgsConstructor
@@ -48,6 +51,7 @@ class AccessTokens {
     private final JsonMapper json;
     private final Clock clock;
     private final AtomicReference<@Nullable Mono<String>> inFlight = new AtomicReference<>();
+    private final AtomicReference<@Nullable CachedToken> local = new AtomicReference<>();
 
     /** A token and its expiry time. */
     record CachedToken(String token, Instant until) {}
@@ -57,15 +61,25 @@ class AccessTokens {
         return cachedToken()
                 .filter(this::isValid)
                 .map(CachedToken::token)
-                .switchIfEmpty(Mono.defer(() -> fetchOnce("")));
+                .switchIfEmpty(Mono.defer(() -> fetchOnce("")))
+                .onErrorResume(DataAccessException.class, away -> withoutRedis(""));
     }
 
     /** Returns a replacement for a token that WeChat has rejected. */
     Mono<String> replaceRejected(String refused) {
-        return redis.execute(DROP, List.of(key()), List.of(refused)).then(Mono.defer(() -> cachedToken()
-                .filter(this::isValid)
-                .map(CachedToken::token)
-                .switchIfEmpty(Mono.defer(() -> fetchOnce(refused)))));
+        return redis.execute(DROP, List.of(key()), List.of(refused))
+                .then(Mono.defer(() -> cachedToken()
+                        .filter(this::isValid)
+                        .map(CachedToken::token)
+                        .switchIfEmpty(Mono.defer(() -> fetchOnce(refused)))))
+                .onErrorResume(DataAccessException.class, away -> withoutRedis(refused));
+    }
+
+    private Mono<String> withoutRedis(String refused) {
+        return Mono.justOrEmpty(local.get())
+                .filter(own -> isValid(own) && !own.token.equals(refused))
+                .switchIfEmpty(Mono.defer(() -> requestOtherThan(refused)))
+                .map(CachedToken::token);
     }
 
     /** Renews a token that is about to expire, so that no caller has to wait. */
@@ -82,7 +96,10 @@ class AccessTokens {
     }
 
     private Mono<CachedToken> cachedToken() {
-        return redis.opsForValue().get(key()).map(stored -> json.readValue(stored, CachedToken.class));
+        return redis.opsForValue()
+                .get(key())
+                .map(stored -> json.readValue(stored, CachedToken.class))
+                .doOnNext(local::set);
     }
 
     /** Shares one request among the callers in this instance. */
@@ -114,13 +131,17 @@ class AccessTokens {
     }
 
     /** WeChat returns the same token while it considers it valid. Forces a refresh if that token was just rejected. */
-    private Mono<String> fetch(String refused) {
+    private Mono<CachedToken> requestOtherThan(String refused) {
         return request(false)
                 .flatMap(shared ->
                         shared.token.equals(refused) && !expiresSoon(shared) ? request(true) : Mono.just(shared))
-                .flatMap(shared -> redis.opsForValue()
-                        .set(key(), json.writeValueAsString(shared), Duration.between(Instant.now(clock), shared.until))
-                        .thenReturn(shared.token));
+                .doOnNext(local::set);
+    }
+
+    private Mono<String> fetch(String refused) {
+        return requestOtherThan(refused).flatMap(shared -> redis.opsForValue()
+                .set(key(), json.writeValueAsString(shared), Duration.between(Instant.now(clock), shared.until))
+                .thenReturn(shared.token));
     }
 
     private boolean expiresSoon(CachedToken shared) {

@@ -7,6 +7,10 @@ import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.tomakehurst.wiremock.stubbing.Scenario;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import org.bandeng.community.OpenId;
@@ -16,8 +20,12 @@ import org.bandeng.support.TestProgram;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
+import org.springframework.data.redis.connection.lettuce.LettuceClientConfiguration;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
 import reactor.core.publisher.Flux;
+import tools.jackson.databind.json.JsonMapper;
 
 /** One access token for all callers of all instances, whatever happens to it ("获取稳定版接口调用凭据", WeChat docs). */
 class TokenContractIT {
@@ -112,6 +120,31 @@ class TokenContractIT {
 
         assertThat(tokens.token().onErrorReturn("").block()).isEmpty();
         assertThat(tokens.token().block()).isEqualTo("ACCESS_TOKEN");
+    }
+
+    @Test
+    void aTokenIsFetchedKeptAndReplacedWhileRedisDoesNotAnswer() throws IOException {
+        try (ServerSocket stalled = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            LettuceConnectionFactory redis = new LettuceConnectionFactory(
+                    new RedisStandaloneConfiguration(stalled.getInetAddress().getHostAddress(), stalled.getLocalPort()),
+                    LettuceClientConfiguration.builder()
+                            .commandTimeout(Duration.ofMillis(200))
+                            .build());
+            redis.start();
+            AccessTokens tokens = new AccessTokens(
+                    program.bean(WeChatAccount.class),
+                    program.bean(WeChatHttp.class),
+                    new ReactiveStringRedisTemplate(redis),
+                    program.bean(JsonMapper.class),
+                    program.bean(Clock.class));
+
+            assertThat(tokens.token().block()).isEqualTo("ACCESS_TOKEN");
+            weChat.answers(TOKEN, okJson("""
+                    {"access_token":"NEW_TOKEN","expires_in":7200}"""));
+            assertThat(tokens.token().block()).isEqualTo("ACCESS_TOKEN");
+            assertThat(tokens.replaceRejected("ACCESS_TOKEN").block()).isEqualTo("NEW_TOKEN");
+            redis.destroy();
+        }
     }
 
     private void refuses(String token, int errcode, String errmsg) {

@@ -8,6 +8,7 @@ import java.time.ZonedDateTime;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.data.Sql;
+import org.bandeng.notification.BusyResidents;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
@@ -18,7 +19,7 @@ import tools.jackson.databind.annotation.JsonNaming;
 /** Tracks unanswered dialog questions: when to remind the resident and when to pause the dialog. */
 @Repository
 @RequiredArgsConstructor
-class PendingQuestions {
+class PendingQuestions implements BusyResidents {
 
     /** No reminders are sent at night. */
     private static final LocalTime MORNING = LocalTime.of(8, 30);
@@ -62,6 +63,13 @@ class PendingQuestions {
         return local.toLocalTime().isAfter(EVENING)
                 ? local.plusDays(1).with(MORNING).toInstant()
                 : due;
+    }
+
+    /** A number that answers the dialog's question could be taken for a vote. */
+    @Override
+    public Mono<Boolean> isBusy(ResidentId resident) {
+        return sql.queryFirst(
+                Boolean.class, "select exists (select 1 from conversation_wait where resident_id = $1)", resident);
     }
 
     /** A pending question that has timed out. */

@@ -36,9 +36,11 @@ class SubscriptionEventHandler {
     Mono<TurnResult> handle(MessageContext context) {
         Content content = context.content();
         if (content instanceof Content.Subscribed subscribed) {
-            return subscribed.scene().isEmpty()
-                    ? dialogs.runEvent("subscribe", context)
-                    : handleScan(context, subscribed.scene(), "subscribe");
+            return messageQuota
+                    .clearRefusals(context.resident().id())
+                    .then(Mono.defer(() -> subscribed.scene().isEmpty()
+                            ? dialogs.runEvent("subscribe", context)
+                            : handleScan(context, subscribed.scene(), "subscribe")));
         }
         if (content instanceof Content.Scanned scan) {
             return handleScan(context, scan.scene(), "scanned");

@@ -68,11 +68,13 @@ class BroadcastJob {
                 : List.of();
         return nextBatch(broadcast)
                 .filterWhen(batch -> advance(broadcast, batch).hasElement())
-                .flatMapIterable(batch -> List.of(first, batch))
-                .filter(residents -> !residents.isEmpty())
-                .concatMap(residents ->
-                        outbox.putAll(residents, json.readValue(broadcast.notification, Notification.class)))
-                .then();
+                .flatMap(batch -> put(broadcast, first, false).then(put(broadcast, batch, true)));
+    }
+
+    private Mono<Void> put(Broadcast broadcast, List<ResidentId> residents, boolean bystanders) {
+        return residents.isEmpty()
+                ? Mono.empty()
+                : outbox.putAll(residents, json.readValue(broadcast.notification, Notification.class), bystanders);
     }
 
     private Mono<List<ResidentId>> nextBatch(Broadcast broadcast) {

@@ -51,6 +51,12 @@ public interface Delivery {
         /** The message has failed permanently on this route. */
         record Failed(String problem) implements Outcome {}
 
+        /** The account may not send menu messages. The same content can go out as text. */
+        record MenuRefused(String problem) implements Outcome {}
+
+        /** WeChat reviews the message and may deliver it later by itself. A repeat would only be reviewed too. */
+        record InReview(String problem) implements Outcome {}
+
         /**
          * WeChat may or may not have accepted the message.
          *

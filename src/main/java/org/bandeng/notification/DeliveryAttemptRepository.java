@@ -22,6 +22,7 @@ public class DeliveryAttemptRepository {
 
     private final Sql sql;
     private final Outbox outbox;
+    private final DeliveryQueue queue;
     private final MessageQuota messageQuota;
     private final TransactionalOperator transaction;
     private final Clock clock;
@@ -52,7 +53,7 @@ public class DeliveryAttemptRepository {
         return transaction.transactional(messageQuota
                 .consume(message.resident(), route)
                 .filter(taken -> taken)
-                .flatMap(taken -> outbox.recordRoute(message.messageId(), route).then(insert(message, route))));
+                .flatMap(taken -> queue.recordRoute(message, route).then(insert(message, route))));
     }
 
     private Mono<Long> insert(PendingMessage message, DeliveryRoute route) {
@@ -67,16 +68,19 @@ public class DeliveryAttemptRepository {
                         && !sent.platformId().isEmpty()
                 ? sent.platformId()
                 : null;
-        return sql.execute(
-                """
+        return sql.execute("""
                         update delivery_attempt set ended_at = $1, outcome = $2, problem = $3,
                             platform_id = $4
-                        where id = $5""",
-                clock.instant(),
-                outcome.getClass().getSimpleName().toLowerCase(Locale.ROOT),
-                outcome.problem(),
-                platformId,
-                attempt);
+                        where id = $5""", clock.instant(), storedName(outcome), outcome.problem(), platformId, attempt);
+    }
+
+    private static String storedName(Delivery.Outcome outcome) {
+        if (outcome instanceof Delivery.Outcome.MenuRefused) {
+            return "failed";
+        }
+        return outcome instanceof Delivery.Outcome.InReview
+                ? "unconfirmed"
+                : outcome.getClass().getSimpleName().toLowerCase(Locale.ROOT);
     }
 
     /**

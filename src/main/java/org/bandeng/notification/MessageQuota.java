@@ -1,6 +1,7 @@
 package org.bandeng.notification;
 
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
@@ -24,20 +25,29 @@ public class MessageQuota {
                     else service_window.remaining end,
                 until = greatest(excluded.until, service_window.until)""";
 
+    /** WeChat does not report that a resident has lifted a refusal. Only another attempt shows it. */
+    private static final Duration REFUSAL_LIFETIME = Duration.ofDays(1);
+
     private final Sql sql;
     private final Clock clock;
 
     /** Returns the resident's current quota. */
     public Mono<QuotaStatus> statusOf(ResidentId resident) {
-        return sql.query(Row.class, """
-                        select r.followed, w.remaining, w.until, c.template_id, c.remaining as subscriptions, c.refused
+        return sql.query(
+                        Row.class,
+                        """
+                        select r.followed, w.remaining, w.until, c.template_id, c.remaining as subscriptions,
+                            coalesce(c.refused and c.refused_at > $3, false) as refused
                         from resident r
                         cross join (
                             select coalesce(max(remaining), 0)::int as remaining,
                                 coalesce(max(until) filter (where remaining > 0), max(until)) as until
                             from service_window where resident_id = $1 and until > $2) w
                         left join template_consent c on c.resident_id = r.id
-                        where r.id = $1""", resident, clock.instant())
+                        where r.id = $1""",
+                        resident,
+                        clock.instant(),
+                        clock.instant().minus(REFUSAL_LIFETIME))
                 .map(Row::toStatus)
                 .reduce(QuotaStatus::merge)
                 .defaultIfEmpty(new QuotaStatus(false, 0, null, Map.of(), Set.of()));
@@ -77,10 +87,15 @@ public class MessageQuota {
     /** Records that the resident accepted one more message with a template, or refused the template. */
     public Mono<Void> recordConsent(ResidentId resident, String templateId, boolean accepted) {
         return sql.execute("""
-                        insert into template_consent (resident_id, template_id, remaining, refused)
-                        values ($1, $2, case when $3 then 1 else 0 end, not $3)
-                        on conflict (resident_id, template_id) do update set refused = excluded.refused,
-                            remaining = case when $3 then template_consent.remaining + 1 else 0 end""", resident, templateId, accepted);
+                        insert into template_consent (resident_id, template_id, remaining, refused, refused_at)
+                        values ($1, $2, case when $3 then 1 else 0 end, not $3, $4)
+                        on conflict (resident_id, template_id) do update set refused = excluded.refused, refused_at = $4,
+                            remaining = case when $3 then template_consent.remaining + 1 else 0 end""", resident, templateId, accepted, clock.instant());
+    }
+
+    /** Forgets which templates a resident has refused, because they follow the account anew. */
+    public Mono<Void> clearRefusals(ResidentId resident) {
+        return sql.execute("update template_consent set refused = false where resident_id = $1 and refused", resident);
     }
 
     /**

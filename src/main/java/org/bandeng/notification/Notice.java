@@ -1,5 +1,6 @@
 package org.bandeng.notification;
 
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -12,12 +13,18 @@ import org.jspecify.annotations.Nullable;
  * @param question the question that it asks; null if there is none
  * @param reserve how many of WeChat's five messages must remain for more urgent notices
  * @param confidential whether the inbox hides it
+ * @param expiresAt when an invitation that is still held is out of date; null for the usual time
  */
 public record Notice(
-        String name, Map<String, String> facts, @Nullable ChatQuestion question, int reserve, boolean confidential) {
+        String name,
+        Map<String, String> facts,
+        @Nullable ChatQuestion question,
+        int reserve,
+        boolean confidential,
+        @Nullable Instant expiresAt) {
 
     public static Notice of(String name) {
-        return new Notice(name, Map.of(), null, 1, false);
+        return new Notice(name, Map.of(), null, 1, false, null);
     }
     /** Fills a placeholder. A collection gives one line per element. */
     public Notice with(String blank, Object value) {
@@ -27,15 +34,15 @@ public record Notice(
                 value instanceof Collection<?> lines
                         ? lines.stream().map(String::valueOf).collect(Collectors.joining("\n"))
                         : value.toString());
-        return new Notice(name, more, question, reserve, confidential);
+        return new Notice(name, more, question, reserve, confidential, expiresAt);
     }
 
     public Notice asking(ChatQuestion asked) {
-        return new Notice(name, facts, asked, reserve, confidential);
+        return new Notice(name, facts, asked, reserve, confidential, expiresAt);
     }
     /** Returns a copy with {@link Priority#URGENT}. Use it only for danger to people. */
     public Notice urgent() {
-        return new Notice(name, facts, question, 0, confidential);
+        return new Notice(name, facts, question, 0, confidential, expiresAt);
     }
 
     Priority priority() {
@@ -43,6 +50,10 @@ public record Notice(
     }
 
     public Notice asConfidential() {
-        return new Notice(name, facts, question, reserve, true);
+        return new Notice(name, facts, question, reserve, true, expiresAt);
+    }
+
+    public Notice expiringAt(@Nullable Instant time) {
+        return new Notice(name, facts, question, reserve, confidential, time);
     }
 }

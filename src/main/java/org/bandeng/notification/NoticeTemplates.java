@@ -5,6 +5,12 @@ import java.util.List;
 /** The port for the account's message templates. The WeChat adapter implements it. */
 public interface NoticeTemplates {
 
+    /** The name under which a template stands in for every urgent notice that has none of its own. */
+    String URGENT = "urgent";
+
+    /** The fact that tells notices apart which share a template. Its text is the notice {@code label-NOTICE}. */
+    String LABEL = "label";
+
     /** Returns the routes for a notice other than the customer-service message, best first. */
     List<DeliveryRoute> routesFor(String notice);
 }

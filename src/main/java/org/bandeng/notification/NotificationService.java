@@ -33,7 +33,7 @@ public class NotificationService {
 
     /** Notifies residents at once. Those without WeChat are left out. */
     public Mono<Void> send(List<ResidentId> residents, Notice notice) {
-        return Mono.defer(() -> outbox.putAll(residents, render(notice)));
+        return Mono.defer(() -> outbox.putAll(residents, render(notice), false));
     }
     /** Notifies the residents that a query finds. */
     public Mono<Void> send(Flux<ResidentId> residents, Notice notice) {

@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import lombok.RequiredArgsConstructor;
-import org.bandeng.community.OpenId;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.community.StaffId;
@@ -14,7 +14,6 @@ import org.bandeng.data.Batcher;
 import org.bandeng.data.Sql;
 import org.bandeng.data.SqlParameters;
 import org.bandeng.data.StatusCount;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
 import org.springframework.transaction.NoTransactionException;
 import org.springframework.transaction.reactive.TransactionSynchronization;
@@ -22,7 +21,6 @@ import org.springframework.transaction.reactive.TransactionSynchronizationManage
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
-import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Stores outgoing messages and their delivery status. */
@@ -30,7 +28,8 @@ import tools.jackson.databind.json.JsonMapper;
 @RequiredArgsConstructor
 public class Outbox {
 
-    private static final TypeReference<Map<String, String>> FACTS = new TypeReference<>() {};
+    /** How long an unasked notice waits for a contact, unless it has a date of its own. */
+    private static final Duration UNASKED_LIFETIME = Duration.ofDays(30);
 
     /** The SQL condition for deliveries that wait for an open route. */
     public static final String HELD =
@@ -51,7 +50,7 @@ public class Outbox {
     private final JsonMapper json;
     private final Clock clock;
     private final Batcher<Long, Long, Boolean> passiveReplies = new Batcher<>(id -> id, this::takeAsPassiveReplies);
-    private final Sinks.Many<Boolean> wakeUps = Sinks.many().unicast().onBackpressureBuffer();
+    private final Sinks.Many<Priority> wakeUps = Sinks.many().unicast().onBackpressureBuffer();
 
     /**
      * Adds a message to the transcript and the outbox. Call it in the transaction of the change that it announces.
@@ -94,15 +93,21 @@ public class Outbox {
                                 .with("urgent", message.priority() == Priority.URGENT)
                                 .with("now", now)
                                 .with("due", now.plus(message.delay())))
-                .flatMap(id -> message.delay().isZero() ? wakeRelay().thenReturn(id) : Mono.just(id));
+                .flatMap(id ->
+                        message.delay().isZero() ? wakeRelay(message.priority()).thenReturn(id) : Mono.just(id));
     }
 
     /**
      * Adds a notification for each resident who has WeChat, in one statement. Call it in the transaction of the change that it
      * announces.
+     *
+     * @param bystanders whether the residents get it only because they live at a place
      */
-    Mono<Void> putAll(List<ResidentId> residents, Notification notification) {
+    Mono<Void> putAll(List<ResidentId> residents, Notification notification, boolean bystanders) {
         Notice notice = notification.notice();
+        boolean unasked = Invitations.isUnasked(notice, bystanders);
+        Instant expires =
+                Objects.requireNonNullElse(notice.expiresAt(), clock.instant().plus(UNASKED_LIFETIME));
         ChatQuestion question = notice.question();
         String kind = notification.choices().isEmpty() ? "text" : "menu";
         return sql.update(
@@ -114,8 +119,8 @@ public class Outbox {
                             select id, 'out', 'system', :kind, :text, :choices, :notice, :facts::jsonb, :now,
                             :question::jsonb, case when :question::text is not null then :until end from known
                             returning id, resident_id)
-                        insert into delivery (message_id, resident_id, status, due_at, reserve, urgent)
-                        select id, resident_id, 'pending', :now, :reserve, :urgent from written""".formatted(ResidentRepository.IN_WECHAT),
+                        insert into delivery (message_id, resident_id, status, due_at, reserve, urgent, unasked, expires_at)
+                        select id, resident_id, 'pending', :now, :reserve, :urgent, :unasked, :expires from written""".formatted(ResidentRepository.IN_WECHAT),
                         new SqlParameters()
                                 .with(
                                         "residents",
@@ -133,9 +138,11 @@ public class Outbox {
                                 .with("choices", OutgoingMessage.serializeChoices(notification.choices()))
                                 .with("notice", notice.name())
                                 .with("facts", json.writeValueAsString(notice.facts()))
+                                .with("unasked", unasked)
+                                .with("expires", unasked ? expires : null)
                                 .with("now", clock.instant()))
                 .filter(rows -> rows > 0)
-                .flatMap(rows -> wakeRelay());
+                .flatMap(rows -> wakeRelay(notice.priority()));
     }
 
     /**
@@ -166,12 +173,17 @@ public class Outbox {
                         on conflict (message_id) do update set status = 'pending', channel = null, sent_at = null, due_at = $1
                         where d.status = 'pending' and d.channel is null or d.channel = 'passive'""", clock.instant(), messageId)
                 .filter(rows -> rows > 0)
-                .flatMap(rows -> wakeRelay());
+                .flatMap(rows -> wakeRelay(Priority.URGENT));
     }
 
-    /** Releases a resident's held messages after a route has opened. */
+    /** Releases a resident's held messages after a route has opened. Drops those that are out of date. */
     public Mono<Void> releaseHeld(ResidentId resident) {
-        return makePending("resident_id = :id and " + HELD, resident.value());
+        return sql.execute("""
+                        with expired as (
+                            delete from delivery where resident_id = $1 and status = 'held' and expires_at < $2 returning message_id)
+                        update message set kind = 'sealed', question = null, question_until = null
+                        where id in (select message_id from expired)""", resident, clock.instant())
+                .then(makePending("resident_id = :id and " + HELD, resident.value()));
     }
 
     /** Resends a failed, unconfirmed or held message at the request of staff. */
@@ -187,7 +199,7 @@ public class Outbox {
         return sql.execute(
                         "update delivery set due_at = $1 where status = 'pending' and channel is not null",
                         clock.instant())
-                .then(wakeRelay());
+                .then(wakeRelay(Priority.URGENT));
     }
 
     private Mono<Void> makePending(String which, long id) {
@@ -196,141 +208,29 @@ public class Outbox {
                                 + which,
                         new SqlParameters().with("now", clock.instant()).with("id", id))
                 .filter(rows -> rows > 0)
-                .flatMap(rows -> wakeRelay());
+                .flatMap(rows -> wakeRelay(Priority.URGENT));
     }
 
     /** Wakes the relay after the commit, or at once if there is no transaction. */
-    private Mono<Void> wakeRelay() {
+    private Mono<Void> wakeRelay(Priority priority) {
         return TransactionSynchronizationManager.forCurrentTransaction()
                 .doOnNext(transaction -> transaction.registerSynchronization(new TransactionSynchronization() {
                     @Override
                     public Mono<Void> afterCommit() {
-                        return Mono.fromRunnable(Outbox.this::wake);
+                        return Mono.fromRunnable(() -> wake(priority));
                     }
                 }))
                 .then()
-                .onErrorResume(NoTransactionException.class, none -> Mono.fromRunnable(this::wake));
+                .onErrorResume(NoTransactionException.class, none -> Mono.fromRunnable(() -> wake(priority)));
     }
 
-    private void wake() {
-        wakeUps.emitNext(true, Sinks.EmitFailureHandler.busyLooping(Duration.ofSeconds(1)));
+    private void wake(Priority priority) {
+        wakeUps.emitNext(priority, Sinks.EmitFailureHandler.busyLooping(Duration.ofSeconds(1)));
     }
 
-    // The following methods are used by the relay.
-
-    /** Emits when this instance has added a message to send. Allows only one subscriber. */
-    Flux<Boolean> wakeUps() {
+    /** Emits the highest priority that may have become due in this instance. Allows only one subscriber. */
+    Flux<Priority> wakeUps() {
         return wakeUps.asFlux();
-    }
-
-    /** Claims due messages and marks them as sending. Takes at most one per resident to preserve their order. */
-    Flux<PendingMessage> claim(int limit, Duration lease) {
-        Instant now = Instant.now(clock);
-        return sql.query(Row.class, """
-                        with due as (
-                            select d.message_id from delivery d
-                            where d.status = 'pending' and d.due_at <= $1 and (d.urgent or not exists (
-                                select 1 from delivery earlier where earlier.resident_id = d.resident_id
-                                    and earlier.message_id < d.message_id and earlier.status in ('pending', 'sending')))
-                            order by d.urgent desc, d.due_at limit $2 for update skip locked),
-                        claimed as (
-                            update delivery d set status = 'sending', attempts = attempts + 1, claimed_until = $3
-                            from due where d.message_id = due.message_id
-                            returning d.message_id, d.resident_id, d.attempts, d.important, d.reserve, d.template_id)
-                        select c.message_id, c.resident_id, c.attempts, c.important, c.reserve, coalesce(c.template_id, '') as template_id, r.open_id, m.content,
-                            m.choices, m.notice, m.facts::text as facts, m.media_id, m.ai_made
-                        from claimed c join resident r on r.id = c.resident_id join message m on m.id = c.message_id""", now, limit, now.plus(lease)).map(row -> row.toMessage(json));
-    }
-
-    private record Row(
-            long message,
-            ResidentId resident,
-            OpenId openId,
-            String notice,
-            String facts,
-            String content,
-            @Nullable String choices,
-            @Nullable Long media,
-            boolean aiMade,
-            boolean important,
-            String template,
-            int attempts,
-            int reserve) {
-        PendingMessage toMessage(JsonMapper json) {
-            return new PendingMessage(
-                    message,
-                    resident,
-                    openId,
-                    notice,
-                    json.readValue(facts, FACTS),
-                    content,
-                    PendingMessage.choices(choices),
-                    media,
-                    aiMade,
-                    important,
-                    template,
-                    attempts,
-                    reserve);
-        }
-    }
-
-    /**
-     * Recovers messages whose instance died while sending; they may have arrived. Template messages are retried while WeChat
-     * still detects duplicates. Staff decide about all others.
-     *
-     * @param repeatable how long WeChat detects duplicates
-     * @return the number of messages left to staff
-     */
-    Mono<Long> recoverExpiredClaims(Duration repeatable) {
-        Instant now = Instant.now(clock);
-        return sql.execute("""
-                        update delivery set status = 'pending', due_at = $1
-                        where status = 'sending' and claimed_until < $1 and template_since > $2""", now, now.minus(repeatable))
-                .then(sql.queryFirst(Long.class, """
-                                with gone as (
-                                    update delivery set status = 'unconfirmed', problem = 'the program stopped while sending'
-                                    where status = 'sending' and claimed_until < $1
-                                        or status = 'pending' and template_since <= $2
-                                    returning message_id, resident_id, important),
-                                knock as (
-                                    insert into home_visit_task (message_id, resident_id, created_at)
-                                    select message_id, resident_id, $1 from gone where important
-                                    on conflict (message_id) do update set done_at = null
-                                        where home_visit_task.staff_id is null)
-                                select count(*) from gone""", now, now.minus(repeatable)));
-    }
-
-    /** Records the route that a message is about to use. */
-    Mono<Void> recordRoute(long messageId, DeliveryRoute route) {
-        String repeatable = route.channel() == Channel.TEMPLATE ? route.templateId() : null;
-        return sql.execute("""
-                        update delivery set channel = $1, template_id = $2,
-                            template_since = case when $2::text is null then null else coalesce(template_since, $3) end
-                        where message_id = $4""", route.channel().code(), repeatable, clock.instant(), messageId);
-    }
-
-    /**
-     * Stores a message's status after an attempt.
-     *
-     * @param templateId the template to retry with; empty if the attempt was definitely not accepted
-     */
-    Mono<Void> recordStatus(
-            PendingMessage pendingMessage, String status, String problem, Duration wait, String templateId) {
-        Instant now = Instant.now(clock);
-        return sql.execute(
-                """
-                        update delivery set status = :status, problem = nullif(:problem, ''), due_at = :due,
-                            template_id = nullif(:template, ''),
-                            template_since = case when :template = '' then null else template_since end,
-                            sent_at = case when :status = 'sent' then :now else sent_at end, claimed_until = null
-                        where message_id = :id and status = 'sending'""",
-                new SqlParameters()
-                        .with("status", status)
-                        .with("problem", problem)
-                        .with("template", templateId)
-                        .with("due", now.plus(wait))
-                        .with("now", now)
-                        .with("id", pendingMessage.messageId()));
     }
 
     /** Holds a message that WeChat accepted but then reported as undelivered. */

@@ -18,27 +18,64 @@ import org.jspecify.annotations.Nullable;
  * @param important whether a home visit is needed if it cannot be delivered
  * @param templateId the template of an unconfirmed attempt, which a retry must reuse; empty if any route is allowed
  * @param attempt the attempt number, starting at 1
- * @param reserve how many customer-service messages it must leave for more urgent ones
+ * @param unasked whether it is an invitation or general news, which must not use a template message
+ * @param waited whether an earlier try found no way to send it
  */
 public record PendingMessage(
         long messageId,
         ResidentId resident,
         OpenId openId,
-        String notice,
+        @With(AccessLevel.PRIVATE) String notice,
         @With(AccessLevel.PACKAGE) Map<String, String> facts,
         @With(AccessLevel.PACKAGE) String text,
-        Map<String, String> choices,
+        @With(AccessLevel.PRIVATE) Map<String, String> choices,
         @Nullable Long media,
         boolean aiMade,
         boolean important,
         String templateId,
         int attempt,
-        int reserve) {
+        Priority priority,
+        boolean unasked,
+        boolean waited) {
 
-    /** Creates a text message that is not stored in the outbox. */
+    public boolean urgent() {
+        return priority == Priority.URGENT;
+    }
+
+    public PendingMessage withFact(String name, String value) {
+        Map<String, String> more = new LinkedHashMap<>(facts);
+        more.put(name, value);
+        return withFacts(more);
+    }
+
+    /** Returns a copy without choices. */
+    PendingMessage asText(String plain) {
+        return withText(plain).withChoices(Map.of());
+    }
+
+    /** Returns a copy that fills the templates of another notice. */
+    PendingMessage asNotice(String other, Map<String, String> otherFacts) {
+        return withNotice(other).withFacts(otherFacts);
+    }
+
+    /** Creates a text message that is not stored in the outbox. It is urgent, because it gets no second attempt. */
     static PendingMessage unrecorded(OpenId openId, String text) {
         return new PendingMessage(
-                0, new ResidentId(0), openId, "", Map.of(), text, Map.of(), null, false, false, "", 1, 0);
+                0,
+                new ResidentId(0),
+                openId,
+                "",
+                Map.of(),
+                text,
+                Map.of(),
+                null,
+                false,
+                false,
+                "",
+                1,
+                Priority.URGENT,
+                false,
+                false);
     }
 
     static Map<String, String> choices(@Nullable String stored) {

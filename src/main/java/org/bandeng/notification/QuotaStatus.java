@@ -39,6 +39,10 @@ public record QuotaStatus(
         return new QuotaStatus(followed, serviceLeft, serviceUntil, left, none);
     }
 
+    QuotaStatus withoutRefusals() {
+        return new QuotaStatus(followed, serviceLeft, serviceUntil, subscriptions, Set.of());
+    }
+
     /** Returns whether free text can be sent now. */
     public boolean allowsText() {
         return followed && serviceLeft > 0;

@@ -20,7 +20,7 @@ import reactor.core.publisher.Mono;
 
 /**
  * Counts API calls across instances. Blocks an API whose daily quota is used up or that needs a fix in the WeChat console.
- * While Redis is down, all calls pass uncounted.
+ * While Redis is down, all calls pass uncounted. Urgent calls always pass, and lift a block if they succeed.
  */
 @Component
 @RequiredArgsConstructor
@@ -35,9 +35,9 @@ public class ApiCircuitBreaker {
     private static final Duration A_MINUTE = Duration.ofMinutes(1);
     private static final Duration PROBLEMS_TTL = Duration.ofDays(1);
 
-    /** Returns the reason if the call is blocked, or else counts it. KEYS: the counters, this API's block, the global block. */
+    /** Returns the reason if the call is blocked, or else counts it. KEYS: the counters, then the blocks of the account, the API and its part. */
     private static final RedisScript<String> CHECK_AND_COUNT = new DefaultRedisScript<>("""
-            local closed = redis.call('GET', KEYS[3]) or redis.call('GET', KEYS[2])
+            local closed = redis.call('GET', KEYS[2]) or redis.call('GET', KEYS[3]) or redis.call('GET', KEYS[4])
             if closed then return closed end
             redis.call('HINCRBY', KEYS[1], ARGV[1], 1)
             redis.call('EXPIRE', KEYS[1], ARGV[2])
@@ -52,10 +52,18 @@ public class ApiCircuitBreaker {
      *
      * @param path the API path, such as {@code /cgi-bin/message/custom/send}
      * @param part a part that can be blocked separately, such as a template; empty for the whole API
+     * @param urgent whether to make the call despite a block, whose cause may be over
      */
-    <T> Mono<T> execute(String path, String part, Mono<T> call) {
+    <T> Mono<T> execute(String path, String part, boolean urgent, Mono<T> call) {
         return checkAndCount(path, part)
-                .flatMap(closed -> closed.isEmpty() ? call : Mono.error(new BlockedException(path, closed)))
+                .flatMap(closed -> {
+                    if (closed.isEmpty()) {
+                        return call;
+                    }
+                    return urgent
+                            ? call.delayUntil(answer -> unblock(path, part))
+                            : Mono.error(new BlockedException(path, closed));
+                })
                 .onErrorResume(problem -> Mono.justOrEmpty(weChatError(problem))
                         .flatMap(answer -> handleError(path, part, answer))
                         .then(Mono.error(problem)));
@@ -74,8 +82,9 @@ public class ApiCircuitBreaker {
                         CHECK_AND_COUNT,
                         List.of(
                                 countsKey(LocalDate.now(clock.withZone(BEIJING))),
-                                blockKey(path + part),
-                                blockKey("all")),
+                                blockKey("all"),
+                                blockKey(path),
+                                blockKey(path + part)),
                         List.of(path, String.valueOf(COUNTS_TTL.toSeconds())))
                 .next()
                 .defaultIfEmpty("")
@@ -89,7 +98,7 @@ public class ApiCircuitBreaker {
         boolean wrongSecret = problem.path().equals(AccessTokens.PATH)
                 && ErrorCategory.of(problem.errcode()) == ErrorCategory.REFRESH_TOKEN;
         ErrorCategory meaning = wrongSecret ? ErrorCategory.TELL_STAFF : ErrorCategory.of(problem.errcode());
-        boolean ours = meaning == ErrorCategory.BAD_REQUEST || meaning == ErrorCategory.TEMPLATE_GONE;
+        boolean ours = meaning == ErrorCategory.BAD_REQUEST || meaning == ErrorCategory.CONTENT_BLOCKED;
         Mono<Void> close =
                 switch (meaning) {
                     case TELL_STAFF ->
@@ -108,7 +117,7 @@ public class ApiCircuitBreaker {
     /** Returns whether an error concerns the account, the secret or our IP address rather than one API. */
     private static boolean affectsWholeAccount(int errcode) {
         return switch (errcode) {
-            case 40013, 40125, 40164, 40243, 48004, 50004, 50007, 61004 -> true;
+            case 40013, 40125, 40164, 40243, 50004, 50007, 61004 -> true;
             default -> errcode >= 89501 && errcode <= 89507;
         };
     }
@@ -118,6 +127,11 @@ public class ApiCircuitBreaker {
         return redis.opsForValue()
                 .set(blockKey(what), String.valueOf(problem.getMessage()), how)
                 .then(recordProblem(what, problem));
+    }
+
+    private Mono<Long> unblock(String path, String part) {
+        return redis.delete(blockKey("all"), blockKey(path), blockKey(path + part))
+                .onErrorComplete();
     }
 
     private Mono<Void> recordProblem(String what, WeChatException problem) {

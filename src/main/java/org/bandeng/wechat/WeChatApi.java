@@ -28,25 +28,25 @@ class WeChatApi {
     private final ApiCircuitBreaker circuitBreaker;
     private final MeterRegistry meters;
 
-    Mono<Void> send(OpenId to, ServiceMessage message, boolean aiMade) {
-        return post(CUSTOM_SEND, "", message.bodyFor(to, aiMade)).then();
+    Mono<Void> send(OpenId to, ServiceMessage message, boolean aiMade, boolean urgent) {
+        return post(CUSTOM_SEND, "", urgent, message.bodyFor(to, aiMade)).then();
     }
 
     /** Shows "对方正在输入…"; the resident must have written within 30 s ("客服输入状态", WeChat docs). */
     Mono<Void> typing(OpenId to) {
-        return post("/cgi-bin/message/custom/typing", "", Map.of("touser", to.value(), "command", "Typing"))
+        return post("/cgi-bin/message/custom/typing", Map.of("touser", to.value(), "command", "Typing"))
                 .then();
     }
 
     /** Sends a template message and returns WeChat's message id. */
-    Mono<String> sendTemplate(TemplateMessage message, String clientMsgId) {
-        return post(TEMPLATE_SEND, message.templateId(), message.templateBody(clientMsgId))
+    Mono<String> sendTemplate(TemplateMessage message, String clientMsgId, boolean urgent) {
+        return post(TEMPLATE_SEND, message.templateId(), urgent, message.templateBody(clientMsgId))
                 .map(WeChatApi::msgId);
     }
 
     /** Sends a subscription message and returns WeChat's message id, or an empty string if there is none. */
-    Mono<String> sendSubscribe(TemplateMessage message) {
-        return post(SUBSCRIBE_SEND, message.templateId(), message.subscribeBody())
+    Mono<String> sendSubscribe(TemplateMessage message, boolean urgent) {
+        return post(SUBSCRIBE_SEND, message.templateId(), urgent, message.subscribeBody())
                 .map(WeChatApi::msgId);
     }
 
@@ -58,15 +58,13 @@ class WeChatApi {
     /** Downloads a resident's media ("获取临时素材", WeChat docs). */
     Mono<byte[]> downloadMedia(String mediaId) {
         return call(
-                "/cgi-bin/media/get",
-                "",
-                token -> http.download("/cgi-bin/media/get", token, Map.of("media_id", mediaId)));
+                "/cgi-bin/media/get", token -> http.download("/cgi-bin/media/get", token, Map.of("media_id", mediaId)));
     }
 
     /** Uploads a picture and returns its media id, valid for three days ("新增临时素材", WeChat docs). */
     Mono<String> uploadImage(String fileName, byte[] bytes) {
         String path = "/cgi-bin/media/upload";
-        return call(path, "", token -> http.upload(path, token, "image", fileName, bytes))
+        return call(path, token -> http.upload(path, token, "image", fileName, bytes))
                 .map(answer -> answer.path("media_id").asString(""));
     }
 
@@ -79,7 +77,7 @@ class WeChatApi {
         Map<String, Object> body = new LinkedHashMap<>();
         body.put("action_name", "QR_LIMIT_STR_SCENE");
         body.put("action_info", Map.of("scene", Map.of("scene_str", scene)));
-        return post("/cgi-bin/qrcode/create", "", body)
+        return post("/cgi-bin/qrcode/create", body)
                 .map(answer -> new QrCode(
                         answer.path("ticket").asString(""), answer.path("url").asString("")));
     }
@@ -95,7 +93,7 @@ class WeChatApi {
         body.put("expire_seconds", life.toSeconds());
         body.put("action_name", "QR_STR_SCENE");
         body.put("action_info", Map.of("scene", Map.of("scene_str", scene)));
-        return post("/cgi-bin/qrcode/create", "", body)
+        return post("/cgi-bin/qrcode/create", body)
                 .map(answer -> new QrCode(
                         answer.path("ticket").asString(""), answer.path("url").asString("")));
     }
@@ -109,28 +107,36 @@ class WeChatApi {
     record QrCode(String ticket, String url) {}
 
     Mono<Void> createMenu(Map<String, Object> menu) {
-        return post("/cgi-bin/menu/create", "", menu).then();
+        return post("/cgi-bin/menu/create", menu).then();
     }
 
     /** The menu as it is now; empty if there is none. */
     Mono<JsonNode> menu() {
         String path = "/cgi-bin/menu/get";
-        return call(path, "", token -> http.get(path, token, Map.of()))
+        return call(path, token -> http.get(path, token, Map.of()))
                 .map(answer -> answer.path("menu"))
                 .onErrorResume(
                         problem -> problem instanceof WeChatException none && none.errcode() == NO_MENU,
                         none -> Mono.empty());
     }
 
-    private Mono<JsonNode> post(String path, String part, Map<String, Object> body) {
-        return call(path, part, token -> http.post(path, token, body));
+    private Mono<JsonNode> post(String path, Map<String, Object> body) {
+        return post(path, "", false, body);
     }
 
-    private <T> Mono<T> call(String path, String part, Function<String, Mono<T>> call) {
+    private Mono<JsonNode> post(String path, String part, boolean urgent, Map<String, Object> body) {
+        return circuitBreaker.execute(path, part, urgent, withToken(token -> http.post(path, token, body)));
+    }
+
+    private <T> Mono<T> call(String path, Function<String, Mono<T>> call) {
+        return circuitBreaker.execute(path, "", false, withToken(call));
+    }
+
+    private <T> Mono<T> withToken(Function<String, Mono<T>> call) {
         Mono<T> twice = wrapTokenError(tokens.token()).flatMap(token -> call.apply(token)
                 .onErrorResume(WeChatApi::isTokenRefused, refused -> wrapTokenError(tokens.replaceRejected(token))
                         .flatMap(call)));
-        return circuitBreaker.execute(path, part, twice.doOnError(WeChatException.class, this::count));
+        return twice.doOnError(WeChatException.class, this::count);
     }
 
     private void count(WeChatException problem) {

@@ -6,12 +6,15 @@ import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.OpenId;
+import org.bandeng.dialog.Template;
 import org.bandeng.media.MediaService;
 import org.bandeng.notification.Channel;
 import org.bandeng.notification.Delivery;
 import org.bandeng.notification.DeliveryRoute;
 import org.bandeng.notification.MaskedNumbers;
 import org.bandeng.notification.MessageQuota;
+import org.bandeng.notification.NoticeSource;
+import org.bandeng.notification.NoticeTemplates;
 import org.bandeng.notification.PendingMessage;
 import org.springframework.stereotype.Component;
 import org.springframework.web.reactive.function.client.WebClientRequestException;
@@ -31,11 +34,13 @@ class WeChatDelivery implements Delivery {
     private static final Duration SOON = Duration.ofSeconds(1);
     private static final Duration LATER = Duration.ofMinutes(1);
     private static final Duration UNAVAILABLE_DELAY = Duration.ofMinutes(5);
+    private static final Duration RECIPIENT_DELAY = Duration.ofHours(1);
 
     private final WeChatApi api;
     private final MessageTemplates templates;
     private final MediaService media;
     private final MaskedNumbers maskedNumbers;
+    private final NoticeSource texts;
 
     @Override
     public Mono<Outcome> deliver(PendingMessage pendingMessage, DeliveryRoute route) {
@@ -43,20 +48,32 @@ class WeChatDelivery implements Delivery {
                 .complete(pendingMessage)
                 .flatMap(message -> send(message, route))
                 .<Outcome>map(Outcome.Sent::new)
-                .onErrorResume(problem -> Mono.just(outcome(problem, route)));
+                .onErrorResume(problem -> Mono.just(outcome(problem, pendingMessage, route)));
     }
 
     /** Sends a message and returns WeChat's message id, or an empty string if there is none. */
     private Mono<String> send(PendingMessage pendingMessage, DeliveryRoute route) {
+        boolean urgent = pendingMessage.urgent();
         return switch (route.channel()) {
-            case TEMPLATE -> api.sendTemplate(templates.fill(pendingMessage, route), "m" + pendingMessage.messageId());
-            case SUBSCRIBE -> api.sendSubscribe(templates.fill(pendingMessage, route));
+            case TEMPLATE ->
+                api.sendTemplate(template(pendingMessage, route), "m" + pendingMessage.messageId(), urgent);
+            case SUBSCRIBE -> api.sendSubscribe(template(pendingMessage, route), urgent);
             case SERVICE ->
                 message(pendingMessage)
-                        .flatMap(message -> api.send(pendingMessage.openId(), message, pendingMessage.aiMade()))
+                        .flatMap(message -> api.send(pendingMessage.openId(), message, pendingMessage.aiMade(), urgent))
                         .thenReturn("");
             case PASSIVE -> Mono.error(new IllegalArgumentException("A passive reply is not pushed"));
         };
+    }
+
+    private TemplateMessage template(PendingMessage message, DeliveryRoute route) {
+        Template label = texts.notices().wording().get(NoticeTemplates.LABEL + "-" + message.notice());
+        return templates.fill(
+                label == null
+                        ? message
+                        : message.withFact(NoticeTemplates.LABEL, label.fill(name -> message.facts()
+                                .getOrDefault(name, ""))),
+                route);
     }
 
     private Mono<ServiceMessage> message(PendingMessage pendingMessage) {
@@ -88,7 +105,7 @@ class WeChatDelivery implements Delivery {
         return api.typing(openId).onErrorComplete();
     }
 
-    private static Outcome outcome(Throwable problem, DeliveryRoute route) {
+    private static Outcome outcome(Throwable problem, PendingMessage message, DeliveryRoute route) {
         String words = String.valueOf(problem.getMessage());
         if (problem instanceof ApiCircuitBreaker.BlockedException) {
             return new Outcome.Unavailable(words, LATER);
@@ -106,7 +123,7 @@ class WeChatDelivery implements Delivery {
         if (problem instanceof WeChatException answer) {
             return answer.errcode() == WeChatException.NO_ERRCODE
                     ? httpErrorOutcome(answer, repeatable)
-                    : errcodeOutcome(answer);
+                    : errcodeOutcome(answer, message, route);
         }
         if (problem instanceof WebClientRequestException request && neverConnected(request)) {
             return new Outcome.Retry("the platform cannot be reached", SOON);
@@ -117,7 +134,8 @@ class WeChatDelivery implements Delivery {
         return new Outcome.Unconfirmed("the connection broke before the platform had answered", repeatable);
     }
 
-    private static Outcome errcodeOutcome(WeChatException answer) {
+    private static Outcome errcodeOutcome(WeChatException answer, PendingMessage message, DeliveryRoute route) {
+        boolean menu = route.channel() == Channel.SERVICE && !message.choices().isEmpty();
         String words = String.valueOf(answer.getMessage());
         return switch (ErrorCategory.of(answer.errcode())) {
             case RETRY, REFRESH_TOKEN -> new Outcome.Retry(words, SOON);
@@ -127,7 +145,12 @@ class WeChatDelivery implements Delivery {
             case USED_UP -> new Outcome.Closed(words, MessageQuota.ClosedReason.USED_UP);
             case UNFOLLOWED -> new Outcome.Closed(words, MessageQuota.ClosedReason.UNFOLLOWED);
             case REFUSED -> new Outcome.Closed(words, MessageQuota.ClosedReason.REFUSED);
-            case GIVE_UP, LOGIN_AGAIN, BAD_REQUEST -> new Outcome.Failed(words);
+            case RECIPIENT_LIMIT -> new Outcome.Unavailable(words, RECIPIENT_DELAY);
+            // A second alarm must ring again, even if it looks like the first.
+            case DUPLICATE -> message.urgent() ? new Outcome.Retry(words, LATER) : new Outcome.Sent("");
+            case IN_REVIEW -> new Outcome.InReview(words);
+            case ACCOUNT_TYPE -> menu ? new Outcome.MenuRefused(words) : new Outcome.Failed(words);
+            case CONTENT_BLOCKED, GIVE_UP, LOGIN_AGAIN, BAD_REQUEST -> new Outcome.Failed(words);
         };
     }
 

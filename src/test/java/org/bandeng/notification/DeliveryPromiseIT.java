@@ -35,7 +35,7 @@ class DeliveryPromiseIT {
 
     private static final int SEEDS = 40;
     private static final int STEPS = 60;
-    private static final Duration LONGER_THAN_A_LEASE = Duration.ofSeconds(250);
+    private static final Duration LONGER_THAN_A_LEASE = DeliveryQueue.LEASE.plusSeconds(1);
     private static final Duration CRASH = Duration.ofMillis(400);
 
     private static TestProgram program;
@@ -76,16 +76,21 @@ class DeliveryPromiseIT {
             TransactionalOperator transaction = program.bean(TransactionalOperator.class);
             this.messageQuota = new MessageQuota(program.bean(Sql.class), clock);
             this.outbox = new Outbox(program.bean(Sql.class), program.bean(JsonMapper.class), clock);
-            this.relay = new OutboxRelay(
-                    outbox,
-                    new DeliveryAttemptRepository(program.bean(Sql.class), outbox, messageQuota, transaction, clock),
+            Sql sql = program.bean(Sql.class);
+            DeliveryQueue queue = new DeliveryQueue(sql, program.bean(JsonMapper.class), clock);
+            MessageSender sender = new MessageSender(
+                    queue,
+                    new DeliveryAttemptRepository(sql, outbox, queue, messageQuota, transaction, clock),
+                    new RouteSelector(messageQuota, Story::routes, List.of()),
                     messageQuota,
-                    new HomeVisitTasks(program.bean(Sql.class), clock),
-                    Story::routes,
+                    new HomeVisitTasks(sql, clock),
+                    program.bean(NumberedMenus.class),
                     platform,
                     program.bean(ChangeFeed.class),
                     new SimpleMeterRegistry(),
-                    Duration.ofSeconds(1));
+                    clock);
+            this.relay = new OutboxRelay(
+                    outbox, queue, sender, messageQuota, Story::routes, platform, Duration.ofSeconds(1));
         }
 
         private static List<DeliveryRoute> routes(String notice) {

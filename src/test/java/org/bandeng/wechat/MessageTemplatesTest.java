@@ -12,6 +12,7 @@ import org.bandeng.community.ResidentId;
 import org.bandeng.notification.Channel;
 import org.bandeng.notification.DeliveryRoute;
 import org.bandeng.notification.PendingMessage;
+import org.bandeng.notification.Priority;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,6 +104,8 @@ class MessageTemplatesTest {
                 false,
                 "",
                 1,
-                0);
+                Priority.NORMAL,
+                false,
+                false);
     }
 }

@@ -225,7 +225,8 @@ class WeChatVectorsTest {
                 "retry_slow", Set.of(ErrorCategory.SLOW_DOWN),
                 "stop_until_tomorrow", Set.of(ErrorCategory.DAILY_QUOTA),
                 "user_restart", Set.of(ErrorCategory.LOGIN_AGAIN),
-                "tell_staff", Set.of(ErrorCategory.TELL_STAFF, ErrorCategory.TEMPLATE_GONE),
+                "tell_staff",
+                        Set.of(ErrorCategory.TELL_STAFF, ErrorCategory.TEMPLATE_GONE, ErrorCategory.CONTENT_BLOCKED),
                 "give_up_user",
                         Set.of(
                                 ErrorCategory.GIVE_UP,
@@ -233,7 +234,7 @@ class WeChatVectorsTest {
                                 ErrorCategory.UNFOLLOWED,
                                 ErrorCategory.USED_UP,
                                 ErrorCategory.WINDOW_CLOSED),
-                "caller_bug", Set.of(ErrorCategory.BAD_REQUEST));
+                "caller_bug", Set.of(ErrorCategory.BAD_REQUEST, ErrorCategory.ACCOUNT_TYPE));
         return read("errcodes.json")
                 .required("codes")
                 .valueStream()

@@ -1,0 +1,172 @@
+package org.bandeng.notification;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.LocalDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.Map;
+import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
+import org.bandeng.live.ChangeFeed;
+import org.bandeng.notification.Delivery.Outcome;
+import org.bandeng.notification.RouteSelector.OpenRoutes;
+import org.bandeng.notification.SendResult.Status;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.util.retry.Retry;
+
+/** Sends one claimed message: tries its routes in order and stores the result. */
+@Component
+@RequiredArgsConstructor
+@Slf4j
+class MessageSender {
+
+    /** A connection that died silently never answers, and must not hold up the relay. */
+    static final Duration STORE_TIMEOUT = Duration.ofSeconds(8);
+
+    /** WeChat's answer exists only in memory until it is stored, so it is kept through an outage of the database. */
+    private static final Retry UNTIL_STORE_IS_BACK = Retry.fixedDelay(300, Duration.ofSeconds(1));
+
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT);
+
+    private final DeliveryQueue queue;
+    private final DeliveryAttemptRepository attempts;
+    private final RouteSelector routes;
+    private final MessageQuota messageQuota;
+    private final HomeVisitTasks homeVisitTasks;
+    private final NumberedMenus numberedMenus;
+    private final Delivery delivery;
+    private final ChangeFeed live;
+    private final MeterRegistry meters;
+    private final Clock clock;
+
+    /** Never fails. If the database is lost, the lease ends and the message is recovered. */
+    Mono<Void> send(PendingMessage message) {
+        return Mono.defer(() -> tryAllRoutes(message))
+                .flatMap(result ->
+                        needsUrgentCall(message, result) ? sendUrgentCall(message, result) : Mono.just(result))
+                .flatMap(result -> store(message, result).timeout(STORE_TIMEOUT))
+                .then(Mono.defer(() -> live.publish(message.resident())))
+                .doOnError(problem -> log.warn("Sending message {} was interrupted", message.messageId(), problem))
+                .onErrorComplete();
+    }
+
+    private Mono<SendResult> tryAllRoutes(PendingMessage message) {
+        return routes.select(message).timeout(STORE_TIMEOUT).flatMap(open -> tryRoutes(message, open));
+    }
+
+    private Mono<SendResult> tryRoutes(PendingMessage message, OpenRoutes open) {
+        if (open.routes().isEmpty()) {
+            return Mono.just(open.otherwise());
+        }
+        return attempt(message, open.routes().get(0))
+                .flatMap(outcome -> next(message, open, outcome))
+                .switchIfEmpty(Mono.defer(() -> tryRoutes(message, open.withoutFirst(open.otherwise()))));
+    }
+
+    /** Makes and records one attempt; empty if the route's quota is used up. */
+    private Mono<Outcome> attempt(PendingMessage message, DeliveryRoute route) {
+        return attempts.begin(message, route).timeout(STORE_TIMEOUT).flatMap(attempt -> Mono.firstWithSignal(
+                        delivery.deliver(message, route), keepLease(message))
+                .delayUntil(outcome ->
+                        attempts.end(attempt, outcome).timeout(STORE_TIMEOUT).retryWhen(UNTIL_STORE_IS_BACK))
+                .delayUntil(outcome -> correctQuota(message, route, outcome).timeout(STORE_TIMEOUT)));
+    }
+
+    /** Renews the lease until it is cancelled. */
+    private Mono<Outcome> keepLease(PendingMessage message) {
+        return Flux.interval(DeliveryQueue.LEASE.dividedBy(3))
+                .onBackpressureDrop()
+                .concatMap(tick -> queue.renewLease(message).onErrorComplete())
+                .then(Mono.never());
+    }
+
+    private Mono<Boolean> correctQuota(PendingMessage message, DeliveryRoute route, Outcome outcome) {
+        if (outcome instanceof Outcome.Closed closed) {
+            return messageQuota.markClosed(message.resident(), route, closed.why());
+        }
+        // Our count must not stop the repeat of an urgent message. WeChat's own count limits the duplicates.
+        boolean refunded = outcome instanceof Outcome.Unconfirmed
+                ? message.urgent()
+                : !(outcome instanceof Outcome.Sent || outcome instanceof Outcome.InReview);
+        return refunded ? messageQuota.refund(message.resident(), route) : Mono.empty();
+    }
+
+    private Mono<SendResult> next(PendingMessage message, OpenRoutes open, Outcome outcome) {
+        String problem = outcome.problem();
+        if (outcome instanceof Outcome.Retry retry) {
+            Duration wait = RetryPolicy.backoff(message, retry.after());
+            return retryLater(message, open, SendResult.pending(problem, wait, message.templateId()));
+        }
+        if (outcome instanceof Outcome.Unavailable unavailable) {
+            Duration wait = RetryPolicy.pause(message, unavailable.after());
+            return tryRoutes(message, open.withoutFirst(SendResult.pending(problem, wait, message.templateId())));
+        }
+        if (outcome instanceof Outcome.Closed closed) {
+            SendResult held = open.otherwise().refine(Status.HELD, problem);
+            return closed.why() == MessageQuota.ClosedReason.UNFOLLOWED
+                    ? Mono.just(held)
+                    : tryRoutes(message, open.withoutFirst(held));
+        }
+        if (outcome instanceof Outcome.Failed) {
+            return tryRoutes(message, open.withoutFirst(open.otherwise().refine(Status.FAILED, problem)));
+        }
+        if (outcome instanceof Outcome.MenuRefused) {
+            return numberedMenus.toText(message).timeout(STORE_TIMEOUT).flatMap(text -> tryRoutes(text, open));
+        }
+        return outcome instanceof Outcome.Sent
+                ? Mono.just(SendResult.of(Status.SENT, ""))
+                : afterUncertain(message, open, outcome);
+    }
+
+    private Mono<SendResult> afterUncertain(PendingMessage message, OpenRoutes open, Outcome outcome) {
+        if (outcome instanceof Outcome.Unconfirmed lost && RetryPolicy.repeats(message, lost.repeatable())) {
+            Duration wait = RetryPolicy.backoff(message, Duration.ZERO);
+            String template = open.routes().get(0).templateId();
+            return retryLater(message, open, SendResult.pending(lost.problem(), wait, template));
+        }
+        SendResult unconfirmed = SendResult.of(Status.UNCONFIRMED, outcome.problem());
+        return message.urgent() ? tryRoutes(message, open.withoutFirst(unconfirmed)) : Mono.just(unconfirmed);
+    }
+
+    /** The best route gets a second chance. If it fails again, an urgent message takes any other. */
+    private Mono<SendResult> retryLater(PendingMessage message, OpenRoutes open, SendResult later) {
+        return message.urgent() && message.attempt() > 1
+                ? tryRoutes(message, open.withoutFirst(later))
+                : Mono.just(later);
+    }
+
+    private boolean needsUrgentCall(PendingMessage message, SendResult result) {
+        boolean stuck = result.status() == Status.HELD || result.status() == Status.PENDING && message.attempt() > 1;
+        return message.urgent() && stuck && routes.lacksTemplate(message);
+    }
+
+    /** Asks the recipient by template to write to us. That opens a window, in which the message itself follows. */
+    private Mono<SendResult> sendUrgentCall(PendingMessage message, SendResult result) {
+        return tryAllRoutes(message.asNotice(
+                        NoticeTemplates.URGENT,
+                        Map.of("time", LocalDateTime.now(clock).format(TIME))))
+                .map(call -> call.status() == Status.SENT
+                        ? result.refine(Status.HELD, "a template message has asked the recipient to write to us")
+                        : result);
+    }
+
+    private Mono<Void> store(PendingMessage message, SendResult result) {
+        String status = result.status().name().toLowerCase(Locale.ROOT);
+        boolean expected = message.unasked() && result.status() == Status.HELD;
+        if (!result.problem().isEmpty() && !expected) {
+            log.warn("Message {} is {}: {}", message.messageId(), status, result.problem());
+        }
+        meters.counter("bandeng.messages.sent", "status", status).increment();
+        Mono<Void> recorded = queue.recordResult(message, result);
+        boolean soon = result.status() == Status.PENDING && !RetryPolicy.isLate(message, result.after());
+        if (soon || !message.important()) {
+            return recorded;
+        }
+        return recorded.then(
+                result.status() == Status.SENT ? homeVisitTasks.close(message) : homeVisitTasks.create(message));
+    }
+}

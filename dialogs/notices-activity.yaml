@@ -39,6 +39,8 @@ activity-list: |-
   {options}
 activity-none: 您家附近现在没有这样的安排。有别的事，直接跟我说就行。
 activity-none-without-home: 还不知道您住在哪里。告诉我“我住3号楼2单元501”，再问一次，我看看附近有没有。
+activity-home-needed: “{title}”：{time}，{place}。想参加，请先告诉我您住哪里，例如“我住3号楼2单元501”，再回复“活动”。
+activity-elsewhere: “{title}”这次请的是别处的住户，不好意思。回复“活动”看您家附近有哪些。
 activity-progress: “{title}”（{time}）有新消息：{note}
 activity-done: “{title}”结束了：{note}
 activity-cancelled: “{title}”（{time}）取消了，很抱歉。原因：{note}

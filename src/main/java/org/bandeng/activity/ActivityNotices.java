@@ -17,6 +17,9 @@ public class ActivityNotices {
     /** The chat command that signs up. */
     public static final String SIGN_UP = "activity-sign-up";
 
+    /** The chat command that the QR code of a poster runs. */
+    public static final String POSTER = "activity-poster";
+
     private final Clock clock;
 
     /** A notice with the blanks that every activity has. */

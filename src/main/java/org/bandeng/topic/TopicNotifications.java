@@ -32,6 +32,9 @@ public class TopicNotifications {
     /** The chat command that takes votes. */
     public static final String VOTE = "poll";
 
+    /** The chat command that the QR code of a poster runs. */
+    public static final String POSTER = "topic-poster";
+
     private final NotificationService notifications;
     private final TopicRepository topics;
     private final ParticipantRepository participants;
@@ -76,6 +79,19 @@ public class TopicNotifications {
                 .asking(questionOf(poll));
     }
 
+    /** Words an open poll for a poster. */
+    public String posterText(Topic topic, Poll poll) {
+        return notifications.text(Notice.of("poster-poll")
+                .with("text", poll.question().equals(topic.title()) ? "" : poll.question())
+                .with("due", format(poll.closesAt()))
+                .asking(questionOf(poll)));
+    }
+
+    /** Words the coming meeting for a poster; empty if there is none. */
+    public String posterMeeting(Topic topic) {
+        return notifications.text(notice("poster-meeting", topic));
+    }
+
     public static ChatQuestion questionOf(Poll poll) {
         return ChatQuestion.of(
                         poll.multiple() ? ChatQuestion.Type.MULTIPLE_CHOICE : ChatQuestion.Type.SINGLE_CHOICE,
@@ -105,8 +121,9 @@ public class TopicNotifications {
         if (!topic.mayNotify()) {
             return Mono.empty();
         }
+        Notice dated = notice.name().equals("topic-meeting") ? notice.expiringAt(topic.meetingAt()) : notice;
         Mono<Void> toEverybody =
-                involved(topic).collectList().flatMap(first -> notifications.broadcast(topic.placeId(), first, notice));
+                involved(topic).collectList().flatMap(first -> notifications.broadcast(topic.placeId(), first, dated));
         // What only a sample was asked concerns only them, until somebody meets or decides.
         return topics.countNotification(topic.id())
                 .thenMany(polls.ofTopic(topic.id()))

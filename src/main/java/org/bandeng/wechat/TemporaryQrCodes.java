@@ -1,19 +1,50 @@
 package org.bandeng.wechat;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.LocalDate;
 import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
 import org.springframework.stereotype.Service;
 import reactor.core.publisher.Mono;
 
 /** Creates QR codes that expire, for example for signing in at a meeting. */
 @Service
 @RequiredArgsConstructor
+@Slf4j
 public class TemporaryQrCodes {
 
     /** The maximum lifetime of a code ("生成带参数的二维码", WeChat docs). */
     private static final Duration MAX_LIFETIME = Duration.ofDays(30);
 
+    /** Posters are public pages, so their visitors must not cause a call each. */
+    private final Cache<String, PosterCode> posterCodes = Caffeine.newBuilder()
+            .maximumSize(1_000)
+            .expireAfterWrite(Duration.ofDays(1))
+            .build();
+
     private final WeChatApi api;
+    private final Clock clock;
+
+    /**
+     * The QR code of a poster.
+     *
+     * @param url the URL to encode
+     */
+    public record PosterCode(String url, LocalDate validUntil) {}
+
+    /** Returns a code with the longest life for a scene; empty if WeChat gives none. */
+    public Mono<PosterCode> forPoster(String scene) {
+        return Mono.justOrEmpty(posterCodes.getIfPresent(scene))
+                .switchIfEmpty(Mono.defer(() -> create(scene, MAX_LIFETIME))
+                        .map(url -> new PosterCode(url, LocalDate.now(clock).plusDays(MAX_LIFETIME.toDays() - 1)))
+                        .doOnNext(code -> posterCodes.put(scene, code))
+                        .doOnError(
+                                problem -> log.warn("A poster is shown without its QR code: {}", problem.getMessage()))
+                        .onErrorComplete());
+    }
 
     /**
      * Creates a QR code and returns the URL to encode.

@@ -54,6 +54,7 @@ class ActivityCommands implements ChatFeature {
                         .find(arguments.option())
                         .filter(activity -> activity.isOpen() && context.livesAt(activity.placeId()))
                         .map(notices::invitation)),
+                ChatCommand.of(ActivityNotices.POSTER, this::showScanned, SCANNED),
                 ChatCommand.of(ActivityNotices.SIGN_UP, this::signUp),
                 ChatCommand.of(
                         ActivityService.REMINDER,
@@ -100,6 +101,21 @@ class ActivityCommands implements ChatFeature {
                     case 0 -> Notice.of(context.home() == null ? "activity-none-without-home" : "activity-none");
                     case 1 -> notices.invitation(all.get(0));
                     default -> Notice.of("activity-list").asking(choice("activity", all));
+                });
+    }
+
+    private Mono<Notice> showScanned(Arguments arguments, MessageContext context) {
+        return activities
+                .find(arguments.number())
+                .filter(activity -> activity.kind() != Activity.Kind.WORKS)
+                .map(activity -> {
+                    if (!activity.isOpen()) {
+                        return notices.notice("activity-over", activity);
+                    }
+                    return context.livesAt(activity.placeId())
+                            ? notices.invitation(activity)
+                            : notices.notice(
+                                    context.home() == null ? "activity-home-needed" : "activity-elsewhere", activity);
                 });
     }
 

@@ -14,6 +14,7 @@ import org.bandeng.activity.ActivityService;
 import org.bandeng.activity.DutyService;
 import org.bandeng.activity.WorksService;
 import org.bandeng.data.ValidationException;
+import org.bandeng.notification.Invitations;
 import org.bandeng.ticket.PlannedTicketService;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketRepository;
@@ -21,6 +22,7 @@ import org.bandeng.topic.TopicRepository;
 import org.bandeng.ui.Form;
 import org.bandeng.ui.QrPicture;
 import org.bandeng.ui.Times;
+import org.bandeng.web.PublicAddress;
 import org.bandeng.wechat.TemporaryQrCodes;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
@@ -51,6 +53,8 @@ class ActivityController {
     private final TicketRepository tickets;
     private final PlannedTicketService plannedTickets;
     private final TemporaryQrCodes codes;
+    private final Invitations invitations;
+    private final PublicAddress address;
     private final Times times;
 
     @ModelAttribute("activity")
@@ -67,6 +71,8 @@ class ActivityController {
         boolean own = form.scope().contains(activity.placeId());
         model.addAttribute("editable", form.user().isDispatcher() && own)
                 .addAttribute("when", notices.time(activity))
+                .addAttribute("reach", invitations.reachOfActivity(activity.id()))
+                .addAttribute("publicAddress", address.get().orElse(null))
                 .addAttribute("signUps", activities.signUps(activity.id()).filter(each -> own))
                 .addAttribute("shifts", duties.shifts(activity).filter(each -> own))
                 .addAttribute("topic", Mono.justOrEmpty(activity.topicId()).flatMap(topics::find))

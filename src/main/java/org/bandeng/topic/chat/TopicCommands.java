@@ -72,6 +72,10 @@ class TopicCommands implements ChatFeature {
                         CONFIDENTIAL),
                 typed("议题\\s*(?<words>[0-9]{1,9})", this::show),
                 ChatCommand.of("topic", this::show),
+                ChatCommand.of(
+                        TopicNotifications.POSTER,
+                        (arguments, context) -> show(arguments.number(), context),
+                        ChatCommand.Flag.SCANNED),
                 ChatCommand.of("topic-comment", this::comment),
                 ChatCommand.of("topic-rating", this::rate),
                 ChatCommand.of(NOT_MEANT, this::takeBack),
@@ -122,7 +126,11 @@ class TopicCommands implements ChatFeature {
     }
 
     private Mono<Notice> show(Arguments arguments, MessageContext context) {
-        return topics.find(arguments.option())
+        return show(arguments.option(), context);
+    }
+
+    private Mono<Notice> show(long id, MessageContext context) {
+        return topics.find(id)
                 .filterWhen(topic -> participants
                         .find(topic.id(), context.sender())
                         .hasElement()

@@ -10,6 +10,7 @@ import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.data.ValidationException;
+import org.bandeng.notification.Invitations;
 import org.bandeng.poll.Poll;
 import org.bandeng.poll.PollRepository;
 import org.bandeng.poll.PollService;
@@ -27,6 +28,7 @@ import org.bandeng.topic.TopicService;
 import org.bandeng.ui.Form;
 import org.bandeng.ui.Times;
 import org.bandeng.volunteer.VolunteerRepository;
+import org.bandeng.web.PublicAddress;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -54,6 +56,8 @@ class TopicController {
     private final VolunteerRepository volunteers;
     private final StaffRepository staff;
     private final PlaceRepository places;
+    private final Invitations invitations;
+    private final PublicAddress address;
     private final Times times;
 
     @GetMapping
@@ -61,6 +65,8 @@ class TopicController {
         model.addAttribute("editable", TopicAccess.mayChange(topic, form))
                 .addAttribute("view", TopicView.load(topic, topics, participants, polls))
                 .addAttribute("reports", reports(topic, form))
+                .addAttribute("reach", invitations.reachOfTopic(topic.id()))
+                .addAttribute("publicAddress", address.get().orElse(null))
                 .addAttribute("assignees", meetings.assignees())
                 .addAttribute("volunteers", volunteers.confirmed(form.scope()))
                 .addAttribute("me", staff.find(form.user().id()))

@@ -240,9 +240,10 @@ public class Outbox {
                         where message_id = $2 and status in ('sent', 'unconfirmed')""", problem, messageId);
     }
 
-    /** Counts the messages that have not arrived, by status. */
+    /** Counts the messages that have not arrived, by status. An invitation that waits for a contact is no fault. */
     public Flux<StatusCount> countUnsent() {
         return sql.query(
-                StatusCount.class, "select status, count(*) from delivery where status <> 'sent' group by status");
+                StatusCount.class,
+                "select status, count(*) from delivery where status <> 'sent' and not (unasked and status = 'held') group by status");
     }
 }

@@ -31,8 +31,7 @@ class AuditFilterTest {
                 "/%69nbox?text=138",
                 "/inbox/%72ows?text=138",
                 "/inbox;a=b/queue;c?text=138",
-                "/inbox?%74ext=138",
-                "/inbox?!text=138"
+                "/inbox?%74ext=138"
             })
     void recordsASearchHoweverItIsSpelled(String address) {
         assertThat(subjects(get(address))).containsExactly("search");

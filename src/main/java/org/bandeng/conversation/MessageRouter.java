@@ -9,6 +9,7 @@ import org.bandeng.conversation.emergency.DangerQuestion;
 import org.bandeng.conversation.emergency.UntranscribedVoice;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.MessageAnalysis;
+import org.bandeng.notification.NumberedMenus;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
@@ -25,12 +26,15 @@ class MessageRouter {
     private final UntranscribedVoice untranscribedVoice;
     private final DangerQuestion dangerQuestion;
     private final Transcript transcript;
+    private final NumberedMenus numberedMenus;
 
     /** Answers one message. */
     Mono<TurnResult> route(MessageContext messageContext) {
         Content content = messageContext.content();
         if (content instanceof Content.Text text) {
-            return routeText(messageContext, text.text(), text.choice());
+            return text.choice().isEmpty()
+                    ? routeTyped(messageContext, text.text())
+                    : routeText(messageContext, text.text(), text.choice());
         }
         if (content instanceof Content.Voice voice && !voice.recognition().isBlank()) {
             return routeText(messageContext, voice.recognition().strip(), "");
@@ -64,6 +68,18 @@ class MessageRouter {
         String at = "%.6f,%.6f".formatted(position.longitude(), position.latitude());
         Input input = messageContext.interpreter().position(position.label().strip(), at);
         return handover.unlessTakenOver(messageContext, () -> dialogs.runTurn(messageContext, input));
+    }
+
+    /** Handles typed words. The number of a choice in a menu that went out as text counts as a tap. */
+    private Mono<TurnResult> routeTyped(MessageContext context, String words) {
+        boolean asked = context.isInDialog()
+                || context.before().confirmation() != null
+                || !context.before().shown().isEmpty()
+                || context.resident().isWithStaff();
+        return numberedMenus
+                .findChoice(context.resident().id(), context.messageId(), words, asked)
+                .defaultIfEmpty(new NumberedMenus.Choice("", words))
+                .flatMap(choice -> routeText(context, choice.caption(), choice.id()));
     }
 
     private Mono<TurnResult> routeText(MessageContext given, String words, String choice) {

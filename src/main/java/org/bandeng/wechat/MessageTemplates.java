@@ -104,9 +104,16 @@ public class MessageTemplates implements NoticeTemplates {
                 .findFirst()
                 .orElseThrow(() -> new TemplateField.UnfitException("is gone: the template is no longer declared"));
         Map<String, String> data = new LinkedHashMap<>();
-        declared.fields.forEach(
-                field -> data.put(field.key(), field.fit(field.value().fill(name -> message.facts()
-                        .getOrDefault(name, "")))));
+        String label = message.facts().getOrDefault(LABEL, "");
+        for (TemplateField field : declared.fields) {
+            String value = field.value().fill(name -> message.facts().getOrDefault(name, ""));
+            // The label leads the first text field, so it also works in the templates that an office has set up.
+            if (field.kind() == TemplateField.Kind.THING) {
+                value = label + value;
+                label = "";
+            }
+            data.put(field.key(), field.fit(value));
+        }
         return new TemplateMessage(
                 message.openId(), declared.id, message.facts().getOrDefault("page", ""), data);
     }
@@ -152,7 +159,8 @@ public class MessageTemplates implements NoticeTemplates {
             return Optional.empty();
         }
         notices.stream()
-                .filter(notice -> !NotificationFiles.names().contains(notice))
+                .filter(notice ->
+                        !notice.equals(URGENT) && !NotificationFiles.names().contains(notice))
                 .forEach(notice -> each.problemAt(
                         "for",
                         "there is no notice \"%s\"; did you mean \"%s\"?"

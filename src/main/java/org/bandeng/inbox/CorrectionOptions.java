@@ -85,6 +85,13 @@ public class CorrectionOptions {
         })));
     }
 
+    /** Returns the room that a typed place ends with, such as 101 in 2号楼2单元101; empty if it has none. */
+    public Mono<String> roomIn(String place) {
+        return places.directory()
+                .map(directory -> dialogs.release().placeIn(place, directory).room())
+                .filter(room -> !room.isEmpty());
+    }
+
     /** Returns whether the name can be an alias of the place: it must be neither an ordinary word nor the name of another place. */
     public Mono<Boolean> isValidAlias(String name, Place place) {
         if (!ALIAS.matcher(name).matches() || dialogs.release().isCommonWord(name)) {

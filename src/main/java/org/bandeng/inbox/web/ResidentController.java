@@ -12,6 +12,7 @@ import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.data.ValidationException;
 import org.bandeng.inbox.AccessService;
+import org.bandeng.inbox.CorrectionOptions;
 import org.bandeng.inbox.NoteRepository;
 import org.bandeng.inbox.QueueRepository;
 import org.bandeng.inbox.SearchText;
@@ -46,6 +47,7 @@ class ResidentController {
     private final StaffRepository staff;
     private final HomeVisitTasks homeVisits;
     private final AccessService access;
+    private final CorrectionOptions corrections;
     private final ChangeFeed live;
 
     @GetMapping("/inbox/residents")
@@ -79,7 +81,13 @@ class ResidentController {
                 .filter(may -> may)
                 .switchIfEmpty(Mono.error(() -> new ResponseStatusException(HttpStatus.FORBIDDEN)))
                 .then(contacts.update(resident, name, phone))
-                .then(home == null ? Mono.empty() : residents.updateHome(resident, home.id(), room))
+                .then(
+                        home == null
+                                ? Mono.empty()
+                                : corrections
+                                        .roomIn(form.value("place"))
+                                        .defaultIfEmpty(room)
+                                        .flatMap(door -> residents.updateHome(resident, home.id(), door)))
                 .then(refreshAndRedirect(resident, form));
     }
 

@@ -49,6 +49,16 @@ class TypedPlaceIT extends TownStories {
         assertThat(clerk.get("/inbox/report-suggestion?words=" + words).body()).contains("\"幸福里2号楼2单元101\"");
     }
 
+    @Test
+    void aContactCardTakesTheRoomFromTheAddress() throws Exception {
+        String resident = idOf(livingAt("4号楼1单元502"));
+
+        tries("/inbox/residents/" + resident, "/contact", "place=2号楼2单元101");
+
+        assertThat(program.value("select home_room from resident where id = " + resident))
+                .isEqualTo("101");
+    }
+
     private static Ticket reportedOnThePage(String place) {
         Resident resident = program.bean(ResidentRepository.class)
                 .find(new ResidentId(Long.parseLong(idOf(livingAt("4号楼1单元502")))))

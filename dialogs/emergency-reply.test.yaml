@@ -6,6 +6,7 @@ stories:
       ticket.office: 幸福里物业服务中心
       ticket.title: 紧急情况
       ticket.status: dispatched
+      ticket.told: "true"
       alarm: fire
       wants: more
     turns:
@@ -21,6 +22,7 @@ stories:
       ticket.office: 幸福里物业服务中心
       ticket.title: 紧急情况
       ticket.status: dispatched
+      ticket.told: "true"
       alarm: lift
       wants: hurry
     turns:
@@ -29,6 +31,22 @@ stories:
         bot:
           - 已经替您催了幸福里物业服务中心。等不及就再打一次 119、110 或 120，说清楼号单元，他们来得最快。
 
+  - case: 还没有叫到人，就直说
+    on: "emergency-reply"
+    given:
+      ticket.number: "1013"
+      ticket.office: 幸福里物业服务中心
+      ticket.title: 紧急情况
+      ticket.status: dispatched
+      ticket.told: "false"
+      alarm: lift
+      wants: hurry
+    turns:
+      - resident: 怎么还没来人
+        does: [Urge]
+        bot:
+          - 记下了，编号 1013。可是现在还没有叫到人。请别等，有危险马上打电话：着火 119，急救 120，报警 110。
+
   - case: 问怎么办
     on: "emergency-reply"
     given:
@@ -36,6 +54,7 @@ stories:
       ticket.office: 幸福里物业服务中心
       ticket.title: 紧急情况
       ticket.status: dispatched
+      ticket.told: "true"
       alarm: injury
       wants: advice
     turns:
@@ -51,6 +70,7 @@ stories:
       ticket.office: 幸福里物业服务中心
       ticket.title: 紧急情况
       ticket.status: dispatched
+      ticket.told: "true"
       alarm: fire
       wants: more
     turns:
@@ -66,6 +86,7 @@ stories:
       ticket.office: 幸福里物业服务中心
       ticket.title: 紧急情况
       ticket.status: dispatched
+      ticket.told: "true"
       alarm: crime
       wants: more
     turns:
@@ -82,6 +103,7 @@ stories:
       ticket.office: 幸福里物业服务中心
       ticket.title: 紧急情况
       ticket.status: dispatched
+      ticket.told: "true"
       alarm: fire
       wants: advice
     turns:
@@ -97,6 +119,7 @@ stories:
       ticket.office: 幸福里物业服务中心
       ticket.title: 紧急情况
       ticket.status: dispatched
+      ticket.told: "true"
       alarm: fire
       wants: more
     turns:
@@ -113,6 +136,7 @@ stories:
       ticket.office: 幸福里物业服务中心
       ticket.title: 紧急情况
       ticket.status: dispatched
+      ticket.told: "true"
       alarm: fire
       wants: advice
     turns:
@@ -128,6 +152,7 @@ stories:
       ticket.office: 幸福里物业服务中心
       ticket.title: 紧急情况
       ticket.status: dispatched
+      ticket.told: "true"
       alarm: injury
       wants: more
     turns:
@@ -144,6 +169,7 @@ stories:
       ticket.office: 幸福里物业服务中心
       ticket.title: 紧急情况
       ticket.status: dispatched
+      ticket.told: "true"
       alarm: injury
       wants: advice
     turns:
@@ -159,6 +185,7 @@ stories:
       ticket.office: 幸福里物业服务中心
       ticket.title: 紧急情况
       ticket.status: dispatched
+      ticket.told: "true"
       alarm: crime
       wants: more
     turns:
@@ -175,6 +202,7 @@ stories:
       ticket.office: 幸福里物业服务中心
       ticket.title: 紧急情况
       ticket.status: dispatched
+      ticket.told: "true"
       alarm: water
       wants: advice
     turns:
@@ -190,6 +218,7 @@ stories:
       ticket.office: 幸福里物业服务中心
       ticket.title: 紧急情况
       ticket.status: dispatched
+      ticket.told: "true"
       alarm: help
       wants: advice
     turns:
@@ -205,6 +234,7 @@ stories:
       ticket.office: 幸福里物业服务中心
       ticket.title: 紧急情况
       ticket.status: dispatched
+      ticket.told: "true"
       alarm: suicide
       wants: advice
     turns:
@@ -220,6 +250,7 @@ stories:
       ticket.office: 幸福里物业服务中心
       ticket.title: 紧急情况
       ticket.status: dispatched
+      ticket.told: "true"
       alarm: injury
       wants: advice
     turns:
@@ -235,6 +266,7 @@ stories:
       ticket.office: 幸福里物业服务中心
       ticket.title: 紧急情况
       ticket.status: dispatched
+      ticket.told: "true"
       alarm: drowning
       wants: more
     turns:
@@ -252,6 +284,7 @@ stories:
       ticket.office: 幸福里物业服务中心
       ticket.title: 紧急情况
       ticket.status: dispatched
+      ticket.told: "true"
       alarm: gas
       wants: more
     turns:

@@ -24,6 +24,11 @@ steps:
     then:
       - say: 我没法替您打电话，您的话{ticket.office}看得到。请马上叫家人或邻居替您打 110、119 或 120，发微信给他们也行。很多地方还能发短信到 12110 报警，写清地址。
   - call: first-aid
+  # 微信发不出消息时，只有这里的回话能告诉居民。
+  - when: (wants == "hurry" || wants == "more" && !located) && !ticket.told
+    then:
+      - say: 记下了，编号 {ticket.number}。可是现在还没有叫到人。请别等，有危险马上打电话：着火 119，急救 120，报警 110。
+      - end:
   - when: wants == "hurry"
     then:
       - say: 已经替您催了{ticket.office}。等不及就再打一次 119、110 或 120，说清楼号单元，他们来得最快。

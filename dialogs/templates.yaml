@@ -188,7 +188,7 @@ visit:
 visit-call:
   template: sandbox-visit
   channel: template
-  for: [visit-call, visit-overdue]
+  for: [visit-call, visit-overdue, visit-remark]
   fields:
     character_string1: "{number}"
     thing2: 请马上给一位邻居打电话

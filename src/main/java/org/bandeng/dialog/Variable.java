@@ -39,7 +39,7 @@ public record Variable(String name, ValueType type, String from, int longest, Li
         register("ticket", "ticket.office", ValueType.TEXT, 30, "负责的单位");
         register("ticket", "ticket.title", ValueType.TEXT, 20, "是什么事");
         register("ticket", "ticket.due", ValueType.TEXT, 20, "最晚什么时候要有下一步，例如 今天17:30；办完了是空的");
-        register("ticket", "ticket.told", ValueType.FLAG, 2, "开急单时：有没有人负责、而且能发消息叫到");
+        register("ticket", "ticket.told", ValueType.FLAG, 2, "开急单时和之后居民再说话时：有没有人接了，或者能发消息叫到");
         register("ticket", "ticket.line", ValueType.TEXT, 120, "这张工单的一行说明");
         registerEnum(
                 "ticket",

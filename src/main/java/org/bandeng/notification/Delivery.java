@@ -10,6 +10,11 @@ public interface Delivery {
     /** Makes one attempt on one route. Never fails: errors are returned as an {@link Outcome}. */
     Mono<Outcome> deliver(PendingMessage message, DeliveryRoute route);
 
+    /** Returns whether the route is known to be down for everybody. Answers at once and never fails. */
+    default Mono<Boolean> isBlocked(DeliveryRoute route) {
+        return Mono.just(false);
+    }
+
     /** Shows the typing indicator to a resident. Failures are ignored. */
     Mono<Void> typing(OpenId openId);
 

@@ -27,6 +27,7 @@ public class NotificationService {
     private final Outbox outbox;
     private final MessageQuota quota;
     private final NoticeTemplates templates;
+    private final Delivery delivery;
     private final StaffRepository staff;
     private final Sql sql;
     private final JsonMapper json;
@@ -47,6 +48,21 @@ public class NotificationService {
                 .map(status -> !status.open(templates.routesFor(notice.name()), notice.reserve())
                         .isEmpty())
                 .defaultIfEmpty(false);
+    }
+    /** Like {@link #sendToStaff}, but also returns false while WeChat blocks the account's calls. */
+    public Mono<Boolean> alertStaff(StaffId colleague, Notice notice) {
+        return sendToStaff(colleague, notice)
+                .filter(allowed -> allowed)
+                .flatMap(allowed -> weChatOf(colleague))
+                .flatMap(resident -> canSendNow(resident, notice.name()))
+                .defaultIfEmpty(false);
+    }
+    /** Returns whether the recipient's quota leaves a route that is not blocked. Ask before you promise an alert. */
+    public Mono<Boolean> canSendNow(ResidentId recipient, String notice) {
+        return quota.statusOf(recipient)
+                .flatMapIterable(status -> status.open(templates.routesFor(notice)))
+                .concatMap(delivery::isBlocked)
+                .hasElement(false);
     }
     /** Returns whether a template can deliver the notice to a colleague who has not written for 48 hours. */
     public Mono<Boolean> alwaysReaches(StaffId colleague, String notice) {

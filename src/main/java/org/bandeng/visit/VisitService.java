@@ -140,17 +140,16 @@ public class VisitService implements JobHandler {
 
     /** An office's {@code templates.yaml} may lack the remark. The template that asks for a call is always there. */
     private Mono<Boolean> alert(StaffId colleague, Notice remark, Recipient recipient, Visit visit) {
-        return notifications
-                .sendToStaff(colleague, remark)
-                .flatMap(told -> told
-                        ? Mono.just(true)
-                        : notifications
-                                .alwaysReaches(colleague, "visit-call")
-                                .filter(reaches -> reaches)
-                                .flatMap(reaches -> notifications.sendToStaff(
-                                        colleague,
-                                        notice("visit-call", recipient, visit).urgent()))
-                                .defaultIfEmpty(false));
+        Mono<Boolean> askToCall = notifications
+                .alwaysReaches(colleague, remark.name())
+                .flatMap(hasTemplate ->
+                        hasTemplate ? Mono.just(false) : notifications.alwaysReaches(colleague, "visit-call"))
+                .flatMap(helps -> helps
+                        ? notifications.alertStaff(
+                                colleague,
+                                notice("visit-call", recipient, visit).urgent())
+                        : Mono.just(false));
+        return notifications.alertStaff(colleague, remark).flatMap(told -> told ? Mono.just(true) : askToCall);
     }
 
     /** Puts the other colleagues' current remarks before a reply, because a template carries no words. */
@@ -217,7 +216,7 @@ public class VisitService implements JobHandler {
         Flux<StaffId> others = colleagues(recipient).filter(each -> !each.equals(sender));
         return names(others.filter(due::contains)
                         .filterWhen(
-                                each -> notifications.sendToStaff(each, notice).map(told -> !told)))
+                                each -> notifications.alertStaff(each, notice).map(told -> !told)))
                 .delayUntil(unreached -> others.filter(each -> !unreached.isEmpty() && !due.contains(each))
                         .concatMap(each -> notifications.sendToStaff(each, notice)))
                 .delayUntil(unreached -> visit.isUrgent()

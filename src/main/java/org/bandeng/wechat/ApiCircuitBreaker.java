@@ -8,6 +8,7 @@ import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import lombok.RequiredArgsConstructor;
@@ -33,6 +34,7 @@ public class ApiCircuitBreaker {
     private static final Duration COUNTS_TTL = Duration.ofDays(3);
     private static final Duration CONFIG_ERROR_BLOCK = Duration.ofMinutes(5);
     private static final Duration A_MINUTE = Duration.ofMinutes(1);
+    private static final Duration LOOKUP_TIMEOUT = Duration.ofMillis(300);
     private static final Duration PROBLEMS_TTL = Duration.ofDays(1);
 
     /** Returns the reason if the call is blocked, or else counts it. KEYS: the counters, then the blocks of the account, the API and its part. */
@@ -67,6 +69,15 @@ public class ApiCircuitBreaker {
                 .onErrorResume(problem -> Mono.justOrEmpty(weChatError(problem))
                         .flatMap(answer -> handleError(path, part, answer))
                         .then(Mono.error(problem)));
+    }
+
+    /** Returns whether an API or its part is blocked. An emergency's reply waits for this, so a slow Redis counts as no. */
+    Mono<Boolean> isBlocked(String path, String part) {
+        return redis.opsForValue()
+                .multiGet(List.of(blockKey("all"), blockKey(path), blockKey(path + part)))
+                .map(reasons -> reasons.stream().anyMatch(Objects::nonNull))
+                .timeout(LOOKUP_TIMEOUT)
+                .onErrorReturn(false);
     }
 
     /** Extracts WeChat's error response to the call or to its token request. */

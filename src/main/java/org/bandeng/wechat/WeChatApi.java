@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.Function;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.OpenId;
+import org.bandeng.notification.DeliveryRoute;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
@@ -48,6 +49,16 @@ class WeChatApi {
     Mono<String> sendSubscribe(TemplateMessage message, boolean urgent) {
         return post(SUBSCRIBE_SEND, message.templateId(), urgent, message.subscribeBody())
                 .map(WeChatApi::msgId);
+    }
+
+    Mono<Boolean> isBlocked(DeliveryRoute route) {
+        String path =
+                switch (route.channel()) {
+                    case TEMPLATE -> TEMPLATE_SEND;
+                    case SUBSCRIBE -> SUBSCRIBE_SEND;
+                    case SERVICE, PASSIVE -> CUSTOM_SEND;
+                };
+        return circuitBreaker.isBlocked(path, route.templateId());
     }
 
     /** Reads the id as a string, because it exceeds the precision of a double. */

@@ -101,6 +101,11 @@ class WeChatDelivery implements Delivery {
     }
 
     @Override
+    public Mono<Boolean> isBlocked(DeliveryRoute route) {
+        return api.isBlocked(route);
+    }
+
+    @Override
     public Mono<Void> typing(OpenId openId) {
         return api.typing(openId).onErrorComplete();
     }

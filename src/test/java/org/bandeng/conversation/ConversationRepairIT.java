@@ -719,8 +719,13 @@ class ConversationRepairIT {
     @ParameterizedTest
     @CsvSource({"120马上到 你们快点来人, true", "救护车马上到 叫保安抬杆, false", "120说马上到 怎么还没来, true"})
     void onlyAComplaintAboutTheRescuersUrgesStaff(String words, boolean urges) {
-        auntLi.says("12号楼4单元有老人晕倒了");
+        var number = TestResident.numberIn(auntLi.says("12号楼4单元有老人晕倒了"));
 
-        assertThat(auntLi.says(words).contains("催了")).isEqualTo(urges);
+        auntLi.says(words);
+
+        assertThat(program.rows(
+                        "select 1 from ticket_event e join ticket t on t.id = ticket_id where type = 'urge' and number = "
+                                + number))
+                .hasSize(urges ? 1 : 0);
     }
 }

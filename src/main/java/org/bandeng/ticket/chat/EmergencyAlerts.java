@@ -12,7 +12,7 @@ import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.data.DueJob;
 import org.bandeng.data.Sql;
-import org.bandeng.notification.OutboxRelay;
+import org.bandeng.notification.NotificationService;
 import org.bandeng.notification.TicketDeliveries;
 import org.bandeng.notification.TicketDeliveries.Entry;
 import org.bandeng.notification.TicketDeliveries.Progress;
@@ -43,7 +43,7 @@ class EmergencyAlerts {
 
     private final Sql sql;
     private final TicketDeliveries deliveries;
-    private final OutboxRelay relay;
+    private final NotificationService notifications;
     private final StaffRepository staff;
     private final SlaJobs slaJobs;
     private final EmergencyWarnings warnings;
@@ -55,13 +55,10 @@ class EmergencyAlerts {
                 ? Mono.just(true)
                 : deliveries
                         .find(List.of(ticket.id().value()), ALERTS)
-                        .collectList()
-                        .flatMapIterable(alerts -> alerts)
-                        .filterWhen(alert -> alert.progress() == Progress.QUEUED
-                                ? relay.canReach(alert.residentId(), alert.notice())
+                        .concatMap(alert -> alert.progress() == Progress.QUEUED
+                                ? notifications.canSendNow(alert.residentId(), alert.notice())
                                 : Mono.just(alert.progress() == Progress.SENT))
-                        .count()
-                        .map(reached -> reached > 0);
+                        .hasElement(true);
     }
 
     @DueJob

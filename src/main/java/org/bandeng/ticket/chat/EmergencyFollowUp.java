@@ -64,6 +64,7 @@ class EmergencyFollowUp {
     private static final double NEW_ALARM_PROBABILITY = 0.95;
 
     private final TicketActionExecutor actions;
+    private final EmergencyAlerts alerts;
     private final Clock clock;
 
     /**
@@ -128,8 +129,9 @@ class EmergencyFollowUp {
                 && new FollowUpClassifier(release, words, intent, null, Set.of()).isNewReport();
         return actions.findReportedOrFollowed(emergency.ticket(), context)
                 .filter(ticket -> ticket.status().isOpen() && !(reports && isElsewhere(words, ticket)))
-                .map(ticket -> {
+                .zipWhen(alerts::reachesStaff, (ticket, told) -> {
                     Map<String, String> known = new HashMap<>(actions.scriptVariables(ticket, context));
+                    known.put("ticket.told", String.valueOf(told));
                     if (over) {
                         known.put("asking", String.valueOf(context.isInDialog()));
                     } else {

@@ -19,7 +19,6 @@ import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.NotificationTexts;
-import org.bandeng.notification.OutboxRelay;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.ChangeReason;
 import org.bandeng.ticket.IllegalTicketActionException;
@@ -49,7 +48,7 @@ class TicketActionExecutor implements DialogActionExecutor {
     private final SurveyService surveys;
     private final ResidentRepository residents;
     private final Transcript transcript;
-    private final OutboxRelay relay;
+    private final EmergencyAlerts alerts;
     private final CommunityProperties community;
     private final StaffRepository staff;
     private final AssigneeCommands assigneeCommands;
@@ -154,16 +153,8 @@ class TicketActionExecutor implements DialogActionExecutor {
         return reporter(context)
                 .flatMap(actor -> ticketService.open(ticket, actor))
                 .flatMap(opened -> attach(opened, context)
-                        .then(Mono.defer(() -> open.urgent() ? reachesStaff(opened) : Mono.just(false)))
+                        .then(Mono.defer(() -> open.urgent() ? alerts.reachesStaff(opened) : Mono.just(false)))
                         .map(told -> with(scriptVariables(opened, context), "ticket.told", String.valueOf(told))));
-    }
-
-    /** Returns whether a staff notification can be delivered now. One that waits for the steward's next message does not count. */
-    private Mono<Boolean> reachesStaff(Ticket ticket) {
-        return transcript
-                .notificationsToStaff(ticket.id().value())
-                .concatMap(each -> relay.canReach(each.resident(), each.notice()))
-                .reduce(false, Boolean::logicalOr);
     }
 
     /** Returns the reporting actor. Stewards on patrol use the same dialogs as residents. */

@@ -15,6 +15,7 @@ import org.bandeng.support.TestResident;
 import org.bandeng.ticket.Level;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
+import org.bandeng.wechat.ApiCircuitBreaker;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +25,7 @@ class EmergencyAlertsIT extends TownStories {
     private static final TestResident FITTER_ZHOU = fitterZhou();
     private static final String FIRE = "11号楼1单元着火了";
     private static final int BUSY = -1;
+    private static final int ADDRESS_NOT_ALLOWED = 40164;
     private static final int UNFOLLOWED = 43004;
 
     private final TestResident resident = TestResident.of(program);
@@ -79,6 +81,36 @@ class EmergencyAlertsIT extends TownStories {
         assertThat(ticket(number).level()).isEqualTo(Level.COMMUNITY);
         assertThat(noticesTo(resident)).containsExactly("emergency-unreached");
         assertThat(page("/inbox/tickets/" + number).text()).contains("急单的消息没有发到");
+    }
+
+    @Test
+    void theFirstReplyAdmitsThatSendingIsBlocked() {
+        weChatRefuses(FITTER_ZHOU, ADDRESS_NOT_ALLOWED);
+        try {
+            TicketNumber first = TestResident.numberIn(TestResident.of(program).says(FIRE));
+            awaitFailedAttempt(FITTER_ZHOU, first);
+
+            assertThat(resident.says("11号楼2单元有人晕倒了"))
+                    .contains("没有能直接叫到的人", "120")
+                    .doesNotContain("发消息叫");
+        } finally {
+            weChat.works();
+            program.rows("update delivery set status = 'failed' where status <> 'sent' and resident_id = "
+                    + idOf(FITTER_ZHOU));
+            program.bean(ApiCircuitBreaker.class).reset().block();
+        }
+    }
+
+    @Test
+    void aReplySaysWhetherAnybodyWasReached() {
+        weChatRefuses(FITTER_ZHOU, BUSY);
+        TicketNumber number = TestResident.numberIn(resident.says(FIRE));
+        awaitFailedAttempt(FITTER_ZHOU, number);
+
+        assertThat(resident.says("怎么还没来人")).contains("还没有叫到人", "119").doesNotContain("催了");
+
+        wangFang.does(TicketAction.ACCEPT, number, "");
+        assertThat(resident.says("怎么还没来人")).contains("催了");
     }
 
     @Test

@@ -42,7 +42,10 @@ class AuditFilter implements WebFilter {
             Rule.of(HttpMethod.GET, "/inbox/residents/{subject}/thread", AuditLog.Action.READ_RESIDENT),
             Rule.of(HttpMethod.GET, "/inbox/{subject:residents}", AuditLog.Action.READ_RESIDENT),
             Rule.of(HttpMethod.GET, "/inbox/media/{subject}", AuditLog.Action.READ_MEDIUM),
-            Rule.of(HttpMethod.GET, "/inbox/{subject:tickets\\.csv|tickets\\.xlsx}", AuditLog.Action.EXPORT),
+            Rule.of(
+                    HttpMethod.GET,
+                    "/inbox/{subject:tickets\\.csv|tickets\\.xlsx|open-tickets\\.csv}",
+                    AuditLog.Action.EXPORT),
             Rule.of(HttpMethod.GET, "/inbox/directory/{subject:.+\\.csv}", AuditLog.Action.EXPORT),
             Rule.of(HttpMethod.GET, "/inbox/{subject:visits}", AuditLog.Action.READ_CARE),
             Rule.of(HttpMethod.POST, "/inbox/visits/{*subject}", AuditLog.Action.CARE),

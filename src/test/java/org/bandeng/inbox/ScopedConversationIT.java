@@ -21,6 +21,7 @@ import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
 import org.jsoup.Jsoup;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.security.crypto.password.PasswordEncoder;
@@ -44,6 +45,13 @@ class ScopedConversationIT {
         lamp = auntLi.reports("3号楼2单元楼道灯坏了");
         auntLi.says("没有");
         resident = idOf(auntLi);
+    }
+
+    /** Reports of noise are grouped across the compound, and other tests share the program. */
+    @AfterEach
+    void theComplaintsLeaveTheirCategory() {
+        program.rows(
+                "update ticket set category = 'other' where category = 'noise' and words ~ '架子鼓|萨克斯|二胡' returning id");
     }
 
     @Test

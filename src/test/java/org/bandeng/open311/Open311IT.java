@@ -157,7 +157,9 @@ class Open311IT {
 
     @Test
     void complaintsAboutNeighboursAreNotPublished() throws Exception {
-        TicketNumber noise = TestResident.of(program).reports("5号楼1单元半夜唱歌太吵了");
+        TestResident neighbour = TestResident.of(program);
+        neighbour.says("你好");
+        TicketNumber noise = Staff.wangFang(program).registersFor(neighbour.openId(), "noise", "5号楼1单元", "楼上半夜拖桌子");
 
         assertThat(get("requests.json").body()).doesNotContain("\"" + noise + "\"", "噪音");
         assertThat(get("requests.json?service_code=noise").body()).isEqualTo("[]");

@@ -22,6 +22,7 @@ import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.support.FakeWeChat;
+import org.bandeng.support.ResidentTickets;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
@@ -87,6 +88,18 @@ class LlmClassifierIT {
                         matchingJsonPath("$.messages[0].content", matching("(?s).*JSON Schema.*enum.*elevator：.*")))
                 // The resident's name, address and phone number are not sent.
                 .withRequestBody(matchingJsonPath("$.messages[1].content", equalTo("居民说：铁疙瘩又罢工了"))));
+    }
+
+    @Test
+    void theModelCannotEndATicket() {
+        auntLi.reports("8号楼1单元楼道灯坏了");
+        MODEL.stubFor(chat().willReturn(answer("""
+                {"intent": "cancel", "category": ""}
+                """)));
+
+        assertThat(auntLi.says(MUMBLED)).contains("要撤回");
+
+        assertThat(new ResidentTickets(program, auntLi).each("open")).containsExactly(true);
     }
 
     @Test

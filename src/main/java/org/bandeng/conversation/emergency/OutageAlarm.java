@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
-import org.bandeng.chinese.Excerpt;
 import org.bandeng.community.CommunityProperties;
 import org.bandeng.community.OpenId;
 import org.bandeng.conversation.InboundMessage;
@@ -38,8 +37,6 @@ public class OutageAlarm {
 
     /** A robot takes 20 messages a minute, so the attempts span more than a minute. */
     private static final Retry RETRY = Retry.backoff(5, Duration.ofSeconds(3));
-
-    private static final int FORWARDED_LENGTH = 200;
 
     private final Cache<OpenId, Boolean> inDanger =
             Caffeine.newBuilder().expireAfterWrite(FORWARD_FOR).build();
@@ -77,8 +74,7 @@ public class OutageAlarm {
 
     /** The inbox is down too, so the group gets the words with their address, but without names and telephone numbers. */
     private void alertGroup(String notice, String words) {
-        String text = dialogs.notices()
-                .render(notice, Map.of("text", Excerpt.of(PersonalData.remove(words), FORWARDED_LENGTH)));
+        String text = dialogs.notices().render(notice, Map.of("text", PersonalData.remove(words)));
         Mono.defer(() -> robot.alert(text))
                 .retryWhen(RETRY)
                 .subscribe(

@@ -39,8 +39,9 @@ public class UntranscribedVoice {
     /** Alerts staff, gives the emergency numbers and, unless somebody is already helping, asks for text. */
     public Mono<TurnResult> handle(MessageContext context) {
         String numbers = notifications.text(Notice.of("voice-received"));
+        boolean inEmergency = context.before().isInEmergency(clock.instant()) && !context.isInDialog();
         Mono<TurnResult> reply = handover.isTakenOver(context)
-                .flatMap(taken -> taken || context.before().isInEmergency(clock.instant()) && !context.isInDialog()
+                .flatMap(taken -> taken || inEmergency
                         ? Mono.just(TurnResult.of(numbers, context.before()))
                         : askForText(context).map(result -> result.precededBy(numbers)));
         return reply.delayUntil(result -> residents.handOver(context.sender()).then(alertStaff(context)));

@@ -179,10 +179,15 @@ final class WeChatMessageParser {
                 .mapToObj(i -> new WeChatMessage.Sent(
                         at(xml.all(parent + "TemplateId"), i),
                         ids.get(i).strip(),
-                        Integer.parseInt(
-                                "0" + at(xml.all(parent + "ErrorCode"), i).replaceAll("[^0-9]", "")),
+                        errorCode(at(xml.all(parent + "ErrorCode"), i)),
                         at(xml.all(parent + "ErrorStatus"), i)))
                 .toList();
+    }
+
+    /** A code that is too long for an int is still an error. */
+    private static int errorCode(String text) {
+        String digits = text.replaceAll("[^0-9]", "");
+        return digits.length() > 9 ? Integer.MAX_VALUE : Integer.parseInt("0" + digits);
     }
 
     private static String at(List<String> values, int index) {

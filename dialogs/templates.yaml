@@ -2,6 +2,8 @@
 # template：公众平台“模板消息”或“订阅通知”里的模板 ID；sandbox- 开头的只在沙盒里有效，接真公众号时换成自己的。
 # channel：template（模板消息）或 subscribe（订阅通知，居民同意一次发一条）。
 # for：能告诉居民的事，notices.yaml 里的名字。fields：照抄公众平台上的字段名，右边写内容。
+# 模板消息只发本人的事、施工停水和险情，乱发会被封。活动、投票、开会的邀请不走模板消息，等居民下次来说话再发。
+# 几种通知共用一个模板时，notices.yaml 里 label- 开头的话会加在第一个 thing 字段前面，例如“居民在催：”。
 progress:
   template: sandbox-progress
   channel: template
@@ -21,6 +23,16 @@ resolved:
     thing2: "{ticket.title}"
     thing3: "{note}"
 
+# 紧急的通知没有自己的模板时用这一个。对方回一句话，完整的内容马上送到。只能用 {time}。
+urgent:
+  template: sandbox-urgent
+  channel: template
+  for: [urgent]
+  fields:
+    thing1: 急：社区有要紧的消息给您
+    thing2: 请马上在这里回一句话查看
+    time3: "{time}"
+
 work:
   template: sandbox-work
   channel: template
@@ -30,24 +42,6 @@ work:
     thing2: "{ticket.title}"
     thing3: "{ticket.place}"
     time4: "{time}"
-
-poll:
-  template: sandbox-topic
-  channel: template
-  for: [poll-single, poll-multiple]
-  fields:
-    character_string1: "{number}"
-    thing2: "{title}"
-    thing3: 请您投票，点开或者回复“投票”
-
-topic-meeting:
-  template: sandbox-topic
-  channel: template
-  for: [topic-meeting]
-  fields:
-    character_string1: "{number}"
-    thing2: "{title}"
-    thing3: "{time}开会"
 
 topic:
   template: sandbox-topic
@@ -66,15 +60,6 @@ negotiation:
     character_string1: "{number}"
     thing2: 您参加的协商有消息
     thing3: 点开或者回复“协商”
-
-activity:
-  template: sandbox-activity
-  channel: template
-  for: [activity-invitation, activity-slots, duty-invitation]
-  fields:
-    character_string1: "{number}"
-    thing2: "{title}"
-    thing3: 可以报名了，回复“活动”
 
 activity-reminder:
   template: sandbox-activity

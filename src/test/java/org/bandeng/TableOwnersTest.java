@@ -57,7 +57,7 @@ class TableOwnersTest {
                 .map(Object::toString)
                 .containsExactlyInAnyOrder(
                         // The message path has a budget of three statements.
-                        "InboundMessageWriter=[delivery, ticket, ticket_follower]",
+                        "InboundMessageWriter=[delivery, staff, ticket, ticket_follower]",
                         "TurnRepository=[delivery]",
                         "RecentTickets=[message]",
                         // A message and its delivery have one id.

@@ -25,6 +25,7 @@ class InboundMessageWriter {
     static final String SUBJECTS = """
             exists (select 1 from ticket where resident_id = sender.id)
                 or exists (select 1 from ticket_follower where resident_id = sender.id) as tickets,
+            exists (select 1 from staff where resident_id = sender.id) as staff,
             (select max(question_until) from message where resident_id = sender.id and question_until is not null) as question_until""";
 
     private static final String INSERT_MESSAGE = """
@@ -71,12 +72,14 @@ class InboundMessageWriter {
      * The earlier subjects that a resident's message may refer to.
      *
      * @param tickets whether the resident has reported or follows any ticket
+     * @param staff whether the resident is a colleague, who may write about their work
      * @param questionUntil the deadline for answering a feature's question; null if none was asked
      */
-    public record Subjects(boolean tickets, @Nullable Instant questionUntil) {
+    public record Subjects(
+            boolean tickets, boolean staff, @Nullable Instant questionUntil) {
 
         /** No tickets and no questions. */
-        static final Subjects NONE = new Subjects(false, null);
+        static final Subjects NONE = new Subjects(false, false, null);
 
         /** Returns whether a feature's question can still be answered. */
         public boolean hasOpenQuestion(Instant now) {

@@ -189,6 +189,15 @@ class VisitStoriesIT extends TownStories {
     }
 
     @Test
+    void aRemarkCountsHoweverThePersonIsCalled() throws Exception {
+        assertThat(enters("老周")).isEqualTo(VISITS);
+
+        stewardChen.says("老周两天没吃饭了");
+
+        hears(convenor, "老周两天没吃饭了");
+    }
+
+    @Test
     void aRemarkAfterGoodNewsOpensTheVisitAgain() throws Exception {
         theVisitIsDue("吕奶奶");
         assertThat(stewardChen.says("见到人了")).contains("联系上了");

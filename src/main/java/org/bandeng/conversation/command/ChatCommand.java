@@ -31,6 +31,8 @@ public record ChatCommand(String name, @Nullable Pattern line, Set<Flag> flags, 
         PICTURES,
         /** The first option has serious consequences. An answer that differs from its wording is passed in full as the comment. */
         STRICT,
+        /** Typed text runs it only for staff. Its pattern may be wide, because it costs residents' messages nothing. */
+        STAFF,
         /** A QR code may run it. A tap may not. */
         SCANNED
     }

@@ -279,7 +279,9 @@ public class ChatCommandHandler {
         Mono<Handled> handled = Mono.empty();
         String line = Markup.strip(words).strip();
         for (ChatCommand command : commands) {
-            Optional<Arguments> arguments = allowed.test(command) ? command.parseArguments(line) : Optional.empty();
+            boolean offered = !command.hasFlag(Flag.STAFF) || context.subjects().staff();
+            Optional<Arguments> arguments =
+                    offered && allowed.test(command) ? command.parseArguments(line) : Optional.empty();
             if (arguments.isPresent()) {
                 handled = handled.switchIfEmpty(run(context, command, arguments.get(), false));
             }

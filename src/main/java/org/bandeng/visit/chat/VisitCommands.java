@@ -33,6 +33,11 @@ class VisitCommands implements ChatFeature {
 
     private static final String WHICH = "visit-which";
 
+    /** Leaves room for 今天, but not for a command with its ticket number. */
+    private static final int WORDS_BEFORE_NAME = 2;
+
+    private static final int SHORTEST_REMARK = 3;
+
     private final VisitService service;
     private final VisitRepository visits;
     private final StaffRepository staff;
@@ -50,6 +55,7 @@ class VisitCommands implements ChatFeature {
         return List.of(
                 typed("(?:今天)?看望(?:谁|名单)?", this::list, URGENT, CONFIDENTIAL),
                 typed(FindingParser.ANY, this::said, URGENT, CONFIDENTIAL),
+                typed("(?<words>.{3,200})", this::saidOfRecipient, URGENT, CONFIDENTIAL, ChatCommand.Flag.STAFF),
                 answer(VisitService.DOOR, Visit.Finding.SEEN, Visit.Finding.NO_ANSWER),
                 answer(VisitService.PHONE, Visit.Finding.REACHED, Visit.Finding.NOT_REACHED),
                 ChatCommand.of(
@@ -83,6 +89,22 @@ class VisitCommands implements ChatFeature {
         return latest(context).collectList().filter(all -> !all.isEmpty()).flatMap(all -> choose(
                         all.stream().filter(each -> !each.visit.isOver()).toList(), null, context)
                 .flatMap(reply -> service.withRemarks(reply, all.get(0).colleague)));
+    }
+
+    /** Takes a text that begins with a recipient's name as a remark, however the person is called: 老周发烧了. */
+    private Mono<Notice> saidOfRecipient(Arguments arguments, MessageContext context) {
+        String words = arguments.words();
+        return staff.findByResident(context.sender())
+                .filter(member -> !FindingParser.isAboutWork(words) && !context.isInAssigneeDialog())
+                .flatMapMany(member -> visits.knownTo(member.id()))
+                .any(recipient -> saysSomethingOf(recipient.details().name(), words))
+                .flatMap(named -> named ? said(arguments, context) : Mono.empty());
+    }
+
+    /** The name alone answers the question which visit is meant. */
+    private static boolean saysSomethingOf(String name, String words) {
+        int at = words.indexOf(name);
+        return at >= 0 && at <= WORDS_BEFORE_NAME && words.length() - at - name.length() >= SHORTEST_REMARK;
     }
 
     /** A name in the words decides which visit is meant. If several remain, the colleague is asked. */

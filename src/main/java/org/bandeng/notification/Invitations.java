@@ -46,7 +46,7 @@ public class Invitations {
      */
     static boolean isUnasked(Notice notice, boolean bystander) {
         return notice.priority() != Priority.URGENT
-                && (NOTICES.contains(notice.name()) || bystander && !OUTAGES.contains(notice.name()));
+                && (NOTICES.contains(notice.name()) || (bystander && !OUTAGES.contains(notice.name())));
     }
 
     public Mono<Reach> reachOfActivity(long id) {

@@ -140,7 +140,7 @@ class MessageSender {
     }
 
     private boolean needsUrgentCall(PendingMessage message, SendResult result) {
-        boolean stuck = result.status() == Status.HELD || result.status() == Status.PENDING && message.attempt() > 1;
+        boolean stuck = result.status() == Status.HELD || (result.status() == Status.PENDING && message.attempt() > 1);
         return message.urgent() && stuck && routes.lacksTemplate(message);
     }
 

@@ -35,7 +35,7 @@ final class RetryPolicy {
 
     /** Returns whether a message that may have arrived is sent again. For danger, twice is better than never. */
     static boolean repeats(PendingMessage message, boolean deduplicated) {
-        return isQuick(message) || deduplicated && message.attempt() <= TEMPLATE_REPEATS;
+        return isQuick(message) || (deduplicated && message.attempt() <= TEMPLATE_REPEATS);
     }
 
     /** Returns whether a pending message is so late that an important one needs a home visit. */

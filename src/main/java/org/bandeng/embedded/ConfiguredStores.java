@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import lombok.extern.slf4j.Slf4j;
@@ -98,7 +99,7 @@ public final class ConfiguredStores {
                             : Optional.of("it does not answer");
                 } catch (RedisException e) {
                     Throwable cause = NestedExceptionUtils.getMostSpecificCause(e);
-                    String message = String.valueOf(cause.getMessage());
+                    String message = Objects.requireNonNullElse(cause.getMessage(), "it closed the connection");
                     if (cause instanceof RedisCommandExecutionException
                             && (message.contains("WRONGPASS") || message.contains("AUTH"))) {
                         throw new CannotStartException(

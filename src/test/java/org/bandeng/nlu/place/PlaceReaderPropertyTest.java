@@ -62,7 +62,7 @@ class PlaceReaderPropertyTest {
     Arbitrary<String> scraps() {
         return Texts.joined(
                 8,
-                List.of(("0 1 3 12 501 99999999999 ３ 零 一 两 十 百 千 万 负 B - # 号 号楼 栋 单元 门 层 楼 室 期 区 幸福里 东门 地库 不是 和 ， 😭 ٣")
+                List.of("0 1 3 12 501 99999999999 ３ 零 一 两 十 百 千 万 负 B - # 号 号楼 栋 单元 门 层 楼 室 期 区 幸福里 东门 地库 不是 和 ， 😭 ٣"
                         .split(" ", -1)));
     }
 

@@ -570,11 +570,11 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Checkstyle and Error Prone's warnings. Ant runs them, because only its tasks read a list of exempt files. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
+            <!-- Checkstyle and Error Prone's warnings. Only Ant's tasks read a list of exempt files. -->
             <id>lint</id>
             <phase>process-test-classes</phase>
             <goals>
@@ -593,13 +593,26 @@
                 <delete dir="${project.build.directory}/lint"/>
                 <mkdir dir="${project.build.directory}/lint"/>
                 <javac srcdir="." sourcepath="" destdir="${project.build.directory}/lint" classpathref="maven.test.classpath"
-                       release="${java.version}" encoding="UTF-8" includeantruntime="false" createMissingPackageInfoClass="false">
+                       release="${java.version}" encoding="UTF-8" includeantruntime="false" createMissingPackageInfoClass="false"
+                       failonerror="false" errorProperty="lint.errors">
                   <patternset refid="linted"/>
                   <compilerarg value="-processorpath"/>
                   <compilerarg pathref="maven.plugin.classpath"/>
-                  <compilerarg line="-Werror -XDcompilePolicy=simple --should-stop=ifError=FLOW"/>
+                  <compilerarg line="-Xstdout '${project.build.directory}/lint/javac.log' -XDcompilePolicy=simple --should-stop=ifError=FLOW"/>
                   <compilerarg value="-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode"/>
                 </javac>
+                <!-- With -Werror, Error Prone would fall silent after the first file that has a warning. -->
+                <concat>
+                  <fileset dir="${project.build.directory}/lint" includes="javac.log"/>
+                </concat>
+                <fail message="Error Prone has findings; they stand above.">
+                  <condition>
+                    <or>
+                      <isset property="lint.errors"/>
+                      <resourcecontains resource="${project.build.directory}/lint/javac.log" substring="errorprone.info/bugpattern"/>
+                    </or>
+                  </condition>
+                </fail>
               </target>
             </configuration>
           </execution>

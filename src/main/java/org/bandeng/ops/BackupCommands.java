@@ -82,13 +82,13 @@ public final class BackupCommands {
         }
     }
 
-    private interface Work {
+    interface Work {
 
         /** Returns what to tell the operator. */
         String runIn(Environment environment) throws IOException, SQLException;
     }
 
-    private static int withStores(List<String> settings, PrintStream out, Work work) {
+    static int withStores(List<String> settings, PrintStream out, Work work) {
         try (ConfigurableApplicationContext context = Startup.openStores(settings)) {
             out.println(work.runIn(context.getEnvironment()));
             return ExitCode.OK;
@@ -164,7 +164,7 @@ public final class BackupCommands {
                 .normalize();
     }
 
-    private static Flyway flyway(Environment environment) {
+    static Flyway flyway(Environment environment) {
         return Flyway.configure()
                 .placeholders(Map.of("zone", environment.getProperty("bandeng.zone", "Asia/Shanghai")))
                 .dataSource(

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.conversation.release.DialogProperties;
+import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.dialog.Scripts;
 import org.bandeng.web.PublicAddress;
@@ -170,16 +171,32 @@ public class AccountMenu implements SmartInitializingSingleton {
         if (!Files.exists(path)) {
             return List.of();
         }
-        YamlFile file = new YamlFile(folder.getFileName() + "/" + FILE);
-        List<Entry> entries = new ArrayList<>();
         try {
-            file.read(Files.readString(path)).ifPresent(top -> {
-                top.allowOnly(List.of("menu"));
-                entries.addAll(entries(top, "menu", MAX_TOP, MAX_TOP_NAME_BYTES, scripts));
-            });
+            return read(Files.readString(path), folder.getFileName() + "/" + FILE, scripts);
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot read " + path, e);
         }
+    }
+
+    /**
+     * Checks the menu of a release that is not published yet.
+     *
+     * @throws ProblemsException if it has errors
+     */
+    public static void check(DialogRelease release) {
+        String text = release.texts().get(FILE);
+        if (text != null) {
+            read(text, FILE, release.scripts());
+        }
+    }
+
+    private static List<Entry> read(String text, String name, Scripts scripts) {
+        YamlFile file = new YamlFile(name);
+        List<Entry> entries = new ArrayList<>();
+        file.read(text).ifPresent(top -> {
+            top.allowOnly(List.of("menu"));
+            entries.addAll(entries(top, "menu", MAX_TOP, MAX_TOP_NAME_BYTES, scripts));
+        });
         if (!file.problems().isEmpty()) {
             throw new ProblemsException(file.problems());
         }

@@ -11,9 +11,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import lombok.extern.slf4j.Slf4j;
+import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.Template;
+import org.bandeng.dialog.yaml.FormerNotices;
 import org.bandeng.dialog.yaml.NotificationFiles;
 import org.bandeng.notification.Channel;
 import org.bandeng.notification.DeliveryRoute;
@@ -106,7 +108,7 @@ public class MessageTemplates implements NoticeTemplates {
         Map<String, String> data = new LinkedHashMap<>();
         String label = message.facts().getOrDefault(LABEL, "");
         for (TemplateField field : declared.fields) {
-            String value = field.value().fill(name -> message.facts().getOrDefault(name, ""));
+            String value = field.value().fill(name -> fact(message, name));
             // The label leads the first text field, so it also works in the templates that an office has set up.
             if (field.kind() == TemplateField.Kind.THING) {
                 value = label + value;
@@ -118,15 +120,34 @@ public class MessageTemplates implements NoticeTemplates {
                 message.openId(), declared.id, message.facts().getOrDefault("page", ""), data);
     }
 
+    /** An office's older template may say {@code ticket.number} where a volunteer's notice has {@code number}. */
+    private static String fact(PendingMessage message, String name) {
+        Map<String, String> facts = message.facts();
+        return facts.getOrDefault(name, facts.getOrDefault(name.substring(name.indexOf('.') + 1), ""));
+    }
+
+    /**
+     * Checks the templates of a release that is not published yet.
+     *
+     * @throws ProblemsException if they have errors
+     */
+    public static void check(DialogRelease release) {
+        Optional.ofNullable(release.texts().get(FILE)).ifPresent(text -> read(text, FILE));
+    }
+
     private static List<Definition> read(Path path, String name) {
-        YamlFile file = new YamlFile(name);
-        List<Definition> declared = new ArrayList<>();
         try {
-            file.read(Files.readString(path)).ifPresent(top -> top.names()
-                    .forEach(each -> declared(top, each).ifPresent(declared::add)));
+            return read(Files.readString(path), name);
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot read " + path, e);
         }
+    }
+
+    private static List<Definition> read(String text, String name) {
+        YamlFile file = new YamlFile(name);
+        List<Definition> declared = new ArrayList<>();
+        file.read(text).ifPresent(top -> top.names()
+                .forEach(each -> declared(top, each).ifPresent(declared::add)));
         List<Problem> problems = file.problems();
         if (!problems.isEmpty()) {
             throw new ProblemsException(problems);
@@ -146,16 +167,11 @@ public class MessageTemplates implements NoticeTemplates {
             each.problemAt("channel", "\"channel\" is template or subscribe, not \"%s\"".formatted(channel));
         }
         List<String> notices = each.texts("for").stream()
-                // Visit notices used to be named care. Their alarms must still arrive after an upgrade.
-                .map(notice -> notice.replace("care-visit", "care-asked")
-                        .replace("care-silent", "care-call")
-                        .replaceFirst("^care-", "visit-"))
+                .flatMap(MessageTemplates::presentNames)
+                .distinct()
                 .toList();
-        if (notices.stream().anyMatch(NotificationFiles::isRetired)) {
-            log.warn(
-                    "The template \"{}\" in {} is ignored: it is for notices that no longer exist. See docs/deliberation.md",
-                    name,
-                    FILE);
+        if (notices.isEmpty() && !each.texts("for").isEmpty()) {
+            log.warn("The template \"{}\" in {} is not used: its notices are no longer sent.", name, FILE);
             return Optional.empty();
         }
         notices.stream()
@@ -173,6 +189,15 @@ public class MessageTemplates implements NoticeTemplates {
         listed.ifPresent(keys -> keys.names().forEach(key -> field(keys, key).ifPresent(fields::add)));
         return Optional.of(new Definition(
                 name, each.text("template"), CHANNELS.getOrDefault(channel, Channel.TEMPLATE), notices, fields));
+    }
+
+    /** An office's template goes on delivering what an earlier release called otherwise. */
+    private static Stream<String> presentNames(String notice) {
+        List<String> successors = FormerNotices.successorsOf(notice);
+        boolean present = NotificationFiles.names().contains(notice);
+        return present || (successors.isEmpty() && !FormerNotices.contains(notice))
+                ? Stream.of(notice)
+                : successors.stream();
     }
 
     private static Optional<TemplateField> field(YamlMap keys, String key) {
@@ -197,8 +222,8 @@ public class MessageTemplates implements NoticeTemplates {
             return Optional.empty();
         }
         Optional<YamlMap> map = listed ? keys.map(key) : Optional.empty();
-        Template value =
-                new Template(map.map(each -> each.text("value")).orElseGet(() -> listed ? "" : keys.text(key)));
+        Template value = FormerNotices.withCurrentPlaceholders(
+                map.map(each -> each.text("value")).orElseGet(() -> listed ? "" : keys.text(key)));
         value.names().stream()
                 .filter(used -> !NotificationTexts.PLACEHOLDERS.contains(used))
                 .forEach(used -> keys.problemAt(

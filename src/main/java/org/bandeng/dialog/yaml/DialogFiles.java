@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.MalformedInputException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -19,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -36,6 +38,7 @@ import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.ProblemsException;
 import org.bandeng.yaml.YamlFile;
 import org.bandeng.yaml.YamlMap;
+import org.springframework.core.io.ClassPathResource;
 
 /**
  * The compiled dialog folder: one script per {@code *.yaml}, standard replies in {@code phrases.yaml} and notification
@@ -49,12 +52,20 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
 
     private static final Pattern CALL = Pattern.compile("- call: *([a-z0-9-]+)");
 
+    private static final Pattern EVENTS = Pattern.compile("(?m)^on:([^#\\n]*+(?:\\n *- [^#\\n]*+)*+)");
+    private static final Pattern EVENT = Pattern.compile("[a-z][a-z-]*");
+
     /** Caches compiled scripts, because publishing one script reloads all of them. */
     private static final Cache<Source, Script> SCRIPT_CACHE =
             Caffeine.newBuilder().maximumSize(100).build();
 
     /** The cache key: all inputs to the compilation of a script. */
-    private record Source(String file, String text, String examples, Map<String, Map<String, ValueType>> called) {}
+    private record Source(
+            String file,
+            String text,
+            String examples,
+            Map<String, Map<String, ValueType>> called,
+            Set<String> inherited) {}
 
     /** The ending of the file with a script's training examples. */
     public static final String EXAMPLES = ".examples.yaml";
@@ -156,6 +167,25 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
         return texts;
     }
 
+    /** Returns the text of a file that comes with the program; empty if there is no such file. */
+    public static String shippedText(String file) {
+        ClassPathResource resource = new ClassPathResource("dialogs/" + file);
+        try {
+            return resource.exists() ? resource.getContentAsString(StandardCharsets.UTF_8) : "";
+        } catch (IOException e) {
+            throw new UncheckedIOException("The packaged script " + file + " cannot be read", e);
+        }
+    }
+
+    /** Returns the events that a script's text names, without compiling it. */
+    public static Set<String> eventsOf(String script) {
+        return EVENTS.matcher(script)
+                .results()
+                .flatMap(events -> EVENT.matcher(events.group(1)).results())
+                .map(MatchResult::group)
+                .collect(Collectors.toSet());
+    }
+
     /** Computes the revision hash of a file's text. */
     public static String revision(String text) {
         return ScriptReader.revision(text);
@@ -229,15 +259,18 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
 
         Set<String> order = new LinkedHashSet<>();
         sources.keySet().forEach(name -> addInCallOrder(name, sources, order, new HashSet<>()));
+        Set<String> unhandled = new HashSet<>(Grammar.REQUIRED_EVENTS);
+        texts.forEach((name, text) -> unhandled.removeAll(isScript(name) ? eventsOf(text) : Set.of()));
         for (String fileName : order) {
             String text = Objects.requireNonNull(sources.get(fileName));
             String file = folder + "/" + fileName;
             Map<String, Map<String, ValueType>> called = calledSlotTypes(text, scripts);
             String examples = texts.getOrDefault(fileName.replace(".yaml", EXAMPLES), "");
             YamlFile examplesFile = new YamlFile(file.replace(".yaml", EXAMPLES));
-            Source source = new Source(file, text, examples, called);
+            Set<String> inherited = FormerSyntax.inheritedEvents(fileName, unhandled);
+            Source source = new Source(file, text, examples, called, inherited);
             Script known = SCRIPT_CACHE.getIfPresent(source);
-            ScriptReader reader = new ScriptReader(file);
+            ScriptReader reader = new ScriptReader(file, inherited);
             Optional.ofNullable(known)
                     .or(() -> reader.read(
                             text, examples(examplesFile, examples), name -> called.getOrDefault(name, Map.of())))
@@ -304,35 +337,29 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
         String name = folder + "/" + PHRASES;
         Map<String, List<Template>> phrases = new HashMap<>();
         Map<String, List<String>> words = new HashMap<>();
-        if (text == null) {
-            problems.add(new Problem(name, 1, 1, "this file is missing; it has what the bot says in every script"));
-            return new StandardReplies(phrases, words);
-        }
         YamlFile file = new YamlFile(name);
-        file.read(text).ifPresent(top -> {
-            List<String> keys = new ArrayList<>(StandardReplies.NAMES);
-            keys.add("words");
-            top.allowOnly(keys);
-            for (String each : StandardReplies.NAMES) {
-                if (!top.has(each)) {
-                    top.problem("the phrase \"%s\" is missing".formatted(each));
-                }
-                phrases.put(
-                        each,
-                        top.texts(each).stream()
-                                .map(said -> checkedTemplate(top, each, said, StandardReplies.PLACEHOLDERS, "a phrase"))
-                                .toList());
-            }
-            top.map("words")
-                    .ifPresentOrElse(commands -> commands(commands, words), () -> top.problem("\"words\" is missing"));
-        });
+        Optional<YamlMap> own = Optional.ofNullable(text).flatMap(file::read);
+        own.ifPresent(top -> top.allowOnly(Stream.concat(StandardReplies.NAMES.stream(), Stream.of("words"))
+                .toList()));
+        YamlMap shipped = new YamlFile(PHRASES).read(shippedText(PHRASES)).orElseThrow();
+        // An office's file lacks the phrases that were added after it was written.
+        for (String each : StandardReplies.NAMES) {
+            YamlMap top = own.filter(map -> map.has(each)).orElse(shipped);
+            phrases.put(
+                    each,
+                    top.texts(each).stream()
+                            .map(said -> checkedTemplate(top, each, said, StandardReplies.PLACEHOLDERS, "a phrase"))
+                            .toList());
+        }
+        commands(own.flatMap(top -> top.map("words")), shipped.map("words").orElseThrow(), words);
         problems.addAll(file.problems());
         return new StandardReplies(phrases, words);
     }
 
-    private static void commands(YamlMap commands, Map<String, List<String>> words) {
-        commands.allowOnly(StandardReplies.COMMANDS);
+    private static void commands(Optional<YamlMap> own, YamlMap shipped, Map<String, List<String>> words) {
+        own.ifPresent(commands -> commands.allowOnly(StandardReplies.COMMANDS));
         for (String command : StandardReplies.COMMANDS) {
+            YamlMap commands = own.filter(map -> map.has(command)).orElse(shipped);
             List<String> said = commands.texts(command);
             if (said.isEmpty()) {
                 commands.problem("\"%s\" needs the words that residents say for it".formatted(command));
@@ -365,6 +392,8 @@ public record DialogFiles(Scripts scripts, NotificationTexts notices, Map<String
                 .collect(Collectors.toSet());
         scripts.values().stream()
                 .filter(script -> script.isSubDialog() && !targets.contains(script.name()))
+                // A new shipped part is unused while the office keeps its own copy of the caller.
+                .filter(script -> shippedText(script.name() + ".yaml").isEmpty())
                 .forEach(
                         script -> problems.add(
                                 new Problem(

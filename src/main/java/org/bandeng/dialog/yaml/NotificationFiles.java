@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.dialog.NotificationTexts;
@@ -25,10 +24,6 @@ import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
  */
 public final class NotificationFiles {
 
-    /** Notifications of earlier versions. Files that an office has edited may still contain them. */
-    private static final Pattern RETIRED =
-            Pattern.compile("(?:line|topic|ballot|occasion|agreement|duty|talent|works|canvass|care)-.+");
-
     private static final Map<String, Map<String, Template>> PACKAGED = packaged();
 
     private NotificationFiles() {}
@@ -38,10 +33,6 @@ public final class NotificationFiles {
                 .flatMap(file -> file.keySet().stream())
                 .toList();
     }
-    /** Whether the notification existed only in earlier versions. */
-    public static boolean isRetired(String name) {
-        return RETIRED.matcher(name).matches() && !names().contains(name);
-    }
 
     static boolean contains(String file) {
         return PACKAGED.containsKey(file);
@@ -49,16 +40,19 @@ public final class NotificationFiles {
 
     static NotificationTexts read(String folder, Map<String, String> texts, List<Problem> problems) {
         Map<String, Template> wording = new HashMap<>();
+        PACKAGED.values().forEach(wording::putAll);
+        Map<String, Template> shipped = Map.copyOf(wording);
+        Map<String, Template> former = new HashMap<>();
         PACKAGED.forEach((name, packaged) -> {
-            wording.putAll(packaged);
             YamlFile file = new YamlFile(folder + "/" + name);
             Optional.ofNullable(texts.get(name)).flatMap(file::read).ifPresent(top -> {
-                top.allowOnly(Stream.concat(
-                                packaged.keySet().stream(),
-                                top.names().stream()
-                                        .filter(each -> name.equals("notices.yaml")
-                                                && RETIRED.matcher(each).matches()))
+                List<String> formerNames = top.names().stream()
+                        .filter(each -> !packaged.containsKey(each) && isFormer(name, each))
+                        .toList();
+                top.allowOnly(Stream.concat(packaged.keySet().stream(), formerNames.stream())
                         .toList());
+                formerNames.forEach(each -> FormerNotices.wording(each, top.text(each), shipped)
+                        .ifPresent(own -> former.put(own.getKey(), own.getValue())));
                 packaged.keySet().stream()
                         .filter(top::has)
                         .forEach(each -> wording.put(
@@ -68,7 +62,14 @@ public final class NotificationFiles {
             });
             problems.addAll(file.problems());
         });
+        // A wording under the present name is the newer one.
+        former.forEach((name, own) -> wording.replace(name, shipped.getOrDefault(name, own), own));
         return new NotificationTexts(wording);
+    }
+
+    private static boolean isFormer(String file, String name) {
+        return FormerNotices.wasShipped(file, name)
+                || !FormerNotices.successorsOf(name).isEmpty();
     }
 
     private static Map<String, Map<String, Template>> packaged() {

@@ -25,7 +25,15 @@ final class ScriptReader {
     private final String fileName;
     private final YamlFile file;
 
+    private final Set<String> inheritedEvents;
+
     ScriptReader(String fileName) {
+        this(fileName, Set.of());
+    }
+
+    /** @param inheritedEvents events that start the script although its text does not name them */
+    ScriptReader(String fileName, Set<String> inheritedEvents) {
+        this.inheritedEvents = inheritedEvents;
         this.fileName = fileName;
         this.file = new YamlFile(
                 fileName, Grammar.STEPS.stream().map(Grammar.Form::name).toList());
@@ -57,10 +65,12 @@ final class ScriptReader {
         String purpose = top.text("purpose");
         String owner = top.text("owner");
         Set<String> events = events(top);
+        events.addAll(inheritedEvents);
         if (!top.has("steps")) {
             top.problem("a script needs \"steps\"");
         }
-        boolean part = !top.has("start") && !top.has("on") && !top.has("examples") && examples.isEmpty();
+        boolean part =
+                !top.has("start") && !top.has("on") && events.isEmpty() && !top.has("examples") && examples.isEmpty();
         StepCompiler compiler = new StepCompiler(name, title, part ? null : events, slotsOf);
         compiler.add(top.maps("steps"));
         if (top.has("steps") && compiler.steps().isEmpty()) {
@@ -81,7 +91,7 @@ final class ScriptReader {
                         .toList(),
                 top.flag("in passing"),
                 top.flag("confidential"),
-                top.texts("spreads"),
+                FormerSyntax.spreads(top.texts("spreads")),
                 Subjects.of(top.texts("subjects")),
                 top.texts("about"));
         return new Script(head, compiler.steps(), compiler.lines());

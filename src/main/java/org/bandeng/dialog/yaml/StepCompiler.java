@@ -203,14 +203,14 @@ final class StepCompiler {
             map.problemAt(
                     key, "\"%s\" cannot be a name; use small letters, digits and _, such as \"lamp\"".formatted(slot));
         }
-        if (Variable.of(slot).isPresent()) {
+        if (Variable.of(slot).isPresent() && FormerSyntax.isReserved(slot)) {
             map.problemAt(
                     key,
                     "\"%s\" is reserved; choose another name (reserved: %s)"
                             .formatted(
                                     slot,
                                     Variable.all().keySet().stream()
-                                            .filter(each -> !each.contains("."))
+                                            .filter(each -> !each.contains(".") && FormerSyntax.isReserved(each))
                                             .sorted()
                                             .collect(Collectors.joining(", "))));
         }
@@ -330,7 +330,7 @@ final class StepCompiler {
     }
 
     private Optional<Expression> expression(YamlMap map, String key) {
-        String source = map.text(key);
+        String source = FormerSyntax.expression(map.text(key), slots.keySet());
         if (source.isEmpty()) {
             return Optional.empty();
         }
@@ -383,6 +383,7 @@ final class StepCompiler {
             return choice.options().keySet();
         }
         return Variable.of(name)
+                .filter(each -> !slots.containsKey(name))
                 .map(each -> (Set<String>) new LinkedHashSet<>(each.values()))
                 .orElse(Set.of());
     }
@@ -555,7 +556,7 @@ final class StepCompiler {
     }
 
     private Template checkedTemplate(YamlMap map, String key, String text) {
-        Template template = new Template(text);
+        Template template = FormerSyntax.template(text, slots.keySet());
         template.names().forEach(name -> checkName(map, key, name));
         if (text.replaceAll("\\{[^{}\\s]+}", "").matches("(?s).*[{}｛｝].*")) {
             map.problemAt(key, "a blank stands in plain brackets, such as {ticket.number}; mend the brackets here");

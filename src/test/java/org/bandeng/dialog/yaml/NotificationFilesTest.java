@@ -2,6 +2,9 @@ package org.bandeng.dialog.yaml;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,8 +37,12 @@ class NotificationFilesTest {
     }
 
     @Test
-    void noCurrentNotificationCountsAsRetired() {
-        assertThat(NotificationFiles.names()).isNotEmpty().noneMatch(NotificationFiles::isRetired);
+    void everySuccessorOfAFormerNoticeExists() throws IOException {
+        assertThat(Files.readAllLines(Path.of("src/main/resources/releases/notices.tsv")))
+                .filteredOn(line -> !line.startsWith("#"))
+                .flatMap(line -> FormerNotices.successorsOf(line.substring(0, line.indexOf('\t'))))
+                .isNotEmpty()
+                .isSubsetOf(NotificationFiles.names());
     }
 
     @Test

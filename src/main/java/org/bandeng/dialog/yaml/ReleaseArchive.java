@@ -1,0 +1,47 @@
+package org.bandeng.dialog.yaml;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import org.springframework.core.io.Resource;
+import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
+
+/** The dialog folders that earlier releases shipped. They tell an office's edits from our own old texts. */
+public final class ReleaseArchive {
+
+    private ReleaseArchive() {}
+
+    /** Returns each release's texts by file name, oldest release first. Unpacks them, so call it only when needed. */
+    public static List<Map<String, String>> read() {
+        try {
+            Resource[] archives = new PathMatchingResourcePatternResolver(ReleaseArchive.class.getClassLoader())
+                    .getResources("classpath*:releases/*.zip");
+            Arrays.sort(archives, Comparator.comparing(archive -> String.valueOf(archive.getFilename())));
+            List<Map<String, String>> releases = new ArrayList<>();
+            for (Resource archive : archives) {
+                releases.add(unpack(archive));
+            }
+            return releases;
+        } catch (IOException e) {
+            throw new UncheckedIOException("The packaged scripts of earlier releases cannot be read", e);
+        }
+    }
+
+    private static Map<String, String> unpack(Resource archive) throws IOException {
+        Map<String, String> texts = new TreeMap<>();
+        try (ZipInputStream zip = new ZipInputStream(archive.getInputStream())) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                texts.put(entry.getName(), new String(zip.readAllBytes(), StandardCharsets.UTF_8));
+            }
+        }
+        return texts;
+    }
+}

@@ -4,25 +4,42 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.stream.Stream;
 import lombok.extern.slf4j.Slf4j;
+import org.bandeng.conversation.release.DialogRelease;
+import org.bandeng.conversation.release.DialogUpdater;
+import org.bandeng.conversation.release.UpdatePlan;
 import org.bandeng.embedded.CannotStartException;
+import org.bandeng.wechat.AccountMenu;
+import org.bandeng.wechat.MessageTemplates;
+import org.bandeng.wechat.WeChatAccount;
+import org.bandeng.wechat.WeChatProperties;
+import org.bandeng.yaml.ProblemsException;
 import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.MigrationInfo;
 import org.flywaydb.core.api.MigrationInfoService;
+import org.flywaydb.core.api.MigrationState;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.flyway.autoconfigure.FlywayMigrationStrategy;
-import org.springframework.core.env.Environment;
+import org.springframework.context.ApplicationContext;
 import org.springframework.stereotype.Component;
 
-/** Runs pending schema migrations and backs up the database first. */
+/** Updates the tables and the dialog folder. It checks first and saves both, so that the previous release can still start. */
 @Component
 @Slf4j
 class DatabaseUpgrade implements FlywayMigrationStrategy {
 
+    private final ApplicationContext context;
+    private final DialogUpdater dialogs;
     private final Path backups;
     private final Path dataDirectory;
 
-    DatabaseUpgrade(Environment environment) {
-        this.dataDirectory = BackupCommands.dataDirectory(environment);
+    DatabaseUpgrade(ApplicationContext context, DialogUpdater dialogs) {
+        this.context = context;
+        this.dialogs = dialogs;
+        this.dataDirectory = BackupCommands.dataDirectory(context.getEnvironment());
         this.backups = dataDirectory.resolve("backups");
     }
 
@@ -30,25 +47,91 @@ class DatabaseUpgrade implements FlywayMigrationStrategy {
     public void migrate(Flyway flyway) {
         MigrationInfoService migrations = flyway.info();
         MigrationInfo current = migrations.current();
+        requireNoLaterRelease(migrations);
+        boolean outdated = current != null && migrations.pending().length > 0;
+        UpdatePlan plan = plan(outdated);
         if (current == null) {
             log.info("Creating the tables");
-        } else if (migrations.pending().length > 0) {
+        } else if (outdated || (plan != null && plan.hasChanges() && !plan.isInstallation())) {
+            checkSettings();
             backup(flyway, String.valueOf(current.getVersion()));
-            log.info("Changing the tables");
         }
-        flyway.migrate();
+        if (outdated) {
+            log.info("Changing the tables");
+            migrateAtOnce(flyway);
+        } else {
+            flyway.migrate();
+        }
+        if (plan != null) {
+            dialogs.apply(plan);
+        }
+    }
+
+    private void requireNoLaterRelease(MigrationInfoService migrations) {
+        if (Stream.of(migrations.applied()).anyMatch(each -> each.getState() == MigrationState.FUTURE_SUCCESS)) {
+            throw new CannotStartException(
+                    "A later release of Bandeng has changed the tables of this database.",
+                    "Start that release, or go back with its command \"rollback\"; see docs/updating.md.");
+        }
+    }
+
+    /** Returns null if the folder has errors that need not stop the start: the dialogs published last go on then. */
+    private @Nullable UpdatePlan plan(boolean tablesChange) {
+        try {
+            return dialogs.plan(DatabaseUpgrade::checkAccountFiles, tablesChange);
+        } catch (ProblemsException invalid) {
+            if (tablesChange) {
+                log.error("The update was not started, and nothing was changed. The previous release can still run.");
+                throw invalid;
+            }
+            log.warn("The scripts in {} have errors and were not updated: {}", dialogs.folder(), invalid.getMessage());
+            return null;
+        }
+    }
+
+    private static void checkAccountFiles(DialogRelease release) {
+        MessageTemplates.check(release);
+        AccountMenu.check(release);
+    }
+
+    /** The records of the settings and the account validate themselves when they are created. */
+    private void checkSettings() {
+        Stream.of(context.getBeanNamesForAnnotation(ConfigurationProperties.class))
+                .filter(name -> name.startsWith("bandeng"))
+                .forEach(context::getBean);
+        if (!context.getBean(WeChatProperties.class).appId().isBlank()) {
+            context.getBean(WeChatAccount.class);
+        }
     }
 
     private void backup(Flyway flyway, String version) {
         Path file = backups.resolve("schema-%s.zip".formatted(version));
-        log.info("The database is older than this release; it is saved in {} first", file);
+        log.info("Saving the data before the update. To undo it: java -jar bandeng.jar rollback {}", file);
         try (Connection connection = flyway.getConfiguration().getDataSource().getConnection()) {
             Backup.write(connection, dataDirectory, file, false, "");
+            Rollback.saveDialogs(dialogs.folder(), file);
         } catch (IOException | SQLException e) {
             throw new CannotStartException(
                     "The database must be changed for this release, but could not be saved before: %s."
                             .formatted(e.getMessage()),
                     "Make room in \"%s\" and start again; nothing was changed.".formatted(backups),
+                    e);
+        }
+    }
+
+    /** Runs all migrations in one transaction. No release could use a schema that is half migrated. */
+    private static void migrateAtOnce(Flyway flyway) {
+        try {
+            Flyway.configure()
+                    .configuration(flyway.getConfiguration())
+                    .group(true)
+                    .load()
+                    .migrate();
+        } catch (FlywayException e) {
+            throw new CannotStartException(
+                    "The tables could not be changed for this release: %s"
+                            .formatted(String.valueOf(e.getMessage()).replaceAll("\\s+", " ")),
+                    "Nothing was changed. Start the previous release, and report this message.",
                     e);
         }
     }

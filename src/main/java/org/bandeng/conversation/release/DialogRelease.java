@@ -20,6 +20,7 @@ import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
+import org.bandeng.dialog.Step;
 import org.bandeng.dialog.Variables;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.nlu.Analysis;
@@ -89,7 +90,18 @@ public record DialogRelease(
      */
     public String supportedAlarm(String alarm) {
         String name = "\"" + alarm + "\"";
-        return alarm.isEmpty() || texts.values().stream().anyMatch(text -> text.contains(name)) ? alarm : "help";
+        return alarm.isEmpty() || emergencyTexts().anyMatch(text -> text.contains(name)) ? alarm : "help";
+    }
+
+    /** Returns the texts of the emergency script and of those that it calls. */
+    private Stream<String> emergencyTexts() {
+        return scripts.forEvent("emergency").stream()
+                .flatMap(script -> Stream.concat(
+                        Stream.of(script.name()),
+                        script.steps().stream()
+                                .flatMap(step ->
+                                        step instanceof Step.Call call ? Stream.of(call.dialog()) : Stream.empty())))
+                .map(name -> texts.getOrDefault(name + ".yaml", ""));
     }
 
     private static DialogRelease of(String folder, DialogFiles files) {

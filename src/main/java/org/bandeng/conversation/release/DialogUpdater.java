@@ -9,119 +9,146 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
-import org.bandeng.data.Sql;
+import org.bandeng.dialog.check.ScriptChecker;
 import org.bandeng.dialog.yaml.DialogFiles;
+import org.bandeng.dialog.yaml.ReleaseArchive;
+import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.ProblemsException;
 import org.springframework.stereotype.Component;
 
-/**
- * Updates the dialog folder after an application upgrade. Replaces unmodified files, adds new ones and removes obsolete ones.
- * The office's edits are preserved. Replaced files are backed up in {@value #EARLIER}.
- */
+/** Brings the dialog folder up to this release and keeps the office's edits. An empty folder gets all shipped files. */
 @Component
-@RequiredArgsConstructor
 @Slf4j
 public class DialogUpdater {
 
-    /** The backup folder inside the dialog folder. It holds the scripts needed for a downgrade. */
-    private static final String EARLIER = "earlier";
+    /** The folder inside the dialog folder that receives the files that an update replaces or removes. */
+    static final String EARLIER = "earlier";
 
-    private final Sql sql;
+    private final Path folder;
+    private volatile boolean changed;
 
-    /** Identifies a shipped text by file name and revision. */
-    private record Shipped(String file, String revision) {
-        static Shipped of(String file, String text) {
-            return new Shipped(file, DialogFiles.revision(text));
-        }
+    public DialogUpdater(DialogProperties properties) {
+        this.folder = properties.path().toAbsolutePath().normalize();
     }
 
-    /** Updates the folder and blocks until done. Does nothing if this version or a later one has already run. */
-    public void run(Path folder) {
-        Map<String, String> texts = ShippedDialogs.texts();
-        if (DialogFiles.names(folder).isEmpty()) {
-            texts.forEach((file, text) -> DialogFiles.save(folder, file, text));
-            log.info("The scripts were written to {}", folder);
-        }
-        Set<Shipped> before = previouslyShipped();
-        List<Shipped> news = texts.entrySet().stream()
-                .map(text -> Shipped.of(text.getKey(), text.getValue()))
-                .filter(each -> !before.contains(each))
-                .toList();
-        if (news.isEmpty() || !Files.isDirectory(folder)) {
-            return;
-        }
-        try {
-            if (!before.isEmpty()) {
-                update(folder, texts, before);
-            }
-            recordShipped(news);
-        } catch (IOException | UncheckedIOException | ProblemsException e) {
-            log.warn("The scripts in {} were not updated with the program, trying again at the next start", folder, e);
-        }
+    public Path folder() {
+        return folder;
     }
 
-    private void update(Path folder, Map<String, String> texts, Set<Shipped> before) throws IOException {
-        Map<String, String> present = DialogFiles.texts(folder);
-        Set<String> known = before.stream().map(Shipped::file).collect(Collectors.toSet());
-        Set<String> published = publishedByStaff();
-        Set<String> updated = new TreeSet<>();
-        for (Map.Entry<String, String> text : present.entrySet()) {
-            String file = text.getKey();
-            String next = texts.get(file);
-            boolean untouched = before.contains(Shipped.of(file, text.getValue())) && !published.contains(file);
-            if (untouched && !text.getValue().equals(next)) {
-                Path earlier = Files.createDirectories(folder.resolve(EARLIER));
-                DialogFiles.save(earlier, file, text.getValue());
-                if (next == null) {
-                    Files.delete(folder.resolve(file));
-                    Path stories = folder.resolve(file.replace(".yaml", ".test.yaml"));
-                    if (Files.exists(stories)) {
-                        Files.move(
-                                stories, earlier.resolve(stories.getFileName()), StandardCopyOption.REPLACE_EXISTING);
-                    }
-                } else {
-                    DialogFiles.save(folder, file, next);
+    /**
+     * Plans the update and changes nothing.
+     *
+     * @param check throws a {@link ProblemsException} for faults in the files that other modules read
+     * @param always whether to check the folder even if the update leaves it as it is
+     * @throws ProblemsException if the folder would be invalid after the update
+     */
+    public UpdatePlan plan(Consumer<DialogRelease> check, boolean always) {
+        Map<String, String> office = DialogFiles.texts(folder);
+        Map<String, String> shipped = ShippedDialogs.texts();
+        // A folder that cannot be written stays as it is, which is enough as long as it is valid.
+        boolean writable = Files.isWritable(folder);
+        UpdatePlan plan = new UpdatePlan(office, ShippedRevisions.read(folder), shipped, ReleaseArchive::read);
+        if (plan.hasChanges() && !writable) {
+            log.warn("The scripts in {} are not updated. Let this user write there, and start again.", folder);
+            plan = new UpdatePlan(office, Map.of(), office, List::of);
+        }
+        while ((always || plan.hasChanges()) && !plan.after().equals(shipped)) {
+            try {
+                check.accept(compile(plan));
+                break;
+            } catch (ProblemsException invalid) {
+                if (!plan.avoid(invalid.problems())) {
+                    throw invalid;
                 }
-                updated.add(file);
             }
         }
-        for (Map.Entry<String, String> text : texts.entrySet()) {
-            // A script that the office has edited keeps the examples that it has.
-            String script = text.getKey().replace(DialogFiles.EXAMPLES, ".yaml");
-            boolean hasOwn = !updated.contains(script)
-                    && present.getOrDefault(script, "").contains("\nexamples:");
-            if (!present.containsKey(text.getKey()) && !hasOwn && !known.contains(text.getKey())) {
-                DialogFiles.save(folder, text.getKey(), text.getValue());
-                updated.add(text.getKey());
+        return plan;
+    }
+
+    /** Each side's changes were checked, but together they may leave a resident in a dead end. */
+    private DialogRelease compile(UpdatePlan plan) {
+        DialogRelease release = DialogRelease.of(String.valueOf(folder.getFileName()), plan.after());
+        Set<String> merged = plan.merged().stream()
+                .filter(DialogFiles::isScript)
+                .map(file -> file.replace(".yaml", ""))
+                .collect(Collectors.toSet());
+        List<Problem> problems = merged.isEmpty()
+                ? List.of()
+                : ScriptChecker.checkChanged(release.scripts(), merged).problems().stream()
+                        .filter(problem -> plan.merged().contains(problem.file().replaceFirst(".*/", "")))
+                        .toList();
+        if (!problems.isEmpty()) {
+            throw new ProblemsException(problems);
+        }
+        return release;
+    }
+
+    /** Writes the planned files. If this is interrupted, the next start finishes it. */
+    public void apply(UpdatePlan plan) {
+        if (plan.hasChanges()) {
+            write(plan);
+            changed = true;
+        }
+        Map<String, String> recorded = ShippedRevisions.read(folder);
+        // An up-to-date checkout of the repository needs no record.
+        boolean needed = changed || !recorded.isEmpty() || !plan.conflicts().isEmpty();
+        if (needed && !recorded.equals(plan.revisions()) && Files.isWritable(folder)) {
+            ShippedRevisions.write(folder, plan.revisions());
+        }
+        if (!plan.conflicts().isEmpty()) {
+            log.warn(
+                    "Your changes and this release's could not be merged in {}. The page /inbox/dialogs/updates shows them.",
+                    String.join(", ", plan.conflicts()));
+        }
+    }
+
+    /** Whether this start has changed the folder. The dialogs that were published before are outdated then. */
+    boolean hasChangedFolder() {
+        return changed;
+    }
+
+    private void write(UpdatePlan plan) {
+        // New files come first, because the others may call them.
+        Set<String> added = new TreeSet<>(plan.after().keySet());
+        added.removeAll(plan.before().keySet());
+        added.forEach(file -> DialogFiles.save(folder, file, plan.after().getOrDefault(file, "")));
+        Set<String> replaced = new TreeSet<>(plan.before().keySet());
+        replaced.removeIf(
+                file -> plan.before().getOrDefault(file, "").equals(plan.after().get(file)));
+        try {
+            for (String file : replaced) {
+                replace(file, plan);
             }
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot update the scripts in " + folder, e);
         }
-        if (!updated.isEmpty()) {
-            log.info("Scripts that nobody had changed were updated with the program: {}", String.join(", ", updated));
+        DialogFiles.save(folder, ShippedDialogs.SCHEMA, ShippedDialogs.text(ShippedDialogs.SCHEMA));
+        log.info(
+                "The scripts in {} are up to date: {} files are new, {} changed, {} of them merged with your changes {}",
+                folder,
+                added.size(),
+                replaced.size(),
+                plan.merged().size(),
+                plan.merged());
+    }
+
+    private void replace(String file, UpdatePlan plan) throws IOException {
+        Path earlier = Files.createDirectories(folder.resolve(EARLIER));
+        DialogFiles.save(earlier, file, plan.before().getOrDefault(file, ""));
+        String next = plan.after().get(file);
+        if (next == null) {
+            Files.delete(folder.resolve(file));
+        } else {
+            DialogFiles.save(folder, file, next);
         }
-    }
-
-    private Set<Shipped> previouslyShipped() {
-        return Set.copyOf(sql.query(Shipped.class, "select file, revision from shipped_dialog")
-                .collect(Collectors.toSet())
-                .block());
-    }
-
-    /** Returns the files last published by staff. They may have restored an old text on purpose. */
-    private Set<String> publishedByStaff() {
-        return Set.copyOf(
-                sql.query(String.class, """
-                        select file from dialog_version where staff_id is not null
-                          and id in (select max(id) from dialog_version group by file)""").collect(Collectors.toSet()).block());
-    }
-
-    private void recordShipped(List<Shipped> shipped) {
-        sql.execute(
-                        "insert into shipped_dialog select * from unnest($1, $2) on conflict do nothing",
-                        shipped.stream().map(Shipped::file).toArray(String[]::new),
-                        shipped.stream().map(Shipped::revision).toArray(String[]::new))
-                .block();
+        // Our stories of the old script would fail with the new one. The office's own stories stay.
+        String name = file.replace(".yaml", ".test.yaml");
+        Path stories = folder.resolve(name);
+        if (Files.exists(stories) && (next == null || plan.isOurs(name, Files.readString(stories)))) {
+            Files.move(stories, earlier.resolve(name), StandardCopyOption.REPLACE_EXISTING);
+        }
     }
 }

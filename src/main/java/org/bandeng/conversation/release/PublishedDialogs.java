@@ -29,7 +29,6 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
 
     private final Path folder;
     private final Path trained;
-    private final CompletableFuture<Void> updated;
     private final CompletableFuture<Void> read;
 
     private volatile LearnedExamples taught = LearnedExamples.NOTHING;
@@ -46,10 +45,12 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
         trained = dataDir.resolve("understanding").resolve("models.bin");
         folder = properties.path().toAbsolutePath().normalize();
         // Runs in parallel with the rest of the startup, which takes about as long.
-        updated = CompletableFuture.runAsync(() -> update.run(folder));
-        read = updated.thenRunAsync(() -> {
+        read = CompletableFuture.runAsync(() -> {
             taught = staffCorrections.learnedExamples().blockOptional().orElse(LearnedExamples.NOTHING);
-            DialogRelease first = loadInitialRelease(versions, clock).withLearned(taught);
+            DialogRelease first = (update.hasChangedFolder()
+                            ? DialogRelease.read(folder)
+                            : loadInitialRelease(versions, clock))
+                    .withLearned(taught);
             first.understanding().prepare(trained);
             current = first;
         });
@@ -93,9 +94,8 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
         }
     }
 
-    /** Waits until the shipped scripts are updated, then returns the folder. */
+    /** Returns the folder. It was updated together with the database, before this bean was created. */
     public Path updatedFolder() {
-        updated.join();
         return folder;
     }
 

@@ -14,6 +14,9 @@ import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 /** The scripts that come with the program. They were checked when it was built, and need not be checked again. */
 public final class ShippedDialogs {
 
+    /** The JSON Schema for editors. It is no content, and nobody edits it. */
+    static final String SCHEMA = "dialog.schema.json";
+
     private ShippedDialogs() {}
 
     /**
@@ -44,13 +47,9 @@ public final class ShippedDialogs {
         }
     }
 
-    private static String text(String file) {
-        ClassPathResource resource = new ClassPathResource("dialogs/" + file);
-        try {
-            return resource.exists() ? resource.getContentAsString(StandardCharsets.UTF_8) : "";
-        } catch (IOException e) {
-            throw new UncheckedIOException("The packaged script " + file + " cannot be read", e);
-        }
+    /** Returns a shipped file's text; empty if there is no such file. */
+    static String text(String file) {
+        return DialogFiles.shippedText(file);
     }
 
     /** Whether a file comes with the program. */

@@ -22,6 +22,7 @@ import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.conversation.release.DialogVersionRepository;
 import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.conversation.release.ShippedDialogs;
+import org.bandeng.conversation.release.UpdateConflicts;
 import org.bandeng.data.ValidationException;
 import org.bandeng.dialog.Question;
 import org.bandeng.dialog.Script;
@@ -62,13 +63,14 @@ class DialogController {
     private static final int VERSIONS = 20;
 
     /** Files that configure the WeChat account. They are read at start-up and cannot be edited here. */
-    private static final Set<String> ACCOUNT_FILES = Set.of("menu.yaml", "templates.yaml");
+    static final Set<String> ACCOUNT_FILES = Set.of("menu.yaml", "templates.yaml");
 
     private final PublishedDialogs dialogs;
     private final DialogPublisher publisher;
     private final DialogVersionRepository versions;
     private final DialogHistory history;
     private final DraftService drafts;
+    private final UpdateConflicts conflicts;
     private final Times times;
 
     /** Returns the file name if it is an editable published file or a valid name for a new script. Fails with 404 otherwise. */
@@ -132,6 +134,8 @@ class DialogController {
                         "warnings",
                         Mono.fromCallable(() -> DialogFiles.misnamed(dialogs.updatedFolder()))
                                 .subscribeOn(Schedulers.boundedElastic()))
+                .addAttribute(
+                        "conflictCount", Mono.fromCallable(conflicts::count).subscribeOn(Schedulers.boundedElastic()))
                 .addAttribute("misses", misses(miss -> miss.step().isEmpty()));
         return "studio/list";
     }

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.yaml.ClosestName;
@@ -41,11 +43,14 @@ final class ConfigurationPropertiesValidator {
         Map<String, String> types = types();
         Map<String, String> names = new TreeMap<>();
         types.keySet().forEach(name -> names.put(normalize(name), name));
+        Set<String> former = FormerSettings.names().stream()
+                .map(ConfigurationPropertiesValidator::normalize)
+                .collect(Collectors.toSet());
         for (PropertySource<?> source : environment.getPropertySources()) {
             String[] set = source instanceof EnumerablePropertySource<?> all ? all.getPropertyNames() : new String[0];
             Stream.of(set)
                     .filter(name -> name.startsWith(PREFIX) || name.startsWith("BANDENG_"))
-                    .filter(name -> !names.containsKey(normalize(name)))
+                    .filter(name -> !names.containsKey(normalize(name)) && !former.contains(normalize(name)))
                     .forEach(name -> reportUnknown(
                             name,
                             names.getOrDefault(ClosestName.to(normalize(name), names.keySet()), ""),

@@ -18,6 +18,7 @@ final class StartupChecks {
 
     /** @throws CannotStartException for the first wrong setting */
     static void check(ConfigurableEnvironment environment) throws IOException {
+        FormerSettings.apply(environment);
         ConfigurationPropertiesValidator.check(environment);
         Path dialogs = Path.of(environment.getProperty("bandeng.dialogs.path", "./dialogs"))
                 .toAbsolutePath()

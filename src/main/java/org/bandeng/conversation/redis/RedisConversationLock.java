@@ -120,7 +120,8 @@ class RedisConversationLock implements ConversationLock {
             return StoredConversation.EMPTY;
         }
         try {
-            StoredConversation state = json.readValue(stored, StoredConversation.class);
+            StoredConversation state =
+                    json.treeToValue(StateMigration.migrate(json.readTree(stored)), StoredConversation.class);
             return state.version() == StoredConversation.VERSION ? state : StoredConversation.EMPTY;
         } catch (JacksonException e) {
             log.warn(

@@ -36,11 +36,11 @@ public final class DialogJson {
     }
 
     public static TurnInput readTurnInput(String json) {
-        return MAPPER.readValue(json, TurnInput.class);
+        return MAPPER.treeToValue(FormerJson.upgrade(MAPPER.readTree(json)), TurnInput.class);
     }
 
     public static ConversationState readState(String json) {
-        return MAPPER.readValue(json, ConversationState.class);
+        return MAPPER.treeToValue(FormerJson.upgrade(MAPPER.readTree(json)), ConversationState.class);
     }
 
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")

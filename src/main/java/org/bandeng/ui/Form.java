@@ -2,6 +2,7 @@ package org.bandeng.ui;
 
 import java.time.DateTimeException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -24,6 +25,10 @@ import org.springframework.util.MultiValueMap;
  */
 public record Form(
         MultiValueMap<String, String> fields, StaffUser user, Scope scope, Function<String, List<Place>> placeReader) {
+
+    /** What earlier releases called a field, by its present name. */
+    private static final Map<String, String> FORMER_NAMES =
+            Map.of("command", "deed", "description", "words", "address", "place", "time", "at");
 
     /** Whether a field is filled in, or a box is ticked. */
     public boolean has(String name) {
@@ -94,7 +99,8 @@ public record Form(
 
     /** Returns a text of any length without markup; it may be empty. */
     public String value(String name) {
-        return Markup.strip(Objects.requireNonNullElse(fields.getFirst(name), ""))
+        return Markup.strip(Objects.requireNonNullElse(
+                        fields.getFirst(fields.containsKey(name) ? name : FORMER_NAMES.getOrDefault(name, name)), ""))
                 .replace('\t', ' ')
                 .replaceAll("[\\p{Cntrl}&&[^\\n]]", "")
                 .strip();

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,6 +39,7 @@ public class ChatCommandHandler {
     private static final Pattern NOT_MEANT = Pattern.compile("(?:不是[,，]?)?(?:我?[说问]的)?我?是?(?:(?:别|另外)的事|要?报修)[。!！]?");
 
     private final List<ChatCommand> commands;
+    private final List<CommandAlias> aliases;
     private final ChatQuestionRepository questions;
     private final NotificationService notifications;
     private final DialogRunner dialogs;
@@ -45,6 +47,7 @@ public class ChatCommandHandler {
 
     ChatCommandHandler(
             List<ChatFeature> features,
+            List<CommandAlias> aliases,
             ChatQuestionRepository questions,
             NotificationService notifications,
             DialogRunner dialogs,
@@ -52,6 +55,7 @@ public class ChatCommandHandler {
         this.commands = features.stream()
                 .flatMap(feature -> feature.commands().stream())
                 .toList();
+        this.aliases = aliases;
         this.questions = questions;
         this.notifications = notifications;
         this.dialogs = dialogs;
@@ -66,7 +70,8 @@ public class ChatCommandHandler {
     /** Handles the inputs with the highest priority: taps, urgent commands and dictation. */
     public Mono<Handled> handlePriority(MessageContext context, String words, String choice) {
         if (choice.contains(":")) {
-            return runById(context, choice, false);
+            return runById(context, choice, false)
+                    .switchIfEmpty(runAlias(context, alias -> alias.ofTap(choice, context)));
         }
         return runTyped(context, words, command -> command.hasFlag(Flag.URGENT))
                 .switchIfEmpty(questions
@@ -77,7 +82,16 @@ public class ChatCommandHandler {
     }
     /** Handles a scanned QR code. */
     public Mono<Handled> handleScan(MessageContext context, String scene) {
-        return runById(context, scene, true);
+        return runById(context, scene, true).switchIfEmpty(runAlias(context, alias -> alias.ofScan(scene)));
+    }
+
+    private Mono<Handled> runAlias(MessageContext context, Function<CommandAlias, Mono<CommandAlias.Call>> lookUp) {
+        return Flux.fromIterable(aliases).concatMap(lookUp).next().flatMap(call -> findCommand(call.command())
+                .flatMap(command -> run(context, command, call.arguments(), false))
+                .switchIfEmpty(Mono.defer(() -> call.otherwise().isEmpty()
+                        ? Mono.empty()
+                        : dialogs.say(context, notifications.text(Notice.of(call.otherwise())))
+                                .map(result -> new Handled(result, "")))));
     }
 
     private Mono<Handled> runById(MessageContext context, String id, boolean scanned) {
@@ -102,6 +116,12 @@ public class ChatCommandHandler {
      */
     public Mono<Handled> handleText(MessageContext context, Input.Words input, Instant otherQuestion) {
         boolean danger = !input.analysis().alarm().isEmpty();
+        String line = Markup.strip(input.text());
+        return runAlias(context, alias -> danger ? Mono.empty() : alias.ofText(line, context))
+                .switchIfEmpty(Mono.defer(() -> handleText(context, input, otherQuestion, danger)));
+    }
+
+    private Mono<Handled> handleText(MessageContext context, Input.Words input, Instant otherQuestion, boolean danger) {
         return questions.findOpen(context).collectList().flatMap(open -> handleChoice(
                         context, input, open, otherQuestion)
                 .switchIfEmpty(Mono.defer(() -> runTyped(

@@ -1,0 +1,123 @@
+package org.bandeng.legacy;
+
+import static org.bandeng.legacy.FormerReferenceRepository.Kind.AGREEMENT;
+import static org.bandeng.legacy.FormerReferenceRepository.Kind.CANVASS;
+import static org.bandeng.legacy.FormerReferenceRepository.Kind.MEETING;
+import static org.bandeng.legacy.FormerReferenceRepository.Kind.WORKS;
+
+import java.net.URI;
+import java.util.Map;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.http.HttpMethod;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.web.reactive.function.server.HandlerFunction;
+import org.springframework.web.reactive.function.server.RouterFunction;
+import org.springframework.web.reactive.function.server.RouterFunctions;
+import org.springframework.web.reactive.function.server.ServerRequest;
+import org.springframework.web.reactive.function.server.ServerResponse;
+import org.springframework.web.util.UriComponentsBuilder;
+import reactor.core.publisher.Mono;
+
+/** Redirects the addresses of earlier releases, with their query. The page behind a redirect decides who may see it. */
+@Configuration(proxyBeanMethods = false)
+class FormerRoutes {
+
+    private static final String ID = "{id:[0-9]{1,18}}";
+
+    private static final Map<String, String> PAGES = Map.ofEntries(
+            Map.entry("/inbox/agreements", "/inbox/topics"),
+            Map.entry("/inbox/canvasses", "/inbox/topics"),
+            Map.entry("/inbox/care", "/inbox/visits"),
+            Map.entry("/inbox/directory/people", "/inbox/staff"),
+            Map.entry("/inbox/issues", "/inbox?view=hot"),
+            Map.entry("/inbox/issues/rows", "/inbox/rows?view=hot"),
+            Map.entry("/inbox/lessons", "/inbox/corrections"),
+            Map.entry("/inbox/more", "/inbox/rows"),
+            Map.entry("/inbox/occasions", "/inbox/activities"),
+            Map.entry("/inbox/promises", "/inbox?view=open&order=due"),
+            Map.entry("/inbox/promises.csv", "/inbox/open-tickets.csv"),
+            Map.entry("/inbox/residents/" + ID + "/reach", "/inbox/residents/{id}"),
+            Map.entry("/inbox/rosters", "/inbox/activities"),
+            Map.entry("/inbox/talents", "/inbox/volunteers"),
+            Map.entry("/inbox/works", "/inbox/activities"),
+            Map.entry("/r/measures", "/r/action-items"),
+            Map.entry("/simulator/mind", "/simulator/trace"));
+
+    /** Forms whose successor takes the same fields. */
+    private static final Map<String, String> FORMS = Map.of(
+            "/inbox/care",
+            "/inbox/visits",
+            "/inbox/care/adopt",
+            "/inbox/visits/adopt",
+            "/inbox/directory/people",
+            "/inbox/staff/roles",
+            "/inbox/directory/people/" + ID + "/{action:back|invitation|left}",
+            "/inbox/staff/{id}/{action}",
+            "/inbox/lessons/" + ID + "/withdraw",
+            "/inbox/corrections/{id}/withdraw");
+
+    /** Forms that have no such successor, and the page that does their job. A redirect would look as if they had worked. */
+    private static final Map<String, String> REPLACED_FORMS = Map.ofEntries(
+            Map.entry("/inbox/answers/{id}/delete", "/inbox/answers"),
+            Map.entry("/inbox/care/{id}/{action}", "/inbox/visits"),
+            Map.entry("/inbox/doorstep/{message}", "/inbox"),
+            Map.entry("/inbox/talents/**", "/inbox/volunteers"),
+            Map.entry("/inbox/tickets/{number}/here", "/inbox"),
+            Map.entry("/inbox/topics/{id}/{form:ballot|measures}/**", "/inbox/topics"),
+            Map.entry(
+                    "/inbox/topics/{id}/{form:submit|refuse|schedule|decide|leave|progress|report|withdraw}",
+                    "/inbox/topics"),
+            Map.entry("/inbox/{page:agreements|canvasses}/**", "/inbox/topics"),
+            Map.entry("/inbox/{page:occasions|rosters|works}/**", "/inbox/activities"));
+
+    @Bean
+    RouterFunction<ServerResponse> formerRouteRedirects(FormerReferenceRepository references) {
+        RouterFunctions.Builder routes = RouterFunctions.route();
+        PAGES.forEach((former, present) -> routes.GET(former, request -> redirect(request, present)));
+        FORMS.forEach((former, present) -> routes.POST(former, request -> redirect(request, present)));
+        REPLACED_FORMS.forEach((former, page) -> routes.POST(former, request -> gone(page)));
+        return routes.GET(
+                        "/inbox/agreements/" + ID,
+                        renumbered(references, AGREEMENT, "/inbox/topics/%d", "/inbox/topics"))
+                .GET("/inbox/canvasses/" + ID, renumbered(references, CANVASS, "/inbox/topics/%d", "/inbox/topics"))
+                .GET("/inbox/works/" + ID, renumbered(references, WORKS, "/inbox/activities/%d", "/inbox/activities"))
+                .GET(
+                        "/inbox/occasions/" + ID,
+                        renumbered(references, MEETING, "/inbox/topics/%d", "/inbox/activities/{id}"))
+                .GET(
+                        "/inbox/occasions/" + ID + "/code",
+                        renumbered(references, MEETING, "/inbox/topics/%d/meeting/code", "/inbox/activities/{id}/code"))
+                .build();
+    }
+
+    private static HandlerFunction<ServerResponse> renumbered(
+            FormerReferenceRepository references, FormerReferenceRepository.Kind kind, String page, String otherwise) {
+        return request -> references
+                .find(kind, request.pathVariable("id"))
+                .map(page::formatted)
+                .defaultIfEmpty(otherwise)
+                .flatMap(target -> redirect(request, target));
+    }
+
+    /** The redirect is temporary, so that no browser remembers it after a rollback. With 307 a form is posted again. */
+    private static Mono<ServerResponse> redirect(ServerRequest request, String target) {
+        String page = UriComponentsBuilder.fromUriString(target)
+                .buildAndExpand(request.pathVariables())
+                .toUriString();
+        String query = request.uri().getRawQuery();
+        URI location = URI.create(query == null ? page : page + (page.contains("?") ? "&" : "?") + query);
+        return ServerResponse.status(
+                        HttpMethod.POST.equals(request.method()) ? HttpStatus.TEMPORARY_REDIRECT : HttpStatus.FOUND)
+                .location(location)
+                .build();
+    }
+
+    private static Mono<ServerResponse> gone(String page) {
+        return ServerResponse.status(HttpStatus.GONE)
+                .contentType(MediaType.TEXT_PLAIN)
+                .bodyValue(
+                        "This form belongs to an earlier release, and nothing was saved. Use the page " + page + ".");
+    }
+}

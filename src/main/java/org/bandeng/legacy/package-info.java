@@ -1,0 +1,20 @@
+/** Keeps working what earlier releases offered: the addresses of their pages, and the replies that their messages asked for. */
+@ApplicationModule(
+        allowedDependencies = {
+            "activity",
+            "chinese",
+            "community",
+            "conversation",
+            "conversation :: command",
+            "data",
+            "notification",
+            "poll",
+            "topic",
+            "visit",
+            "volunteer"
+        })
+@NullMarked
+package org.bandeng.legacy;
+
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

@@ -1,0 +1,31 @@
+-- The dialog folder records its own shipped revisions now.
+drop table shipped_dialog;
+
+set local client_min_messages = warning;
+
+-- beforeEachMigrate.sql has created and filled this table if the database had the earlier concepts.
+drop function if exists keep_former_references cascade;
+create table if not exists former_reference (kind text not null, key text not null, value text not null, primary key (kind, key));
+comment on table former_reference is 'What the numbers and codes in the messages of the first release stand for now';
+
+-- 0501, 5楼01, 五零一 and 501# are room 501. Open polls know their voters by the old spelling, so these homes could vote again.
+create temporary table respelt_voter on commit drop as
+with plain as (
+    select v.*, split_part(household, ':', 1) as door,
+        regexp_replace(regexp_replace(substr(household, strpos(household, ':') + 1), '#$', ''), '^([0-9]{1,2})[楼层]([0-9]{2})$', '\1\2') as room
+    from poll_voter v join poll p on p.id = v.poll_id where not p.closed and household ~ '^[0-9]+:'
+), respelt as (
+    select *, door || ':' || regexp_replace(
+        case when room ~ '^[零一二三四五六七八九〇幺两]+$' then translate(room, '零一二三四五六七八九〇幺两', '0123456789012') else room end,
+        '^0([0-9]{3})$', '\1') as respelt
+    from plain
+)
+-- Of a home's votes the last one stays, as its voters were told. A vote whose ballot is unknown cannot be removed, so it comes first.
+select poll_id, household, ballot_id, respelt,
+    row_number() over (partition by poll_id, respelt order by ballot_id is not null, at desc) = 1 as stays
+from respelt;
+
+delete from poll_voter v using respelt_voter r where (r.poll_id, r.household) = (v.poll_id, v.household) and not r.stays;
+delete from poll_ballot where id in (select ballot_id from respelt_voter where not stays);
+update poll_voter v set household = r.respelt from respelt_voter r
+where (r.poll_id, r.household) = (v.poll_id, v.household) and r.stays and r.respelt <> r.household;

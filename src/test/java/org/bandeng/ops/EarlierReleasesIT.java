@@ -1,0 +1,177 @@
+package org.bandeng.ops;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.assertj.core.api.Assertions;
+import org.bandeng.BandengCommand;
+import org.bandeng.dialog.yaml.DialogFiles;
+import org.bandeng.notification.NoticeTemplates;
+import org.bandeng.support.Browser;
+import org.bandeng.support.TestProgram;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.openqa.selenium.Dimension;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Primary;
+import org.springframework.http.HttpMethod;
+import org.springframework.mock.http.server.reactive.MockServerHttpRequest;
+import org.springframework.mock.web.server.MockServerWebExchange;
+import org.springframework.web.reactive.HandlerMapping;
+
+/** Starts today's program on what each earlier release wrote, and goes back again. */
+class EarlierReleasesIT {
+
+    /** Sets the clock back to when the sample was recorded, so that its polls are still open. */
+    static class RecordingTime {
+        @Bean
+        @Primary
+        Clock recordingClock(@Value("${sample.recorded}") String recorded) {
+            Clock now = Clock.system(ZoneId.of("Asia/Shanghai"));
+            return Clock.offset(now, Duration.between(now.instant(), Instant.parse(recorded)));
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("org.bandeng.ops.ReleaseSample#all")
+    void everythingGoesOnAndTheUpdateCanBeUndone(ReleaseSample sample) throws Exception {
+        try (SampleStores stores = new SampleStores()) {
+            sample.loadInto(stores);
+            Snapshot before = Snapshot.of(stores);
+            Set<String> declared = DeclaredRoutes.in(Path.of("target/classes"));
+
+            try (TestProgram program = start(sample, stores)) {
+                Clock clock = program.bean(Clock.class);
+                new SampleStory(program.address(), clock, stores, sample.pairs(ReleaseSample.VALUES))
+                        .play(sample.storyAfter());
+                assertThat(sample.lines(ReleaseSample.ROUTES))
+                        .hasSizeGreaterThan(150)
+                        .allMatch(route -> declared.contains(route) || isServed(route, program));
+                assertThat(program.bean(NoticeTemplates.class)
+                                .routesFor("poll-single")
+                                .toString())
+                        .contains("OFFICE-");
+                assertThat(program.property("bandeng.conversation.broadcast-from"))
+                        .isEqualTo("00:00");
+                assertThat(rollBack(sample, stores)).contains("Stop every Bandeng");
+                if (sample.equals(ReleaseSample.all().get(0))) {
+                    resolveAConflictOnThePage(program, stores);
+                }
+            }
+
+            assertThat(rollBack(sample, stores)).contains("Start the previous release");
+            assertThat(Snapshot.of(stores)).isEqualTo(before);
+        }
+    }
+
+    @Test
+    void aFailedUpdateChangesNothing() throws Exception {
+        ReleaseSample sample = ReleaseSample.all().get(0);
+        try (SampleStores stores = new SampleStores()) {
+            sample.loadInto(stores);
+            Snapshot before = Snapshot.of(stores);
+
+            assertThatThrownBy(() -> start(sample, stores, "--spring.flyway.locations=db/migration,db/failing-release"))
+                    .hasStackTraceContaining("The tables could not be changed");
+            assertThatThrownBy(() -> start(sample, stores, "--bandeng.wechat.encoding-aes-key=short"))
+                    .hasStackTraceContaining("must have 43 letters");
+            Path own = Files.writeString(
+                    stores.dialogs().resolve("laundry.yaml"), "dialog: laundry\nsteps:\n  - sya: 好\n");
+            assertThatThrownBy(() -> start(sample, stores)).hasStackTraceContaining("laundry.yaml:3");
+
+            Files.delete(own);
+            assertThat(Snapshot.of(stores)).isEqualTo(before);
+        }
+    }
+
+    /** The schema version, a digest of every table's rows, and the files of the dialog folder. */
+    private record Snapshot(String version, String tables, Map<String, String> files) {
+        static Snapshot of(SampleStores stores) throws IOException {
+            try (Stream<Path> files = Files.list(stores.dialogs())) {
+                return new Snapshot(
+                        stores.query("select max(version::int) from flyway_schema_history"),
+                        stores.query("""
+                                select tablename || ' ' || md5(query_to_xml(format('select t::text from %I t order by 1', tablename), true, true, '')::text)
+                                from pg_tables where schemaname = current_schema() and tablename <> 'flyway_schema_history' order by 1"""),
+                        files.filter(Files::isRegularFile)
+                                .collect(Collectors.toMap(
+                                        file -> file.getFileName().toString(), Snapshot::revision)));
+            }
+        }
+
+        private static String revision(Path file) {
+            return DialogFiles.revision(Assertions.contentOf(file.toFile(), StandardCharsets.UTF_8));
+        }
+    }
+
+    private static TestProgram start(ReleaseSample sample, SampleStores stores, String... more) {
+        List<String> arguments = new ArrayList<>(stores.arguments());
+        arguments.addAll(sample.arguments());
+        arguments.add("--sample.recorded=" + sample.pairs(ReleaseSample.VALUES).get("recorded"));
+        arguments.addAll(List.of(more));
+        return TestProgram.start(stores.data(), List.of(RecordingTime.class), arguments.toArray(String[]::new));
+    }
+
+    private static String rollBack(ReleaseSample sample, SampleStores stores) throws IOException {
+        String version = Rollback.versionOf(sample.folder().resolve(ReleaseSample.DATABASE));
+        List<String> arguments = new ArrayList<>(List.of(
+                "rollback",
+                stores.data().resolve("backups/schema-" + version + ".zip").toString()));
+        arguments.addAll(stores.arguments());
+        arguments.addAll(sample.arguments());
+        ByteArrayOutputStream said = new ByteArrayOutputStream();
+        BandengCommand.run(new PrintStream(said, true, StandardCharsets.UTF_8), arguments.toArray(String[]::new));
+        return said.toString(StandardCharsets.UTF_8);
+    }
+
+    /** The webhook is a filter and has no mapping. The stories use it. */
+    private static boolean isServed(String route, TestProgram program) {
+        String[] parts = route.split(" ", 2);
+        String path = parts[1].replace("{action}", "withdraw")
+                .replaceAll("\\{[a-zA-Z]+:([a-z-]+)(?:\\|[^}]*)?}", "$1")
+                .replaceAll("\\{(?:[^{}]|\\{[^}]*})*}", "1");
+        return path.equals("/wechat")
+                || Stream.of("requestMappingHandlerMapping", "routerFunctionMapping")
+                        .anyMatch(mapping -> program.bean(mapping, HandlerMapping.class)
+                                .getHandler(MockServerWebExchange.from(
+                                        MockServerHttpRequest.method(HttpMethod.valueOf(parts[0]), path)))
+                                .onErrorComplete()
+                                .blockOptional()
+                                .isPresent());
+    }
+
+    private static void resolveAConflictOnThePage(TestProgram program, SampleStores stores) {
+        for (Dimension size : List.of(Browser.PHONE, Browser.DESKTOP)) {
+            try (Browser browser = Browser.open(size)) {
+                browser.go(program.address() + "/login").logIn("admin");
+                browser.go(program.address() + "/inbox/dialogs/updates").awaitWords(".conflict ins", "眼下没有");
+                assertThat(browser.accessibility()).isEmpty();
+                browser.photograph("update-conflicts");
+                if (size.equals(Browser.DESKTOP)) {
+                    browser.press("换成新版本的");
+                    assertThat(browser.text("main")).doesNotContain("cancel.yaml");
+                    assertThat(stores.dialogs().resolve("cancel.yaml"))
+                            .hasSameBinaryContentAs(Path.of("dialogs/cancel.yaml"));
+                }
+            }
+        }
+    }
+}

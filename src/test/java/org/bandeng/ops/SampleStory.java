@@ -1,0 +1,141 @@
+package org.bandeng.ops;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.net.CookieManager;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
+import org.bandeng.support.Staff;
+import org.bandeng.support.TestResident;
+import org.jsoup.Jsoup;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Plays the lines of a sample's {@code story.txt} with a running program. {@code README.md} beside the samples lists them. */
+final class SampleStory {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SampleStory.class);
+    private static final Pattern VALUE = Pattern.compile("\\$\\{([a-z]+)}");
+
+    private final HttpClient http = HttpClient.newBuilder()
+            .cookieHandler(new CookieManager())
+            .followRedirects(HttpClient.Redirect.NORMAL)
+            .build();
+    private final String address;
+    private final Clock clock;
+    private final SampleStores stores;
+    private final Map<String, String> values;
+    private String last = "";
+
+    /** @param values what {@code ${name}} stands for; {@code remember} adds to it */
+    SampleStory(String address, Clock clock, SampleStores stores, Map<String, String> values) {
+        this.address = address;
+        this.clock = clock;
+        this.stores = stores;
+        this.values = values;
+    }
+
+    /** Plays all lines and fails with every one whose result lacks the words after {@code =>}. */
+    void play(List<String> lines) throws IOException, InterruptedException {
+        post("/login", "username=admin&password=" + Staff.PASSWORD, "/login");
+        SoftAssertions results = new SoftAssertions();
+        for (String line : lines) {
+            String filled = VALUE.matcher(line).replaceAll(name -> values.getOrDefault(name.group(1), "?"));
+            List<String> parts = List.of(filled.split(" => ", -1));
+            List<String> words = List.of(parts.get(0).split(" ", 2));
+            last = run(words.get(0), words.get(1), parts.subList(1, parts.size()));
+            LOG.info("{} → {}", parts.get(0), last.substring(0, Math.min(200, last.length())));
+            parts.stream()
+                    .skip(1)
+                    .forEach(wanted -> results.assertThat(last).as(line).contains(wanted));
+        }
+        results.assertAll();
+    }
+
+    private String run(String verb, String rest, List<String> wanted) throws IOException, InterruptedException {
+        List<String> words = List.of((rest + " ").split(" ", 2));
+        String first = words.get(0);
+        String more = words.get(1).strip();
+        return switch (verb) {
+            case "says" -> resident(first).says(more);
+            case "taps" -> resident(first).taps(more, "好");
+            case "scans" -> resident(first).event("SCAN", more);
+            case "get" -> textOf(get(first));
+            case "post" -> textOf(post(first, more, "/inbox/account"));
+            case "sql" -> stores.query(rest);
+            case "await" -> awaitRows(rest, wanted);
+            case "file" -> readFile(stores.dialogs().resolve(first));
+            case "remember" -> remember(first, more);
+            default -> throw new IllegalArgumentException("A story has no line \"" + verb + "\"");
+        };
+    }
+
+    private TestResident resident(String name) {
+        return TestResident.known("oSample" + name + "_".repeat(21 - name.length()), address, clock);
+    }
+
+    private String awaitRows(String sql, List<String> wanted) {
+        await(sql).atMost(Duration.ofSeconds(20)).untilAsserted(() -> assertThat(stores.query(sql))
+                .contains(wanted));
+        return stores.query(sql);
+    }
+
+    private static String readFile(Path file) throws IOException {
+        return Files.exists(file) ? Files.readString(file) : "no such file";
+    }
+
+    private String remember(String name, String regex) {
+        Matcher found = Pattern.compile(regex).matcher(last);
+        values.put(name, found.find() ? found.group(1) : "0");
+        return last;
+    }
+
+    private HttpResponse<String> get(String path) throws IOException, InterruptedException {
+        return http.send(
+                HttpRequest.newBuilder(URI.create(address + path)).build(), HttpResponse.BodyHandlers.ofString());
+    }
+
+    private HttpResponse<String> post(String path, String fields, String pageWithToken)
+            throws IOException, InterruptedException {
+        String token = Jsoup.parse(get(pageWithToken).body())
+                .select("input[name=_csrf]")
+                .val();
+        String body = Stream.of(("_csrf=" + token + "&" + fields).split("&", -1))
+                .filter(field -> field.contains("="))
+                .map(field -> field.split("=", 2))
+                .map(field -> field[0] + "=" + URLEncoder.encode(field[1].replace("|", "\n"), StandardCharsets.UTF_8))
+                .collect(Collectors.joining("&"));
+        return http.send(
+                HttpRequest.newBuilder(URI.create(address + path))
+                        .header("Content-Type", "application/x-www-form-urlencoded")
+                        .POST(HttpRequest.BodyPublishers.ofString(body))
+                        .build(),
+                HttpResponse.BodyHandlers.ofString());
+    }
+
+    /** Returns the status, the address after all redirects, and the text: {@code 200 /inbox/topics/11 …}. */
+    private String textOf(HttpResponse<String> page) {
+        return "%d %s %s"
+                .formatted(
+                        page.statusCode(),
+                        page.uri().toString().replace(address, ""),
+                        Jsoup.parse(page.body()).text());
+    }
+}

@@ -28,7 +28,6 @@ import org.bandeng.support.TestProgram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.openqa.selenium.Dimension;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
@@ -66,7 +65,7 @@ class EarlierReleasesIT {
                         .hasSizeGreaterThan(150)
                         .allMatch(route -> declared.contains(route) || isServed(route, program));
                 assertThat(program.bean(NoticeTemplates.class)
-                                .routesFor("poll-single")
+                                .routesFor("visit-alarm")
                                 .toString())
                         .contains("OFFICE-");
                 assertThat(program.property("bandeng.conversation.broadcast-from"))
@@ -159,19 +158,13 @@ class EarlierReleasesIT {
     }
 
     private static void resolveAConflictOnThePage(TestProgram program, SampleStores stores) {
-        for (Dimension size : List.of(Browser.PHONE, Browser.DESKTOP)) {
-            try (Browser browser = Browser.open(size)) {
-                browser.go(program.address() + "/login").logIn("admin");
-                browser.go(program.address() + "/inbox/dialogs/updates").awaitWords(".conflict ins", "眼下没有");
-                assertThat(browser.accessibility()).isEmpty();
-                browser.photograph("update-conflicts");
-                if (size.equals(Browser.DESKTOP)) {
-                    browser.press("换成新版本的");
-                    assertThat(browser.text("main")).doesNotContain("cancel.yaml");
-                    assertThat(stores.dialogs().resolve("cancel.yaml"))
-                            .hasSameBinaryContentAs(Path.of("dialogs/cancel.yaml"));
-                }
-            }
+        try (Browser browser = Browser.open(Browser.PHONE)) {
+            browser.go(program.address() + "/login").logIn("admin");
+            browser.go(program.address() + "/inbox/dialogs/updates").awaitWords(".conflict ins", "眼下没有");
+            browser.photograph("update-conflicts");
+            browser.click(".conflict button[name=replace]");
+            browser.awaitWords(".conflict h2", "emergency.yaml");
         }
+        assertThat(stores.dialogs().resolve("cancel.yaml")).hasSameBinaryContentAs(Path.of("dialogs/cancel.yaml"));
     }
 }

@@ -125,6 +125,9 @@ public final class UpdatePlan {
         if (file.endsWith(DialogFiles.EXAMPLES)) {
             return Optional.of(TextMerge.mergeLists(base, own, ours));
         }
+        if (file.equals(TemplateMerge.FILE)) {
+            return TemplateMerge.merge(base, own, ours);
+        }
         Matcher baseExamples = INLINE_EXAMPLES.matcher(base);
         Matcher ownExamples = INLINE_EXAMPLES.matcher(own);
         String examplesFile = file.replace(".yaml", DialogFiles.EXAMPLES);

@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bandeng.dialog.yaml.DialogFiles;
@@ -76,6 +78,27 @@ class DialogUpdaterTest {
         update();
 
         assertThat(folder.resolve("calendar.yaml")).content().contains("01-04, 01-10,", "2027:");
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
+    void noTemplateIdIsLost(int release) throws IOException {
+        install(release);
+        AtomicInteger count = new AtomicInteger();
+        Path file = folder.resolve("templates.yaml");
+        Files.writeString(
+                file,
+                Pattern.compile("template: sandbox-.*")
+                        .matcher(Files.readString(file))
+                        .replaceAll(id -> "template: id" + count.incrementAndGet() + "x"));
+
+        update();
+
+        assertThat(file)
+                .content()
+                .contains(IntStream.rangeClosed(1, count.get())
+                        .mapToObj("id%dx"::formatted)
+                        .toList());
     }
 
     @Test

@@ -12,6 +12,7 @@ import org.bandeng.community.importer.DirectoryCommands;
 import org.bandeng.community.importer.DirectoryMistakesException;
 import org.bandeng.ops.AccountCommands;
 import org.bandeng.ops.BackupCommands;
+import org.bandeng.ops.RollbackCommand;
 import org.bandeng.ops.SettingArguments;
 import org.bandeng.ops.Startup;
 import org.bandeng.studio.DialogCommands;
@@ -93,6 +94,7 @@ public final class BandengCommand implements Callable<Integer> {
         CommandLine line = new CommandLine(this)
                 .addSubcommand(new BackupCommands.BackupCommand(out))
                 .addSubcommand(new BackupCommands.RestoreCommand(out))
+                .addSubcommand(new RollbackCommand(out))
                 .addSubcommand(new DialogCommands(out))
                 .addSubcommand(new DirectoryCommands(out))
                 .addSubcommand(new EvalCommand(out))

@@ -1,6 +1,7 @@
 -- V30 gives questionnaires, meetings, agreements, works and shifts new numbers and then drops the old tables. But residents
 -- still hold messages with the old numbers. V30 is released and cannot change, so this adds a trigger to its last insert, the one
--- into job, where both numbers are known. It does so only between V29 and V30 of a database with data. V39 removes the trigger.
+-- into job, where both numbers are known. It does so only between V29 and V30 of a database with data.
+-- The migration "earlier releases" removes the trigger.
 do $install$
 begin
 if to_regclass('old_topic') is null then

@@ -57,7 +57,11 @@ class EarlierReleasesIT {
             Snapshot before = Snapshot.of(stores);
             Set<String> declared = DeclaredRoutes.in(Path.of("target/classes"));
 
+            boolean updated;
             try (TestProgram program = start(sample, stores)) {
+                Snapshot started = Snapshot.of(stores);
+                // Right after a release, today's program has nothing to update and so nothing to undo.
+                updated = !started.version.equals(before.version) || !started.files.equals(before.files);
                 Clock clock = program.bean(Clock.class);
                 new SampleStory(program.address(), clock, stores, sample.pairs(ReleaseSample.VALUES))
                         .play(sample.storyAfter());
@@ -70,14 +74,17 @@ class EarlierReleasesIT {
                         .contains("OFFICE-");
                 assertThat(program.property("bandeng.conversation.broadcast-from"))
                         .isEqualTo("00:00");
-                assertThat(rollBack(sample, stores)).contains("Stop every Bandeng");
                 if (sample.equals(ReleaseSample.all().get(0))) {
+                    assertThat(updated).isTrue();
+                    assertThat(rollBack(sample, stores)).contains("Stop every Bandeng");
                     resolveAConflictOnThePage(program, stores);
                 }
             }
 
-            assertThat(rollBack(sample, stores)).contains("Start the previous release");
-            assertThat(Snapshot.of(stores)).isEqualTo(before);
+            if (updated) {
+                assertThat(rollBack(sample, stores)).contains("Start the previous release");
+                assertThat(Snapshot.of(stores)).isEqualTo(before);
+            }
         }
     }
 

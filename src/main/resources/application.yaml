@@ -88,7 +88,7 @@ management:
       probes:
         enabled: true
       group:
-        # The load balancer and Docker check this group. An instance that cannot process messages receives none.
+        # Monitoring and Docker check this group. Emergencies are taken even while it is down, so /wechat must stay routed.
         readiness:
           include: readinessState, r2dbc, redis, messages
 logging:

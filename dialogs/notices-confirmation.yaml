@@ -4,7 +4,7 @@ yes-words: 是/是的/是啊/是呀/对/对的/对啊/对呀/没错/确认/确�
 withdraw-words: 撤回/撤回吧/撤/撤吧/撤了吧/撤销/撤单/撤回工单/撤销工单/取消工单
 solved-words: 解决了/已经解决了/已解决/好了/已经好了/修好了/已经修好了
 restore-words: 恢复/恢复吧/恢复工单/恢复一下
-danger-words: 有/有的/有啊/有危险/有人
+danger-words: 有/有的/有啊/有危险
 withdraw-ask: 编号 {ticket.number}（{ticket.title}）登记着，还在办，您的话也记上了。您是要撤回、不派人来了吗？要撤回请回复“是”，还要办请回复“不是”。
 withdraw-ask-again: 编号 {ticket.number}（{ticket.title}）还在办。要撤回、不派人来了吗？要撤回请回复“是”，还要办请回复“不是”。
 withdraw-which: |-
@@ -19,6 +19,7 @@ solved-which: |-
 solved-denied: 好的，还没解决，我们接着办。有进展我告诉您。
 solved-note: 居民确认已经解决
 restore-ask: 编号 {ticket.number}（{ticket.title}）已经撤回。还要接着办，请回复“是”，我马上恢复；您说的是别的事，请回复“不是”。
+restore-ask-again: 要恢复编号 {ticket.number}（{ticket.title}）、接着办吗？要请回复“是”；您说的是别的事，请回复“不是”。
 restored: 好的，编号 {ticket.number}（{ticket.title}）恢复了，接着办。{ticket.office}最晚{due}接单，有进展我告诉您。
 restore-too-late: 编号 {ticket.number}（{ticket.title}）撤回已经超过 24 小时，我恢复不了。告诉我在哪里、怎么了，我重新登记；也可以回复“人工”，请工作人员恢复。
 danger-ask: 有危险请先离开，马上打 {phone}。现在有没有人有危险？有请回复“是”，我马上叫人；没有请回复“不是”。

@@ -19,8 +19,8 @@ signs:
     words: [有人被困, 人被困住, jiuming]
 
 # Everyday words that contain a sign or overlap with one.
-everyday: [打不着火, 点不着火, 打不起火, 点不起火, 打着火, 点着火, 看着火, 憋着火, 带着火, 开着火, 关着火, 压着火, 窝着火, 发起火, 一起火, 着火锅, 着火车, 着火气, 冒烟花, 气得冒烟,
-  气冒烟, 嗓子冒烟, 嗓子都冒烟, 发烧起来, 暖气烧起来, 锅炉烧起来, 没有呼吸机, 没呼吸机, 没有呼吸困难, 没有呼吸道, a fire extinguisher, a fire door, a fire drill, a fire lane, on fire safety]
+everyday: [打不着火, 点不着火, 打不起火, 点不起火, 打着火, 憋着火, 压着火, 着火锅, 起火锅, 着火车, 着火气, 冒烟花, 气得冒烟, 气冒烟, 嗓子冒烟, 嗓子都冒烟, 发烧起来, 暖气烧起来,
+  没有呼吸机, 没呼吸机, 没有呼吸困难, 没有呼吸道, a fire extinguisher, a fire door, a fire drill, a fire lane, on fire safety]
 
 # Directly before a sign, these say that it is absent.
 denials: [没, 没有, 沒, 沒有, 未, 不是, 不, 无, 没闻到, 没有闻到, 没看到, 没有看到, 没看见, 没有看见, 没见, 闻不到, "no ", "not "]
@@ -31,4 +31,6 @@ conditions: [万一, 要是, 如果, 一旦, 假如, 假设, 若, 防止, 预防
 # Anywhere in the message, these leave open whether it is happening now. The bot then asks.
 doubts: [是不是, 有没有, 会不会, 吗, 怕, 担心, 隐患, 差点, 非得, 非要, 才管, 演习, 演练, 新闻, 电视, 听说, 以为, 上次, 上回, 上周, 上个, 昨, 前天, 前几天, 前两天, 去年, 以前, 之前, 那天, 那次, 曾, 过后, 灭了, 扑灭, 没事,
   修好, 出来了, 天天, 每天, 经常, 长期, 总是, 老是, 烧烤, 烟囱, 油烟, 烧纸, 尾气, 保险, 赔, 谢谢, 感谢,
-  请问, 咨询, 建议, 投诉, 反映, 申请, 像, 其实, 错了, 虚惊, 梦, 哪, 咋, 多少, 多长, 的事, 那事, 刚才说, 哈哈]
+  请问, 咨询, 建议, 投诉, 反映, 申请, 像, 其实, 错了, 虚惊, 梦, 哪, 咋, 多少, 多长, 的事, 那事, 刚才说, 哈哈,
+  # These can be read in two ways: 开关|着火, but 关着|火.
+  关着火, 开着火, 看着火, 带着火, 窝着火, 点着火, 发起火, 一起火, 锅炉烧起来]

@@ -88,11 +88,10 @@ class MessageRouter {
             return routeNewText(given, words, choice);
         }
         MessageContext context = given.with(given.before().withConfirmation(null));
-        // After a message from staff or a notification, 是 answers that one.
         return transcript
-                .isReplyLatest(context.sender(), asked.messageId())
-                .filter(latest -> latest && choice.isEmpty())
-                .flatMap(latest -> asked.kind() == Confirmation.Kind.DANGER
+                .isAnswerable(context.sender(), asked)
+                .filter(open -> open && choice.isEmpty())
+                .flatMap(open -> asked.kind() == Confirmation.Kind.DANGER
                         ? dangerQuestion.answer(context, asked, words)
                         : requestHandler.handleConfirmation(context, asked, words))
                 .switchIfEmpty(Mono.defer(() -> routeNewText(context, words, choice)));

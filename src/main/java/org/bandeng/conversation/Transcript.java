@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
+import org.bandeng.conversation.confirmation.Confirmation;
 import org.bandeng.data.Sql;
 import org.bandeng.data.SqlParameters;
 import org.jspecify.annotations.Nullable;
@@ -282,17 +283,29 @@ public class Transcript {
                 ticket);
     }
 
-    /** Returns whether the resident has been sent nothing since the reply to this message. */
-    Mono<Boolean> isReplyLatest(ResidentId resident, long messageId) {
-        return sql.queryFirst(Boolean.class, """
-                        select not exists (select 1 from message where resident_id = $1 and id > $2 and direction = 'out'
-                            and reply_to is distinct from $2)""", resident, messageId);
+    /**
+     * Returns whether the next text can answer a confirmation. After a message from staff or a notification, 是 may answer that
+     * one, even if it was written earlier and held. Only a yes to danger still counts then, because a false alarm does less harm.
+     */
+    Mono<Boolean> isAnswerable(ResidentId resident, Confirmation asked) {
+        return sql.queryFirst(
+                Boolean.class,
+                """
+                        select q.created_at > $3 and ($4 or not exists (
+                            select 1 from message m left join delivery d on d.message_id = m.id
+                            where m.resident_id = $1 and m.direction = 'out' and m.reply_to is distinct from $2
+                                and (m.id > $2 or d.status = 'sending' or d.sent_at >= q.created_at)))
+                        from message q where q.id = $2""",
+                resident,
+                asked.messageId(),
+                clock.instant().minus(Confirmation.LIFE),
+                asked.kind() == Confirmation.Kind.DANGER);
     }
 
-    /** Returns whether the resident has sent another voice message since the given time. */
+    /** Returns whether the resident has sent another voice message without a transcription since the given time. */
     public Mono<Boolean> hasOtherVoiceSince(ResidentId resident, long messageId, Instant since) {
         return sql.queryFirst(Boolean.class, """
-                        select exists (select 1 from message where resident_id = $1 and id <> $2 and kind = 'voice'
+                        select exists (select 1 from message where resident_id = $1 and id <> $2 and kind = 'voice' and content = ''
                             and direction = 'in' and created_at >= $3)""", resident, messageId, since);
     }
 

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.springframework.core.io.ClassPathResource;
 import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.json.JsonMapper;
@@ -22,9 +23,14 @@ public final class DangerSigns {
     private static final DangerSigns SHIPPED = read("understanding/danger-signs.yaml");
 
     private final WordLists lists;
+    private final List<String> masked;
 
     private DangerSigns(WordLists lists) {
         this.lists = lists;
+        // 有没有 and 是不是 end like a denial, but deny nothing.
+        Stream<String> questions =
+                lists.doubts.stream().filter(doubt -> lists.denials.stream().anyMatch(doubt::endsWith));
+        this.masked = Stream.concat(lists.everyday.stream(), questions).toList();
     }
 
     /**
@@ -52,10 +58,7 @@ public final class DangerSigns {
     }
 
     private Optional<Sign> find(String text) {
-        // Doubts are masked too, because 有没有 and 是不是 end like a denial.
-        List<String> clauses = CLAUSE_END
-                .splitAsStream(mask(mask(text, lists.everyday), lists.doubts))
-                .toList();
+        List<String> clauses = CLAUSE_END.splitAsStream(mask(text, masked)).toList();
         boolean doubtful =
                 text.length() > LONGEST_CALL_FOR_HELP || lists.doubts.stream().anyMatch(text::contains);
         return lists.signs.entrySet().stream()
@@ -78,11 +81,11 @@ public final class DangerSigns {
     }
 
     private static String mask(String text, List<String> words) {
-        String masked = text;
+        String rest = text;
         for (String word : words) {
-            masked = masked.replace(word, "_");
+            rest = rest.replace(word, "_");
         }
-        return masked;
+        return rest;
     }
 
     private static DangerSigns read(String resource) {

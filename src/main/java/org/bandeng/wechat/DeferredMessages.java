@@ -74,13 +74,14 @@ class DeferredMessages implements PersonalDataStore {
     }
 
     /** Returns the calls on disk, oldest first. Returns none while the database does not answer. */
-    Flux<CallSpool.SpooledCall> spooled() {
+    Flux<DeferredCall> spooled() {
         return spool.list()
                 .filter(calls -> !calls.isEmpty())
                 .filterWhen(calls -> sql.queryFirst(Boolean.class, "select true")
                         .timeout(PROBE_TIMEOUT)
                         .onErrorReturn(false))
-                .flatMapIterable(calls -> calls);
+                .flatMapIterable(calls -> calls)
+                .map(kept -> new DeferredCall(kept.key(), kept.body(), kept.call()));
     }
 
     /** Claims the calls that a crashed instance left unprocessed. */
@@ -97,8 +98,11 @@ class DeferredMessages implements PersonalDataStore {
     public Mono<Void> erase(long resident) {
         return residents
                 .find(new ResidentId(resident))
-                .flatMap(found -> sql.execute(
-                        "delete from deferred_message where strpos(dedup_key, $1) > 0",
-                        "|" + found.openId().value() + "|"));
+                .map(found -> "|" + found.openId().value() + "|")
+                .flatMap(sender -> spool.list()
+                        .flatMapIterable(calls -> calls)
+                        .filter(call -> call.key().contains(sender))
+                        .concatMap(call -> spool.remove(call.key()))
+                        .then(sql.execute("delete from deferred_message where strpos(dedup_key, $1) > 0", sender)));
     }
 }

@@ -3,9 +3,12 @@ package org.bandeng.wechat;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.OpenId;
 import org.bandeng.conversation.ConversationService;
@@ -27,6 +30,9 @@ class WebhookMessageHandler {
 
     /** A message that fails so often while the database answers is handed to staff. */
     private static final int MAX_ATTEMPTS = 10;
+
+    /** Half of the connection pool, so that new messages still get through. */
+    private static final int SENDERS_AT_ONCE = 8;
 
     /** The failed attempts by message key. */
     private final Map<String, Integer> failures = new ConcurrentHashMap<>();
@@ -118,31 +124,51 @@ class WebhookMessageHandler {
     /** Processes calls that a crashed instance acknowledged with "success" but did not finish. Their replies are pushed. */
     @Scheduled(fixedDelay = 15_000, initialDelay = 5_000)
     Mono<Void> recoverAbandoned() {
-        return Mono.defer(() ->
-                deferredMessages.claimAbandoned().concatMap(this::reprocess).then());
+        return recover(Flux.defer(deferredMessages::claimAbandoned));
     }
 
-    /** Processes the calls that waited on disk for the database, in the order of their arrival. */
+    /** Processes the calls that waited on disk for the database. */
     @DueJob
     Mono<Void> recoverSpooled() {
-        return Flux.defer(deferredMessages::spooled)
-                .concatMap(kept -> reprocess(new DeferredMessages.DeferredCall(kept.key(), kept.body(), kept.call())))
+        return recover(Flux.defer(deferredMessages::spooled));
+    }
+
+    /** Keeps each sender's order, so a message that fails holds up its sender's later ones. Senders in danger go first. */
+    private Mono<Void> recover(Flux<DeferredMessages.DeferredCall> calls) {
+        return calls.concatMap(this::parseKept)
+                .collect(Collectors.groupingBy(kept -> kept.message.openId(), LinkedHashMap::new, Collectors.toList()))
+                .flatMapIterable(Map::values)
+                .sort(Comparator.comparing(ofSender -> ofSender.stream().noneMatch(Kept::emergency)))
+                .flatMap(
+                        ofSender -> Flux.fromIterable(ofSender)
+                                .concatMap(this::reprocess)
+                                .onErrorResume(problem -> {
+                                    log.warn("A kept message failed again and stays kept", problem);
+                                    return Mono.empty();
+                                }),
+                        SENDERS_AT_ONCE)
                 .then();
     }
 
-    private Mono<Void> reprocess(DeferredMessages.DeferredCall left) {
-        log.warn("A message that was answered but not done is taken up again");
-        return Mono.fromCallable(() -> parser.parse(left.body(), left.call()))
+    private record Kept(String key, InboundMessage message, boolean emergency) {}
+
+    private Mono<Kept> parseKept(DeferredMessages.DeferredCall call) {
+        return Mono.fromCallable(() -> parser.parse(call.body(), call.call()))
                 .flatMap(parsed -> Mono.justOrEmpty(InboundMessageMapper.toInboundMessage(parsed)))
-                .flatMap(message -> inbound.resume(message)
-                        .onErrorResume(problem -> failures.merge(left.key(), 1, Integer::sum) < MAX_ATTEMPTS
-                                ? Mono.error(problem)
-                                : inbound.giveUp(message)))
-                .then(Mono.fromRunnable(() -> failures.remove(left.key())))
-                .then(deferredMessages.delete(left.key()))
-                .onErrorResume(problem -> {
-                    log.warn("A kept message failed again and stays kept", problem);
-                    return Mono.empty();
-                });
+                .map(message -> new Kept(call.key(), message, inbound.isEmergency(message)))
+                .onErrorResume(MessageXml.UnreadableException.class, unreadable -> conversationService
+                        .storeUnreadable(call.body())
+                        .then(deferredMessages.delete(call.key()))
+                        .then(Mono.empty()));
+    }
+
+    private Mono<Void> reprocess(Kept kept) {
+        log.warn("A message that was answered but not done is taken up again");
+        return inbound.resume(kept.message)
+                .onErrorResume(problem -> failures.merge(kept.key, 1, Integer::sum) < MAX_ATTEMPTS
+                        ? Mono.error(problem)
+                        : inbound.giveUp(kept.message))
+                .then(Mono.fromRunnable(() -> failures.remove(kept.key)))
+                .then(deferredMessages.delete(kept.key));
     }
 }

@@ -19,6 +19,7 @@ class DangerSignsTest {
             屋里有煤气味                     | gas
             我妈困在电梯里                   | lift
             他没有呼吸了                     | injury
+            开关着火了                       | fire?
             是不是着火了                     | fire?
             上个月楼下起火                   | fire?
             非得烧起来才管？                 | fire?

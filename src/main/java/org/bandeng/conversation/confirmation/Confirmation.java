@@ -1,5 +1,6 @@
 package org.bandeng.conversation.confirmation;
 
+import java.time.Duration;
 import java.util.List;
 import org.bandeng.data.Coded;
 
@@ -11,6 +12,9 @@ import org.bandeng.data.Coded;
  * @param messageId that message's id in the transcript
  */
 public record Confirmation(Kind kind, List<String> tickets, String words, long messageId) {
+
+    /** After this time, a yes is probably about something else. */
+    public static final Duration LIFE = Duration.ofHours(3);
 
     public Confirmation {
         tickets = List.copyOf(tickets);

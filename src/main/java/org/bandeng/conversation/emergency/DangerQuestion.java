@@ -16,6 +16,8 @@ import org.bandeng.dialog.Input;
 import org.bandeng.dialog.MessageAnalysis;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.nlu.DangerSigns;
+import org.bandeng.nlu.EmergencyReply;
+import org.bandeng.nlu.Prediction;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
@@ -23,6 +25,8 @@ import reactor.core.publisher.Mono;
 @Component
 @RequiredArgsConstructor
 public class DangerQuestion {
+
+    private static final double SURE = 0.75;
 
     private final DialogRunner dialogs;
     private final Clock clock;
@@ -55,8 +59,17 @@ public class DangerQuestion {
             case UNCLEAR ->
                 Mono.just(addIfDoubtful(
                         context, asked.words(), new TurnResult(List.of(), Map.of(), context.before(), null)));
-            case OTHER -> context.isEmergency(words) ? raiseAlarm(context, asked.words(), words) : Mono.empty();
+            case OTHER ->
+                context.isEmergency(words) || isHurrying(context, words)
+                        ? raiseAlarm(context, asked.words(), words)
+                        : Mono.empty();
         };
+    }
+
+    /** 快来人 says yes without the word. */
+    private static boolean isHurrying(MessageContext context, String words) {
+        Prediction<EmergencyReply> reply = context.release().understanding().emergencyReply(words);
+        return reply.kind() == EmergencyReply.HURRY && reply.probability() >= SURE;
     }
 
     private Mono<TurnResult> raiseAlarm(MessageContext context, String report, String answer) {

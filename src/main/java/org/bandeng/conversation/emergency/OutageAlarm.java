@@ -46,30 +46,35 @@ public class OutageAlarm {
     private final CommunityProperties community;
     private final Clock clock;
 
-    /** Alerts the group in the background and returns the advice. Returns empty if the message is no emergency. */
-    public Optional<String> raise(InboundMessage message) {
+    /** Returns the advice: what the emergency script says before its first action. Returns empty if the message is no emergency. */
+    public Optional<String> adviceFor(InboundMessage message) {
         DialogRelease release = dialogs.release();
-        String words = Markup.strip(wordsOf(message.content().forAnalysis()));
-        String alarm = words.isBlank() ? "" : release.understanding().detectEmergency(words, 0);
-        if (!alarm.isEmpty()) {
-            inDanger.put(message.openId(), true);
-            alertGroup("robot-outage", words);
-            return Optional.of(advice(release, words, release.supportedAlarm(alarm)));
+        String words = wordsOf(message);
+        String alarm = words.isBlank()
+                ? ""
+                : release.supportedAlarm(release.understanding().detectEmergency(words, 0));
+        if (alarm.isEmpty()) {
+            return Optional.empty();
         }
-        if (!words.isBlank() && inDanger.getIfPresent(message.openId()) != null) {
-            alertGroup("robot-outage-more", words);
-        }
-        return Optional.empty();
-    }
-
-    /** Runs the emergency script up to its first action, which would open the ticket. */
-    private String advice(DialogRelease release, String words, String alarm) {
         Input emergency = new Input.Event("emergency", Input.Words.of(words), Map.of("alarm", alarm), List.of());
         Variables variables = release.variables(community.name(), null, LocalDateTime.now(clock));
-        return String.join(
+        return Optional.of(String.join(
                 "\n",
                 DialogEngine.turn(release.scripts(), ConversationState.EMPTY, emergency, variables)
-                        .replies());
+                        .replies()));
+    }
+
+    /** Like {@link #adviceFor}, and also alerts the group in the background. */
+    public Optional<String> raise(InboundMessage message) {
+        Optional<String> advice = adviceFor(message);
+        String words = wordsOf(message);
+        if (advice.isPresent()) {
+            inDanger.put(message.openId(), true);
+            alertGroup("robot-outage", words);
+        } else if (!words.isBlank() && inDanger.getIfPresent(message.openId()) != null) {
+            alertGroup("robot-outage-more", words);
+        }
+        return advice;
     }
 
     /** The inbox is down too, so the group gets the words with their address, but without names and telephone numbers. */
@@ -80,6 +85,10 @@ public class OutageAlarm {
                 .subscribe(
                         null,
                         problem -> log.error("The group robot did not take an emergency that is not registered yet"));
+    }
+
+    private static String wordsOf(InboundMessage message) {
+        return Markup.strip(wordsOf(message.content().forAnalysis()));
     }
 
     private static String wordsOf(InboundMessage.Content content) {

@@ -64,6 +64,11 @@ public class InboundService {
         return conversation.process(message).flatMap(this::push);
     }
 
+    /** Returns whether a kept message must not wait for others. */
+    public boolean isEmergency(InboundMessage message) {
+        return outageAlarm.adviceFor(message).isPresent();
+    }
+
     /** Hands a kept message to staff, because the bot fails on it although the stores work. */
     public Mono<Void> giveUp(InboundMessage message) {
         return conversation.giveToStaff(message).flatMap(this::push);
@@ -73,7 +78,7 @@ public class InboundService {
         return later.store()
                 .timeout(STORE_TIMEOUT)
                 .then(Mono.fromSupplier(() -> outageAlarm
-                        .raise(message)
+                        .adviceFor(message)
                         .map(advice -> unrecorded(advice + "\n" + text("danger-kept")))
                         .orElseGet(() -> showTyping(message))))
                 .onErrorResume(problem -> spool(message, later, "system-slow"));

@@ -1,18 +1,25 @@
 package org.bandeng.ticket.chat;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.SubjectChangeDetector;
 import org.bandeng.conversation.release.DialogRelease;
+import org.bandeng.dialog.AnswerPatterns;
+import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Script;
 import org.bandeng.nlu.Intent;
 import org.bandeng.nlu.Prediction;
 
-/** Finds a new report among the messages that a resident writes to staff. The bot takes it, so that it gets a ticket. */
+/** Finds a new report where the bot expects none: in a message to staff, or behind words about an earlier ticket. */
 final class NewReportDetector {
+
+    private static final Pattern CLAUSE_END = Pattern.compile("[，,。！!；;\\s]+(?=\\S)");
+    private static final int MAX_CLAUSES = 4;
 
     private NewReportDetector() {}
 
@@ -33,10 +40,27 @@ final class NewReportDetector {
         boolean reports = intent.kind() == Intent.REPORT
                 ? announced || located || specific
                 : specific && (announced || located) && intent.kind() != Intent.DONE;
+        List<RecentTicket> open = recent.stream().filter(RecentTicket::isOpen).toList();
+        boolean otherFault = intent.kind() == Intent.REPORT
+                && AnswerPatterns.describesProblem(input.text())
+                && open.stream().noneMatch(ticket -> ticket.title().equals(script.title()));
         Set<String> titles = recent.stream().map(RecentTicket::title).collect(Collectors.toSet());
-        return reports
-                && recent.stream().filter(RecentTicket::isOpen).allMatch(ticket -> new FollowUpClassifier(
-                                release, input, intent, ticket, titles)
-                        .isNewReport());
+        return otherFault
+                || (reports
+                        && open.stream()
+                                .allMatch(ticket ->
+                                        new FollowUpClassifier(release, input, intent, ticket, titles).isNewReport()));
+    }
+
+    /** Finds a report that follows words about an earlier ticket: 灯修好了 另外9号楼电梯坏了. */
+    static Optional<Input.Words> findAfterFirstClause(MessageContext context, String text, List<RecentTicket> recent) {
+        return CLAUSE_END
+                .matcher(text)
+                .results()
+                .limit(MAX_CLAUSES)
+                .map(end -> context.interpreter().interpret(text.substring(end.end()), "", ConversationState.EMPTY))
+                .filter(rest -> rest.analysis().place().named() || SubjectChangeDetector.hasConnective(rest.text()))
+                .filter(rest -> isNewReport(context, rest, recent))
+                .findFirst();
     }
 }

@@ -46,9 +46,21 @@ class TicketConfirmations {
     Mono<TurnResult> ask(MessageContext context, Kind kind, String words, List<String> numbers) {
         Confirmation asked = new Confirmation(kind, numbers, words, context.messageId());
         return numbers.size() == 1 && kind != Kind.RESTORE
-                ? actions.execute(new DialogAction.AddToTicket(numbers.get(0), words), context)
-                        .then(question(context, asked, "-ask"))
+                ? note(context, numbers.get(0), words).then(question(context, asked, "-ask"))
                 : question(context, asked, "-ask");
+    }
+
+    /** Takes the report in the same message first. If it has a question of its own, the other words are only noted. */
+    Mono<TurnResult> askAfterReport(
+            MessageContext context, Kind kind, String text, List<String> numbers, Input.Words report) {
+        int at = text.lastIndexOf(report.text());
+        String words = at > 0 ? text.substring(0, at).strip() : text;
+        return dialogs.runTurn(context, report)
+                .flatMap(taken -> taken.after().dialogState().top() != null
+                        ? note(context, numbers.get(0), words).thenReturn(taken)
+                        : ask(context.with(taken.after()), kind, words, numbers)
+                                .map(asked -> new TurnResult(
+                                        List.of(taken.reply(), asked.reply()), Map.of(), asked.after(), taken.turn())));
     }
 
     /** Carries out an answer. Returns empty if the text is about something else. */
@@ -63,18 +75,13 @@ class TicketConfirmations {
                 asked.tickets().size() == 1
                         ? carryOut(context, asked, asked.tickets())
                         : askAgain(context, asked, asked.tickets());
-            case NO ->
-                asked.kind() == Kind.RESTORE
-                        ? dialogs.runTurn(
-                                context, context.interpreter().interpret(asked.words(), "", context.dialogState()))
-                        : dialogs.say(
-                                context,
-                                context.release().notices().render(asked.kind().code() + "-denied", Map.of()));
-            case UNCLEAR ->
-                asked.kind() == Kind.RESTORE
-                        ? carryOut(context, asked, asked.tickets())
-                        : askAgain(context, asked, asked.tickets());
-            case OTHER -> narrowDown(context, asked, words);
+            case NO -> asked.kind() == Kind.RESTORE ? takeAsNew(context, asked.words()) : deny(context, asked);
+            case UNCLEAR -> askAgain(context, asked, asked.tickets());
+            // A place belongs to the earlier words, which were a report after all.
+            case OTHER ->
+                asked.kind() == Kind.RESTORE && context.placeIn(words).isPresent() && !context.isReport(words)
+                        ? takeAsNew(context, asked.words() + "，" + words)
+                        : narrowDown(context, asked, words);
         };
     }
 
@@ -88,6 +95,25 @@ class TicketConfirmations {
                                 .map(restored -> text("restored", restored, context))
                         : Mono.just(text("restore-too-late", ticket, context)))
                 .flatMap(reply -> dialogs.say(context, reply));
+    }
+
+    private Mono<TurnResult> takeAsNew(MessageContext context, String words) {
+        return dialogs.runTurn(context, context.interpreter().interpret(words, "", context.dialogState()));
+    }
+
+    /** Words that fitted several tickets are on none of them yet, so the latest one gets them now. */
+    private Mono<TurnResult> deny(MessageContext context, Confirmation asked) {
+        String reply = context.release().notices().render(asked.kind().code() + "-denied", Map.of());
+        boolean unrecorded = asked.tickets().size() > 1
+                && !ConfirmationAnswer.isExactly(
+                        asked.kind().code(), asked.words(), context.release().notices());
+        return (unrecorded ? note(context, asked.tickets().get(0), asked.words()) : Mono.<Void>empty())
+                .then(Mono.defer(() -> dialogs.say(context, reply)));
+    }
+
+    private Mono<Void> note(MessageContext context, String number, String words) {
+        return actions.execute(new DialogAction.AddToTicket(number, words), context)
+                .then();
     }
 
     private Mono<TurnResult> carryOut(MessageContext context, Confirmation asked, List<String> numbers) {

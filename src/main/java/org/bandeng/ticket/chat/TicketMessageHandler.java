@@ -477,7 +477,11 @@ class TicketMessageHandler implements RequestHandler {
                                 .findFaqEntry(input.text())
                                 .isPresent()
                         : !script.title().equals(withdrawn.title())
-                                && script.head().about().stream().anyMatch(input.text()::contains))
+                                && (script.head().about().stream().anyMatch(input.text()::contains)
+                                        || intent == Intent.REPORT
+                                                && script.opensTicket()
+                                                && !script.head().about().isEmpty()
+                                                && !script.head().inPassing()))
                 .isPresent();
         return !input.analysis().place().named()
                 && !otherSubject
@@ -526,7 +530,10 @@ class TicketMessageHandler implements RequestHandler {
         if (decision.wouldEndATicket()) {
             Confirmation.Kind kind =
                     decision.kind() == ReplyIntent.CANCEL ? Confirmation.Kind.WITHDRAW : Confirmation.Kind.SOLVED;
-            return confirmations.ask(messageContext, kind, input.text(), numbers(decision.tickets()));
+            List<String> numbers = numbers(decision.tickets());
+            return NewReportDetector.findAfterFirstClause(messageContext, input.text(), decision.tickets())
+                    .map(report -> confirmations.askAfterReport(messageContext, kind, input.text(), numbers, report))
+                    .orElseGet(() -> confirmations.ask(messageContext, kind, input.text(), numbers));
         }
         if (decision instanceof ReplyMatcher.Decision.Matched to) {
             String number = to.ticket().number().toString();

@@ -29,6 +29,9 @@ class WithdrawalCommands {
 
     /** Returns empty if the text is no such command, or if no ticket of the sender fits it. */
     Mono<TurnResult> handle(MessageContext context, Input.Words input, List<RecentTicket> recent) {
+        if (ConfirmationAnswer.isQuestion(input.text())) {
+            return Mono.empty();
+        }
         Matcher number = NUMBER.matcher(AnswerPatterns.normalize(input.text()));
         String named = number.find() ? number.group(1) : "";
         String command = number.replaceFirst("");

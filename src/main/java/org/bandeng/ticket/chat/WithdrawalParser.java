@@ -7,6 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bandeng.conversation.confirmation.ConfirmationAnswer;
 import org.bandeng.dialog.AnswerPatterns;
 
 /** Parses withdrawals of several tickets, and messages that take a withdrawal back. */
@@ -66,6 +67,9 @@ final class WithdrawalParser {
 
     /** Returns the offered tickets that an answer selects exactly, by position, number or as a whole. */
     static List<String> chosen(String answer, List<String> offered) {
+        if (ConfirmationAnswer.isQuestion(answer)) {
+            return List.of();
+        }
         int position = AnswerPatterns.ordinal(answer);
         if (position > 0 && position <= offered.size()) {
             return List.of(offered.get(position - 1));
@@ -89,6 +93,9 @@ final class WithdrawalParser {
         }
         boolean all = ALL.matcher(AnswerPatterns.normalize(answer)).matches()
                 && !EXCEPTION.matcher(answer).find();
-        return all || countsAll(answer, offered.size()) ? offered : List.of();
+        // 谁说两个都不用了 counts them too, but does not begin with the count.
+        return all || COUNT.matcher(answer).lookingAt() && !answer.contains("吗") && countsAll(answer, offered.size())
+                ? offered
+                : List.of();
     }
 }

@@ -23,7 +23,7 @@ class ConfirmationAnswerTest {
             WITHDRAW | 不是           | NO
             WITHDRAW | 不用           | NO
             WITHDRAW | 要修           | OTHER
-            WITHDRAW | 是？           | OTHER
+            WITHDRAW | 是？           | UNCLEAR
             WITHDRAW | 是 我要投诉     | OTHER
             WITHDRAW | 修好了          | OTHER
             WITHDRAW | 。             | OTHER
@@ -32,6 +32,9 @@ class ConfirmationAnswerTest {
             SOLVED   | 没有           | NO
             DANGER   | 有             | YES
             DANGER   | 是 快来人       | YES
+            DANGER   | 是的快来        | YES
+            DANGER   | 是，什么时候到？ | YES
+            DANGER   | 是不是搞错了     | OTHER
             DANGER   | 不是，没有      | NO
             DANGER   | 好的           | UNCLEAR
             DANGER   | 3号楼2单元      | OTHER

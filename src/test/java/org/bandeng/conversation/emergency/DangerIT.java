@@ -11,6 +11,7 @@ import org.bandeng.support.Staff;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
+import org.bandeng.ticket.TicketNumber;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +70,18 @@ class DangerIT {
         assertThat(auntLi.says("是 快来")).contains("119", "编号");
 
         assertThat(tickets.each("urgent || place_text")).contains("true幸福里12号楼3单元");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"是", "是的快来", "快点来人啊"})
+    void aYesToDangerCountsAfterStaffWrote(String answer) {
+        TicketNumber report = auntLi.reports("6号楼3单元楼道灯坏了");
+        assertThat(auntLi.says("楼下烧烤摊天天冒烟没人管")).contains("有没有人有危险");
+        Staff.wangFang(program).writes(report, "收到，我看看。");
+
+        assertThat(auntLi.says(answer)).contains("119");
+
+        assertThat(tickets.each("urgent")).contains(true);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package org.bandeng.ticket.chat;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.util.Map;
 import org.bandeng.support.Clerk;
@@ -33,7 +34,7 @@ class ConfirmationIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"登记了吧？", "该修了吧", "我要投诉你们不作为", "这礼拜能不能解决了", "[握手]", "不用修了", "退出", "灯亮了"})
+    @ValueSource(strings = {"登记了吧？", "该修了吧", "我要投诉你们不作为", "这礼拜能不能解决了", "[握手]", "不用修了", "退出", "灯亮了", "撤回？"})
     void wordsAloneEndNoTicket(String words) {
         auntLi.reports(LAMP);
 
@@ -63,6 +64,67 @@ class ConfirmationIT {
         auntLi.says("是");
 
         assertThat(tickets.each("open")).containsExactly(true);
+    }
+
+    @Test
+    void aYesAfterAHeldMessageArrivedIsForItsSender() {
+        TicketNumber number = auntLi.reports(LAMP);
+        String herself = "resident_id = (select id from resident where open_id = '%s')".formatted(auntLi.openId());
+        Staff.wangFang(program).writes(number, "是三楼那盏吗？");
+        TestEnvironment.weChat().awaitPush(auntLi.openId(), "是三楼那盏吗");
+        await().until(() -> program.rows("select 1 from delivery where status <> 'sent' and " + herself)
+                .isEmpty());
+        assertThat(auntLi.says("不用修了")).contains("要撤回");
+        program.rows("update delivery set sent_at = now() where " + herself);
+
+        auntLi.says("是");
+
+        assertThat(tickets.each("open")).containsExactly(true);
+    }
+
+    @Test
+    void anOldQuestionCannotBeAnswered() {
+        auntLi.reports(LAMP);
+        auntLi.says("不用修了");
+        program.rows("update message set created_at = created_at - interval '4 hours'"
+                + " where resident_id = (select id from resident where open_id = '%s')".formatted(auntLi.openId()));
+
+        auntLi.says("是");
+
+        assertThat(tickets.each("open")).containsExactly(true);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"谁说两个都不用了", "为什么两个都撤", "都撤？", "2？", "不是"})
+    void aProtestChoosesNoTicket(String words) {
+        auntLi.reports(LAMP);
+        auntLi.reports(DRAIN);
+        assertThat(auntLi.says("两个都不用了")).contains("哪一件");
+
+        auntLi.says(words);
+
+        assertThat(tickets.each("open")).startsWith(true, true);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"灯修好了 另外9号楼4单元电梯坏了", "灯不用修了，9号楼2单元下水道堵了"})
+    void aReportBehindAnEndGetsItsTicket(String words) {
+        auntLi.reports(LAMP);
+
+        auntLi.reports(words);
+
+        assertThat(tickets.each("open")).containsExactly(true, true);
+    }
+
+    @Test
+    void aReportAfterAWithdrawalIsNoObjection() {
+        auntLi.reports(LAMP);
+        auntLi.says("撤回");
+        auntLi.says("有人乱扔东西没人管");
+
+        auntLi.reports("7号楼2单元");
+
+        assertThat(tickets.each("open || ' ' || words").get(1).toString()).startsWith("true 有人乱扔东西");
     }
 
     @Test
@@ -148,7 +210,7 @@ class ConfirmationIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"还有个事 9号楼4单元门口井盖裂了", "1号楼3单元301暖气一点都不热", "8号楼2单元楼道灯也不亮了"})
+    @ValueSource(strings = {"还有个事 9号楼4单元门口井盖裂了", "1号楼3单元301暖气一点都不热", "8号楼2单元楼道灯也不亮了", "4号楼1单元302我家马桶堵了"})
     void aNewReportIsRegisteredAfterStaffReplied(String words) {
         Staff.wangFang(program).writes(auntLi.reports(LAMP), "师傅明天下午三点到。");
 
@@ -157,14 +219,15 @@ class ConfirmationIT {
         assertThat(tickets.each("words")).containsExactly(LAMP, words);
     }
 
-    @Test
-    void theBotFinishesItsReportWhileStaffHaveTheConversation() {
+    @ParameterizedTest
+    @ValueSource(strings = {"另外电梯也坏了", "我家马桶堵了"})
+    void theBotFinishesItsReportWhileStaffHaveTheConversation(String words) {
         Staff.wangFang(program).writes(auntLi.reports(LAMP), "师傅明天下午三点到。");
-        assertThat(auntLi.says("另外电梯也坏了")).contains("几号楼");
+        assertThat(auntLi.says(words)).contains("？");
 
         auntLi.reports("11号楼2单元");
 
-        assertThat(tickets.each("category")).containsExactly("lighting", "elevator");
+        assertThat(tickets.each("words")).containsExactly(LAMP, words);
     }
 
     @ParameterizedTest

@@ -12,10 +12,6 @@ steps:
     then:
       - say: 好的，现在没有正在登记的事。
       - end:
-  - when: cancelled.kept
-    then:
-      - say: 好的，{cancelled}不登记了。要是我听错了，跟我说“继续”就接着来。
-      - end:
   - when: cancelled.request
     then:
       - say: 好的，{cancelled}不登记了。以后有需要随时告诉我。

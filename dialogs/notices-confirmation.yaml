@@ -1,8 +1,9 @@
-# 机器人只是猜到居民的意思时，先问一句再办：撤回、算作解决、恢复、报险。
+# 机器人只是猜到居民的意思时，先问一句再办：撤回、不登记了、算作解决、恢复、报险。
 # 以 -words 结尾的不是说给居民的话，是居民要一字不差说的话，用 / 隔开。
 yes-words: 是/是的/是啊/是呀/对/对的/对啊/对呀/没错/确认/确定/yes
-withdraw-words: 撤回/撤回吧/撤/撤吧/撤了吧/撤销/撤单/撤回工单/撤销工单/取消工单
+withdraw-words: 撤回/撤回吧/要撤/要撤回/撤/撤吧/撤了吧/撤销/撤单/撤回工单/撤销工单/取消工单
 solved-words: 解决了/已经解决了/已解决/好了/已经好了/修好了/已经修好了
+abandon-words: 不报了/不登记了/不用了/算了
 restore-words: 恢复/恢复吧/恢复工单/恢复一下
 danger-words: 有/有的/有啊/有危险
 withdraw-ask: 编号 {ticket.number}（{ticket.title}）登记着，还在办，您的话也记上了。您是要撤回、不派人来了吗？要撤回请回复“是”，还要办请回复“不是”。
@@ -11,6 +12,8 @@ withdraw-which: |-
   这几件都还在办。您是要撤回哪一件、不派人来了吗？要撤回请回复前面的数字或者“都撤”，都还要办请回复“不是”。
   {list}
 withdraw-denied: 好的，不撤，接着办。有进展我告诉您。
+abandon-ask: "{title}还没登记好。您是不报了吗？不报了请回复“是”，还要报请回复“不是”。"
+abandon-denied: 好的，我们接着登记。
 solved-ask: 您的话记到编号 {ticket.number}（{ticket.title}）上了。这件事是已经解决了吗？解决了请回复“是”，还没有请回复“不是”。
 solved-ask-again: 编号 {ticket.number}（{ticket.title}）是已经解决了吗？解决了请回复“是”，还没有请回复“不是”。
 solved-which: |-
@@ -22,5 +25,6 @@ restore-ask: 编号 {ticket.number}（{ticket.title}）已经撤回。还要接�
 restore-ask-again: 要恢复编号 {ticket.number}（{ticket.title}）、接着办吗？要请回复“是”；您说的是别的事，请回复“不是”。
 restored: 好的，编号 {ticket.number}（{ticket.title}）恢复了，接着办。{ticket.office}最晚{due}接单，有进展我告诉您。
 restore-too-late: 编号 {ticket.number}（{ticket.title}）撤回已经超过 24 小时，我恢复不了。告诉我在哪里、怎么了，我重新登记；也可以回复“人工”，请工作人员恢复。
+restore-nothing: 现在没有撤回的事要恢复。想看登记的事，回复“查进度”。
 danger-ask: 有危险请先离开，马上打 {phone}。现在有没有人有危险？有请回复“是”，我马上叫人；没有请回复“不是”。
 danger-denied: 好的，没有危险就好。

@@ -4,7 +4,7 @@
 signs:
   fire:
     call: "119"
-    words: [着火, 著火, 起火, 失火, 发生火灾, 烧起来, 燒起來, 燃起来, 烧着了, 冒烟, 冒煙, 冒黑烟, 浓烟, 濃煙, zhaohuo, on fire, a fire]
+    words: [着火, 著火, 起火, 失火, 发生火灾, 烧起来, 燒起來, 燃起来, 烧着了, 冒烟, 冒煙, 冒黑烟, 浓烟, 濃煙, 糊味, 焦味, zhaohuo, fire]
   gas:
     call: "119"
     words: [煤气味, 煤氣味, 燃气味, 然气味, 瓦斯味, 煤气漏, 燃气漏, 然气漏, 漏煤气, 漏燃气, 煤气泄, 煤氣洩, 燃气泄, 然气泄, 煤气中毒, 一氧化碳中毒, gas leak, smell gas]
@@ -20,10 +20,10 @@ signs:
 
 # Everyday words that contain a sign or overlap with one.
 everyday: [打不着火, 点不着火, 打不起火, 点不起火, 打着火, 憋着火, 压着火, 着火锅, 起火锅, 着火车, 着火气, 冒烟花, 气得冒烟, 气冒烟, 嗓子冒烟, 嗓子都冒烟, 发烧起来, 暖气烧起来,
-  没有呼吸机, 没呼吸机, 没有呼吸困难, 没有呼吸道, a fire extinguisher, a fire door, a fire drill, a fire lane, on fire safety]
+  没有呼吸机, 没呼吸机, 没有呼吸困难, 没有呼吸道, fire extinguisher, fire door, fire drill, fire lane, fire exit, fire hydrant, fire safety, firework, firecracker, fired]
 
 # Directly before a sign, these say that it is absent.
-denials: [没, 没有, 沒, 沒有, 未, 不是, 不, 无, 没闻到, 没有闻到, 没看到, 没有看到, 没看见, 没有看见, 没见, 闻不到, "no ", "not "]
+denials: [没, 没有, 沒, 沒有, 未, 不是, 不, 无, 没闻到, 没有闻到, 没看到, 没有看到, 没看见, 没有看见, 没见, 闻不到, "no ", "not ", "not on ", "not a "]
 
 # Earlier in the same clause, these say that it has not happened.
 conditions: [万一, 要是, 如果, 一旦, 假如, 假设, 若, 防止, 预防, 以防, 以免, 避免, 容易, 极易, "if "]
@@ -33,4 +33,6 @@ doubts: [是不是, 有没有, 会不会, 吗, 怕, 担心, 隐患, 差点, 非�
   修好, 出来了, 天天, 每天, 经常, 长期, 总是, 老是, 烧烤, 烟囱, 油烟, 烧纸, 尾气, 保险, 赔, 谢谢, 感谢,
   请问, 咨询, 建议, 投诉, 反映, 申请, 像, 其实, 错了, 虚惊, 梦, 哪, 咋, 多少, 多长, 的事, 那事, 刚才说, 哈哈,
   # These can be read in two ways: 开关|着火, but 关着|火.
-  关着火, 开着火, 看着火, 带着火, 窝着火, 点着火, 发起火, 一起火, 锅炉烧起来]
+  关着火, 开着火, 看着火, 带着火, 窝着火, 点着火, 发起火, 一起火, 锅炉烧起来,
+  # A burnt smell may be a cable or a dinner.
+  糊味, 焦味]

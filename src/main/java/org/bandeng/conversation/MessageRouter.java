@@ -4,6 +4,7 @@ import java.time.Instant;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.conversation.InboundMessage.Content;
 import org.bandeng.conversation.command.ChatCommandHandler;
+import org.bandeng.conversation.confirmation.AbandonQuestion;
 import org.bandeng.conversation.confirmation.Confirmation;
 import org.bandeng.conversation.emergency.DangerQuestion;
 import org.bandeng.conversation.emergency.UntranscribedVoice;
@@ -25,6 +26,7 @@ class MessageRouter {
     private final RequestHandler requestHandler;
     private final UntranscribedVoice untranscribedVoice;
     private final DangerQuestion dangerQuestion;
+    private final AbandonQuestion abandonQuestion;
     private final Transcript transcript;
     private final NumberedMenus numberedMenus;
 
@@ -91,9 +93,11 @@ class MessageRouter {
         return transcript
                 .isAnswerable(context.sender(), asked)
                 .filter(open -> open && choice.isEmpty())
-                .flatMap(open -> asked.kind() == Confirmation.Kind.DANGER
-                        ? dangerQuestion.answer(context, asked, words)
-                        : requestHandler.handleConfirmation(context, asked, words))
+                .flatMap(open -> switch (asked.kind()) {
+                    case DANGER -> dangerQuestion.answer(context, asked, words);
+                    case ABANDON -> abandonQuestion.answer(context, asked, words);
+                    case WITHDRAW, SOLVED, RESTORE -> requestHandler.handleConfirmation(context, asked, words);
+                })
                 .switchIfEmpty(Mono.defer(() -> routeNewText(context, words, choice)));
     }
 

@@ -805,32 +805,25 @@ final class DialogStackRunner {
         stack.add(running);
     }
 
-    /**
-     * Cancels the dialog that the running script interrupted. If there is none, discards the latest draft. A cancellation that
-     * was only guessed from the resident's words discards no report.
-     */
+    /** Cancels the dialog that the running script interrupted. If there is none, discards the latest draft. */
     Cancelled cancelOther() {
         DialogFrame running = stack.remove(stack.size() - 1);
-        String words = running.opening().text();
-        boolean guessed = !words.isEmpty() && scripts.startedBy(words).isEmpty();
-        List<DialogFrame> ended = new ArrayList<>();
-        while (!stack.isEmpty() && (ended.isEmpty() || ended.get(0).called())) {
-            ended.add(0, stack.remove(stack.size() - 1));
+        String title = "";
+        boolean report = false;
+        while (!stack.isEmpty()) {
+            DialogFrame ended = stack.remove(stack.size() - 1);
+            title = titleOf(ended);
+            report |= opensTicket(ended);
+            if (!ended.called()) {
+                break;
+            }
         }
-        boolean draft = ended.isEmpty() && !paused.isEmpty();
-        if (draft) {
-            ended.addAll(paused.remove(paused.size() - 1).stack());
-        }
-        boolean report = draft || ended.stream().anyMatch(this::opensTicket);
-        boolean kept = guessed
-                && report
-                && ended.stream().noneMatch(frame -> frame.answers().containsKey("ticket.number"));
-        if (kept) {
-            paused.add(new ConversationState.Draft(ended));
-            paused.subList(0, Math.max(0, paused.size() - MAX_DRAFTS)).clear();
+        if (title.isEmpty() && !paused.isEmpty()) {
+            title = titleOf(paused.remove(paused.size() - 1).stack().get(0));
+            report = true;
         }
         stack.add(running);
-        return new Cancelled(ended.isEmpty() ? "" : titleOf(ended.get(0)), report, kept);
+        return new Cancelled(title, report);
     }
 
     /**
@@ -838,9 +831,8 @@ final class DialogStackRunner {
      *
      * @param title the script title, or empty if no dialog was open
      * @param opensTicket whether the dialog would have opened a ticket
-     * @param kept whether it can still be resumed
      */
-    record Cancelled(String title, boolean opensTicket, boolean kept) {}
+    record Cancelled(String title, boolean opensTicket) {}
 
     private boolean opensTicket(DialogFrame state) {
         return scripts.named(state.dialog()).filter(Script::opensTicket).isPresent();

@@ -84,7 +84,9 @@ public final class RatingParser {
 
     /** Returns the score, or empty if the text is not a rating. */
     public static OptionalInt parse(String words) {
-        return parseScore(withComment(words).map(parts -> parts.group("score")).orElse(words));
+        String score = withComment(words).map(parts -> parts.group("score")).orElse(words);
+        // 满意？ is a protest, and a good rating would close the ticket.
+        return score.contains("?") || score.contains("？") ? OptionalInt.empty() : parseScore(score);
     }
 
     /** Returns the comment after the rating, or an empty string. */

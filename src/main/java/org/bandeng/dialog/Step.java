@@ -152,7 +152,6 @@ public sealed interface Step {
             DialogStackRunner.Cancelled cancelled = runner.cancelOther();
             runner.setAnswer("cancelled", Answer.of(cancelled.title()));
             runner.setAnswer("cancelled.request", Answer.of(String.valueOf(cancelled.opensTicket())));
-            runner.setAnswer("cancelled.kept", Answer.of(cancelled.kept()));
             return runner.next();
         }
     }

@@ -55,7 +55,6 @@ public record Variable(String name, ValueType type, String from, int longest, Li
         register("look up", "answer.source", ValueType.TEXT, 60, "回答的出处");
         register("cancel", "cancelled", ValueType.TEXT, 20, "取消了什么，没有就是空的");
         register("cancel", "cancelled.request", ValueType.FLAG, 2, "取消的是要登记的事");
-        register("cancel", "cancelled.kept", ValueType.FLAG, 2, "取消是从居民的话里猜的，这件事还留着，说“继续”能接上");
         register("rate", "low", ValueType.FLAG, 2, "分数低，居民不满意");
         register("ticket: reopen", "reopened", ValueType.FLAG, 2, "真的重新打开了");
         register("ticket: withdraw", "withdrawn", ValueType.FLAG, 2, "真的撤回了");

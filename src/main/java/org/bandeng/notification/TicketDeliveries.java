@@ -45,11 +45,20 @@ public class TicketDeliveries {
                 where m.ticket_id = any($1::bigint[]) and m.notice = any($2::text[])""", tickets, notices);
     }
 
+    /** Like {@link #cancel}, for a notification that waits for its recipient's next contact. */
+    public Mono<Void> cancelHeld(long ticket, String notice) {
+        return cancel(ticket, List.of(notice), List.of("held"));
+    }
+
     /** Stops the unsent notifications with these names, because what they say is no longer true. */
     public Mono<Void> cancel(long ticket, List<String> notices) {
+        return cancel(ticket, notices, List.of("pending", "held"));
+    }
+
+    private Mono<Void> cancel(long ticket, List<String> notices, List<String> statuses) {
         return sql.execute("""
                 update delivery d set status = 'failed', problem = 'it was outdated before it could be sent'
                 from message m where m.id = d.message_id and m.ticket_id = $1 and m.notice = any($2::text[])
-                    and d.status in ('pending', 'held')""", ticket, notices);
+                    and d.status = any($3::text[])""", ticket, notices, statuses);
     }
 }

@@ -150,7 +150,7 @@ class LlmClassifierIT {
                 {"intent": "cancel", "category": ""}
                 """)));
 
-        assertThat(auntLi.says(MUMBLED)).contains("不登记了");
+        assertThat(auntLi.says(MUMBLED)).contains("不报了吗");
 
         MODEL.verify(postRequestedFor(urlEqualTo("/v1/chat/completions"))
                 .withRequestBody(matchingJsonPath("$.messages[1].content", matching("(?s)公众号刚问了：.+\n居民说：.+"))));

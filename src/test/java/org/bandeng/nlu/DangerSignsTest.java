@@ -20,6 +20,8 @@ class DangerSignsTest {
             我妈困在电梯里                   | lift
             他没有呼吸了                     | injury
             开关着火了                       | fire?
+            Fire in building 3!             | fire
+            楼道有股糊味                     | fire?
             是不是着火了                     | fire?
             上个月楼下起火                   | fire?
             非得烧起来才管？                 | fire?

@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 import org.bandeng.community.OpenId;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.support.FakeWeChat;
+import org.bandeng.support.ResidentTickets;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
@@ -157,6 +158,28 @@ class ResidentPagesIT {
         String number2 = picture.substring(picture.lastIndexOf('/') + 1);
         assertThat(open(pageOf(otherTicket()) + "/media/" + number2).statusCode())
                 .isEqualTo(404);
+    }
+
+    @Test
+    void aCallForHelpInACommentOpensAnEmergency() throws Exception {
+        String page = pageOf(accepted());
+
+        assertThat(upload(page, "楼道着火了 全是烟", "", new byte[0]).body()).contains("紧急情况", "119");
+
+        assertThat(new ResidentTickets(program, auntLi).each("urgent || place_text"))
+                .containsExactly("false幸福里3号楼2单元", "true幸福里3号楼2单元");
+    }
+
+    @Test
+    void aCommentOnAWithdrawnTicketWaitsForStaff() throws Exception {
+        String page = pageOf(accepted());
+        submit(page + "/withdraw", Map.of());
+
+        upload(page, "还是不亮 你们还是来吧", "", new byte[0]);
+
+        assertThat(program.value(
+                        "select with_staff_since is not null from resident where open_id = '" + auntLi.openId() + "'"))
+                .isEqualTo(true);
     }
 
     @Test

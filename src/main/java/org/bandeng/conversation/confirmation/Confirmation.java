@@ -25,6 +25,8 @@ public record Confirmation(Kind kind, List<String> tickets, String words, long m
         WITHDRAW,
         SOLVED,
         RESTORE,
+        /** Whether to drop the report that is being taken. */
+        ABANDON,
         DANGER
     }
 }

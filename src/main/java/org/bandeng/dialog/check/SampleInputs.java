@@ -48,14 +48,6 @@ final class SampleInputs {
                 .filter(text -> !text.isEmpty() && !text.matches("-?[0-9]+"))
                 .forEach(text -> openings.add(Input.Words.of(text)));
         openings.add(fullOpening(script));
-        if (script.steps().stream().anyMatch(Step.Cancel.class::isInstance)) {
-            // A cancellation by a start phrase is no guess, so it keeps no draft.
-            script.head().starts().stream()
-                    .sorted()
-                    .limit(1)
-                    .map(Input.Words::of)
-                    .forEach(openings::add);
-        }
         if (branching.affectsBranching("vague")) {
             openings.add(Input.Words.of("的事"));
         }

@@ -19,6 +19,7 @@ import org.bandeng.ticket.TicketCommand;
 import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketService;
 import org.bandeng.ticket.chat.WebComments;
+import org.bandeng.ticket.chat.WebReports;
 import org.bandeng.ticket.survey.SurveyService;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.ByteArrayResource;
@@ -57,6 +58,7 @@ class ResidentTicketController {
     private final SurveyService surveys;
     private final ResidentRepository residents;
     private final WebComments webComments;
+    private final WebReports webReports;
     private final MediaService media;
     private final PictureUploadService pictures;
     private final ChangeFeed live;
@@ -164,8 +166,11 @@ class ResidentTicketController {
             @RequestPart(name = "picture", required = false) @Nullable FilePart picture) {
         String words = WebComments.normalize(text);
         return findLinkedTicket(token)
-                .flatMap(ticket -> pictures.store(ticket.resident(), picture).flatMap(kept -> add(ticket, words, kept)))
-                .map(said -> redirectToTicket(token, said))
+                .flatMap(ticket -> pictures.store(ticket.resident(), picture).flatMap(kept -> webReports
+                        .openIfEmergency(ticket, words, kept.id())
+                        .map(emergency -> redirectToTicket(links.token(emergency), "danger"))
+                        .switchIfEmpty(
+                                Mono.defer(() -> add(ticket, words, kept).map(said -> redirectToTicket(token, said))))))
                 .switchIfEmpty(Mono.fromSupplier(() -> redirectToTicket(token, "")));
     }
 

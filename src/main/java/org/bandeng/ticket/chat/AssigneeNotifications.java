@@ -13,6 +13,7 @@ import org.bandeng.conversation.Transcript;
 import org.bandeng.notification.Outbox;
 import org.bandeng.notification.OutboxRelay;
 import org.bandeng.notification.OutgoingMessage;
+import org.bandeng.notification.TicketDeliveries;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.ChangeReason;
 import org.bandeng.ticket.Ticket;
@@ -31,8 +32,12 @@ import reactor.core.publisher.Mono;
 @RequiredArgsConstructor
 class AssigneeNotifications implements TicketListener {
 
+    /** The version of a ticket that was just opened and dispatched. */
+    private static final int FIRST_DISPATCH = 2;
+
     private final Outbox outbox;
     private final OutboxRelay relay;
+    private final TicketDeliveries deliveries;
     private final StaffRepository staff;
     private final TicketRepository tickets;
     private final PhoneContacts contacts;
@@ -42,7 +47,10 @@ class AssigneeNotifications implements TicketListener {
 
     @Override
     public Mono<Void> onEvent(Ticket ticket, TicketEvent event) {
-        return notifyAssignee(ticket, event)
+        // An offer that could not be sent must not arrive after the ticket has gone elsewhere.
+        boolean outdatesOffer = event.action().hasTargetStatus() && event.version() > FIRST_DISPATCH;
+        return (outdatesOffer ? deliveries.cancelHeld(ticket.id().value(), OFFERED) : Mono.<Void>empty())
+                .then(Mono.defer(() -> notifyAssignee(ticket, event)))
                 .then(tickets.assigneeBefore(ticket)
                         // Whoever had a withdrawn ticket already knows that it is not theirs.
                         .filter(before -> !before.equals(ticket.assignee()) && event.action() != TicketAction.RESTORE)

@@ -11,6 +11,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.Place;
+import org.bandeng.community.PlaceDirectory;
+import org.bandeng.community.PlaceId;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.ReplyIntent;
 import org.bandeng.conversation.ScriptSelector;
@@ -128,7 +130,9 @@ class EmergencyFollowUp {
                 && release.understanding().followUp(words.text()).kind() != FollowUpIntent.DETAIL
                 && new FollowUpClassifier(release, words, intent, null, Set.of()).isNewReport();
         return actions.findReportedOrFollowed(emergency.ticket(), context)
-                .filter(ticket -> ticket.status().isOpen() && !(reports && isElsewhere(words, ticket)))
+                .filter(ticket -> ticket.status().isOpen()
+                        && !(reports && isElsewhere(words, ticket))
+                        && !isDangerElsewhere(words, ticket, context.directory()))
                 .zipWhen(alerts::reachesStaff, (ticket, told) -> {
                     Map<String, String> known = new HashMap<>(actions.scriptVariables(ticket, context));
                     known.put("ticket.told", String.valueOf(told));
@@ -188,6 +192,24 @@ class EmergencyFollowUp {
                 && ticket.place() != null
                 && words.analysis().place().places().stream().noneMatch(place -> place.value()
                         .equals(String.valueOf(ticket.place().value())));
+    }
+
+    /** A danger in another building needs its own ticket, or nobody goes there. */
+    private static boolean isDangerElsewhere(Input.Words words, Ticket ticket, PlaceDirectory directory) {
+        PlaceMatch match = words.analysis().place();
+        Place first =
+                Optional.ofNullable(ticket.place()).flatMap(directory::place).orElse(null);
+        if (words.analysis().alarm().isEmpty()
+                || first == null
+                || !match.isOne()
+                || match.one().value().isEmpty()) {
+            return false;
+        }
+        return directory
+                .place(new PlaceId(Long.parseLong(match.one().value())))
+                .filter(second -> second.kind() == Place.Kind.BUILDING || second.kind() == Place.Kind.UNIT)
+                .filter(second -> !directory.isWithin(second, first) && !directory.isWithin(first, second))
+                .isPresent();
     }
 
     /** Returns whether the message corrects the place. The ticket must then be updated at once. */

@@ -41,9 +41,12 @@ final class NewReportDetector {
                 ? announced || located || specific
                 : specific && (announced || located) && intent.kind() != Intent.DONE;
         List<RecentTicket> open = recent.stream().filter(RecentTicket::isOpen).toList();
-        boolean otherFault = intent.kind() == Intent.REPORT
-                && AnswerPatterns.describesProblem(input.text())
-                && open.stream().noneMatch(ticket -> ticket.title().equals(script.title()));
+        boolean otherFault =
+                (intent.kind() == Intent.REPORT || intent.kind() == Intent.ADD || intent.kind() == Intent.UNDONE)
+                        && script.asksForPlace()
+                        && AnswerPatterns.describesProblem(input.text())
+                        && open.stream().allMatch(ticket -> new SubjectChangeDetector(release)
+                                .isAnotherProblem(input.text(), ticket.words(), ticket.title()));
         Set<String> titles = recent.stream().map(RecentTicket::title).collect(Collectors.toSet());
         return otherFault
                 || (reports
@@ -62,5 +65,11 @@ final class NewReportDetector {
                 .filter(rest -> rest.analysis().place().named() || SubjectChangeDetector.hasConnective(rest.text()))
                 .filter(rest -> isNewReport(context, rest, recent))
                 .findFirst();
+    }
+
+    /** Returns the part of a message that stands before its report. */
+    static String wordsBefore(Input.Words report, String text) {
+        int at = text.lastIndexOf(report.text());
+        return at > 0 ? text.substring(0, at).strip() : text;
     }
 }

@@ -262,7 +262,9 @@ public final class ReplyMatcher {
                 .filter(ticket -> ticket.isOpen() || ticket.surveyAt() != null)
                 .filter(ticket -> ticket.toldAt().isAfter(situation.now().minus(REPLY_WINDOW)))
                 .toList();
-        return latest(ReplyIntent.WORDS, words.contains("那个") ? mentionedOrAll(words, active) : active, situation);
+        List<RecentTicket> candidates = words.contains("那个") ? mentionedOrAll(words, active) : active;
+        // Words on the wrong ticket are read by the wrong people.
+        return askIfAnotherFits(words, latest(ReplyIntent.WORDS, candidates, situation), candidates);
     }
 
     private static Decision matchWithin(
@@ -355,13 +357,18 @@ public final class ReplyMatcher {
                 || own.size() > 1 && SEVERAL.matcher(words).find()) {
             return which(kind, own);
         }
-        Decision decision = matchWithin(kind, situation.withTickets(own), REPLY_WINDOW, ticket -> true);
+        return askIfAnotherFits(
+                words, matchWithin(kind, situation.withTickets(own), REPLY_WINDOW, ticket -> true), own);
+    }
+
+    /** Asks if the text shares its telling characters with another ticket than the chosen one. */
+    private static Decision askIfAnotherFits(String words, Decision decision, List<RecentTicket> tickets) {
         OptionalInt pointed = SharedCharacters.uniqueMatch(
-                words, own.stream().map(RecentTicket::words).toList());
+                words, tickets.stream().map(RecentTicket::words).toList());
         return decision instanceof Decision.Matched to
                         && pointed.isPresent()
-                        && !own.get(pointed.getAsInt()).equals(to.ticket())
-                ? which(kind, List.of(to.ticket(), own.get(pointed.getAsInt())))
+                        && !tickets.get(pointed.getAsInt()).equals(to.ticket())
+                ? which(to.kind(), List.of(to.ticket(), tickets.get(pointed.getAsInt())))
                 : decision;
     }
 

@@ -53,8 +53,7 @@ class TicketConfirmations {
     /** Takes the report in the same message first. If it has a question of its own, the other words are only noted. */
     Mono<TurnResult> askAfterReport(
             MessageContext context, Kind kind, String text, List<String> numbers, Input.Words report) {
-        int at = text.lastIndexOf(report.text());
-        String words = at > 0 ? text.substring(0, at).strip() : text;
+        String words = NewReportDetector.wordsBefore(report, text);
         return dialogs.runTurn(context, report)
                 .flatMap(taken -> taken.after().dialogState().top() != null
                         ? note(context, numbers.get(0), words).thenReturn(taken)
@@ -85,15 +84,18 @@ class TicketConfirmations {
         };
     }
 
-    /** Restores the sender's withdrawn ticket, or says why it is too late. */
-    Mono<TurnResult> restore(MessageContext context, String number) {
-        return actions.findReportedOrFollowed(number, context)
+    /** Restores the sender's withdrawn tickets, or says why it is too late. */
+    Mono<TurnResult> restore(MessageContext context, List<String> numbers) {
+        return Flux.fromIterable(numbers)
+                .concatMap(number -> actions.findReportedOrFollowed(number, context))
                 .filter(ticket -> ticket.resident().equals(context.sender()) && ticket.allows(TicketAction.RESTORE))
-                .flatMap(ticket -> ticket.isRestorableByReporter(clock.instant())
+                .concatMap(ticket -> ticket.isRestorableByReporter(clock.instant())
                         ? context.requireTransaction(() -> ticketService.change(
                                         ticket.number(), TicketCommand.of(TicketAction.RESTORE, Actor.RESIDENT, "")))
                                 .map(restored -> text("restored", restored, context))
                         : Mono.just(text("restore-too-late", ticket, context)))
+                .defaultIfEmpty(context.release().notices().render("restore-nothing", Map.of()))
+                .collect(Collectors.joining("\n"))
                 .flatMap(reply -> dialogs.say(context, reply));
     }
 
@@ -125,8 +127,8 @@ class TicketConfirmations {
                         Input.Words.of(context.release().notices().render("solved-note", Map.of())),
                         ReplyIntent.DONE,
                         numbers);
-            case RESTORE -> restore(context, numbers.get(0));
-            case DANGER -> Mono.empty();
+            case RESTORE -> restore(context, numbers);
+            case ABANDON, DANGER -> Mono.empty();
         };
     }
 

@@ -24,10 +24,13 @@ import org.bandeng.conversation.RequestHandler;
 import org.bandeng.conversation.StaffHandover;
 import org.bandeng.conversation.SubjectChangeDetector;
 import org.bandeng.conversation.TurnResult;
+import org.bandeng.conversation.confirmation.AbandonQuestion;
 import org.bandeng.conversation.confirmation.Confirmation;
 import org.bandeng.dialog.Answer;
+import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.ConversationState;
+import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.DialogEngine;
 import org.bandeng.dialog.DialogFrame;
 import org.bandeng.dialog.Input;
@@ -83,6 +86,7 @@ class TicketMessageHandler implements RequestHandler {
     private final FollowUpRunner followUps;
     private final TicketConfirmations confirmations;
     private final WithdrawalCommands withdrawalCommands;
+    private final AbandonQuestion abandonQuestion;
     private final SurveyService surveys;
     private final TicketService ticketService;
     private final RecentTickets recentTickets;
@@ -448,7 +452,7 @@ class TicketMessageHandler implements RequestHandler {
         if (WithdrawalParser.takesBack(input.text(), rest -> isAnotherReport(context, input, rest, last))) {
             return Optional.of(
                     last.changedAt().plus(Ticket.RESTORE_WINDOW).isAfter(now)
-                            ? confirmations.restore(context, last.number().toString())
+                            ? confirmations.restore(context, WithdrawalCommands.lastWithdrawn(all))
                             : reportAgain(context, last));
         }
         return last.changedAt().isAfter(now.minus(CONTINUATION_WINDOW)) && mayObject(context, input, last)
@@ -540,6 +544,18 @@ class TicketMessageHandler implements RequestHandler {
             if (to.kind() == ReplyIntent.CORRECT) {
                 return correct(messageContext, input.text(), to.ticket());
             }
+            Optional<Input.Words> report = Optional.of(input.text())
+                    .filter(text -> to.kind() == ReplyIntent.WORDS && !messageContext.isInDialog())
+                    .flatMap(text -> NewReportDetector.findAfterFirstClause(messageContext, text, to.tickets()))
+                    .filter(rest -> AnswerPatterns.describesProblem(rest.text())
+                            && rest.analysis().place().isClear());
+            if (report.isPresent()) {
+                return dialogs.runTurn(messageContext, report.get())
+                        .delayUntil(taken -> actions.execute(
+                                new DialogAction.AddToTicket(
+                                        number, NewReportDetector.wordsBefore(report.get(), input.text())),
+                                messageContext));
+            }
             return to.kind() == ReplyIntent.MARK
                     ? rate(messageContext, number, input.text())
                     : followUps.run(messageContext, input, to.kind(), number);
@@ -572,7 +588,7 @@ class TicketMessageHandler implements RequestHandler {
                 .filter(Script::answersQuestions)
                 .flatMap(script -> context.release().answer(input.text(), context.variables(community.name())))
                 .map(entry -> dialogs.say(context, entry.answer()))
-                .orElseGet(() -> dialogs.runTurn(context, input));
+                .orElseGet(() -> abandonQuestion.askOrRun(context, input));
     }
 
     /** Corrects a ticket's category, its place or both. */
@@ -653,7 +669,7 @@ class TicketMessageHandler implements RequestHandler {
     private Mono<TurnResult> handleUnmatched(MessageContext messageContext, Input.Words input) {
         Matcher number = NUMBER.matcher(input.text().strip());
         if (!number.matches()) {
-            return dialogs.runTurn(messageContext, input);
+            return abandonQuestion.askOrRun(messageContext, input);
         }
         return actions.findReportedOrFollowed(number.group(1), messageContext)
                 .map(ticket ->

@@ -56,6 +56,8 @@ public class WebComments {
                         .then(words)
                         .then(image)
                         .then(tickets.find(ticket))
+                        // Nobody looks at an ended ticket, so the resident waits for a person instead.
+                        .delayUntil(found -> found.status().isOpen() ? Mono.empty() : residents.handOver(resident))
                         .filter(found -> found.allows(TicketAction.ADD))
                         .flatMap(found -> ticketService.change(
                                 found.number(), TicketCommand.of(TicketAction.ADD, Actor.RESIDENT, text.strip()))))

@@ -79,6 +79,23 @@ public class WebReports {
                 .flatMap(opened -> live.publish(resident.id()).thenReturn(opened));
     }
 
+    /** Opens an emergency for a comment that calls for help. Returns empty for any other comment, or if the ticket is that emergency. */
+    public Mono<Ticket> openIfEmergency(Ticket commented, String words, @Nullable Long picture) {
+        DialogRelease release = dialogs.release();
+        if (commented.urgent() && commented.status().isOpen()
+                || release.understanding().detectEmergency(words, 0).isEmpty()) {
+            return Mono.empty();
+        }
+        return residents
+                .find(commented.resident())
+                .zipWith(places.directory())
+                .flatMap(found -> open(
+                        found.getT1(),
+                        words,
+                        release.placeIn(words, found.getT2()).named() ? "" : commented.placeText(),
+                        picture));
+    }
+
     private boolean isDuplicate(Ticket last, NewTicket newTicket) {
         return last.status().isOpen()
                 && last.words().equals(newTicket.words())

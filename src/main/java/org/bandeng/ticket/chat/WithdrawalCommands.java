@@ -1,5 +1,7 @@
 package org.bandeng.ticket.chat;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -24,6 +26,9 @@ class WithdrawalCommands {
 
     private static final Pattern NUMBER = Pattern.compile("(?:编号)?([0-9]{4,9})");
 
+    /** One message withdraws its tickets within this time. Nobody types two messages so fast. */
+    private static final Duration ONE_TURN = Duration.ofSeconds(2);
+
     private final FollowUpRunner followUps;
     private final TicketConfirmations confirmations;
 
@@ -40,12 +45,8 @@ class WithdrawalCommands {
                 .filter(ticket -> ticket.own()
                         && (named.isEmpty() || ticket.number().toString().equals(named)))
                 .toList();
-        if (ConfirmationAnswer.isExactly(Kind.RESTORE.code(), command, texts)) {
-            return Mono.justOrEmpty(own.stream()
-                            .filter(ticket -> ticket.status() == TicketStatus.WITHDRAWN)
-                            .max(Comparator.comparing(RecentTicket::changedAt)))
-                    .flatMap(ticket ->
-                            confirmations.restore(context, ticket.number().toString()));
+        if (!own.isEmpty() && ConfirmationAnswer.isExactly(Kind.RESTORE.code(), command, texts)) {
+            return confirmations.restore(context, lastWithdrawn(own));
         }
         // Without a number, the command may mean the report that is being taken.
         boolean reporting =
@@ -57,5 +58,20 @@ class WithdrawalCommands {
                 ? followUps.run(
                         context, input, ReplyIntent.CANCEL, open.get(0).number().toString())
                 : Mono.empty();
+    }
+
+    /** Returns the numbers of the tickets that the latest withdrawal ended. */
+    static List<String> lastWithdrawn(List<RecentTicket> tickets) {
+        List<RecentTicket> withdrawn = tickets.stream()
+                .filter(ticket -> ticket.own() && ticket.status() == TicketStatus.WITHDRAWN)
+                .toList();
+        Instant last = withdrawn.stream()
+                .map(RecentTicket::changedAt)
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.EPOCH);
+        return withdrawn.stream()
+                .filter(ticket -> ticket.changedAt().isAfter(last.minus(ONE_TURN)))
+                .map(ticket -> ticket.number().toString())
+                .toList();
     }
 }

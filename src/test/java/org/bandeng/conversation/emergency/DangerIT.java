@@ -15,6 +15,7 @@ import org.bandeng.ticket.TicketNumber;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A sign of danger always gets the number to call, and text that the model does not know raises no alarm. */
@@ -82,6 +83,16 @@ class DangerIT {
         assertThat(auntLi.says(answer)).contains("119");
 
         assertThat(tickets.each("urgent")).contains(true);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"另外2号楼1单元电梯里困了人, 2", "4号楼2单元也着火了, 2", "6号楼的火越烧越大了, 1"})
+    void aDangerInAnotherBuildingGetsItsOwnTicket(String words, int count) {
+        auntLi.says("6号楼1单元着火了");
+
+        auntLi.says(words);
+
+        assertThat(tickets.each("urgent")).hasSize(count).containsOnly(true);
     }
 
     @Test

@@ -127,6 +127,51 @@ class ConfirmationIT {
         assertThat(tickets.each("open || ' ' || words").get(1).toString()).startsWith("true 有人乱扔东西");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"登记了吧", "你们不管了是吧", "算了你们也不懂"})
+    void aGuessDropsNoReportThatIsBeingTaken(String words) {
+        auntLi.says("路灯不亮");
+        assertThat(auntLi.says(words)).doesNotContain("不登记了");
+
+        auntLi.reports("9号楼3单元");
+
+        assertThat(tickets.each("category")).containsExactly("lighting");
+    }
+
+    @Test
+    void aConfirmedCancellationDropsTheReport() {
+        auntLi.says("路灯不亮");
+        assertThat(auntLi.says("算了 我叫我儿子换")).contains("不报了吗");
+
+        assertThat(auntLi.says("是")).contains("不登记了");
+    }
+
+    @Test
+    void ticketsWithdrawnTogetherAreRestoredTogether() {
+        auntLi.reports(LAMP);
+        auntLi.reports(DRAIN);
+        auntLi.says("撤回");
+        auntLi.says("都撤");
+        assertThat(tickets.each("open")).containsExactly(false, false);
+        program.rows("update ticket set updated_at = now() where number in "
+                + tickets.each("number").toString().replace('[', '(').replace(']', ')'));
+
+        auntLi.says("恢复");
+
+        assertThat(tickets.each("open")).containsExactly(true, true);
+        assertThat(auntLi.says("恢复")).contains("没有撤回的事");
+    }
+
+    @Test
+    void wordsThatFitAnEarlierTicketAreNotPutOnTheLatest() {
+        auntLi.reports("5号楼4单元202的老聂跟我吵架 想请人调解");
+        auntLi.reports("3号楼4单元信报箱坏了");
+
+        auntLi.says("老聂昨晚又来砸门了");
+
+        assertThat(tickets.notes().get(1).toString()).doesNotContain("老聂");
+    }
+
     @Test
     void anotherMessageDropsTheQuestion() {
         auntLi.reports(LAMP);
@@ -220,7 +265,7 @@ class ConfirmationIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"另外电梯也坏了", "我家马桶堵了"})
+    @ValueSource(strings = {"另外电梯也坏了", "我家马桶堵了", "我家马桶也堵了", "屋顶也漏雨"})
     void theBotFinishesItsReportWhileStaffHaveTheConversation(String words) {
         Staff.wangFang(program).writes(auntLi.reports(LAMP), "师傅明天下午三点到。");
         assertThat(auntLi.says(words)).contains("？");

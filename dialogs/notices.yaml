@@ -61,6 +61,7 @@ label-work-withdrawn: 已结束，不用办：
 label-work-mentioned: 同事提到您：
 label-visit-again: 上次没人应：
 label-visit-overdue: 还没有消息：
+label-visit-remark: 有新情况：
 label-duty-vacant: 正在找人替：
 label-duty-still-vacant: 请您安排人：
 label-duty-unconfirmed: 值班的没回话：

@@ -33,6 +33,16 @@ urgent:
     thing2: 请马上在这里回一句话查看
     time3: "{time}"
 
+# 居民发来语音、机器人听不懂时告诉派单员。可以和 urgent 用同一个模板。
+voice:
+  template: sandbox-urgent
+  channel: template
+  for: [work-voice]
+  fields:
+    thing1: 有居民发来语音，可能有急事
+    thing2: 请尽快到收件箱里听
+    time3: "{time}"
+
 work:
   template: sandbox-work
   channel: template

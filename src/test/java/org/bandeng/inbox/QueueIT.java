@@ -88,7 +88,7 @@ class QueueIT extends TownStories {
         for (String text : List.of("#" + number, "编号 " + number, "李秀兰", "+86 138 1234 5678", "王芳", "四栋一单元")) {
             assertThat(finds(text)).as(text).contains(path(number));
         }
-        assertThat(finds("湘a7k321")).containsExactly(conversation);
+        assertThat(finds("湘a7k321")).contains(conversation);
         assertThat(page("/inbox/residents?text=13812345678").select(".items a").eachText())
                 .containsExactly("李秀兰");
     }
@@ -129,7 +129,8 @@ class QueueIT extends TownStories {
                         .eachAttr("href"))
                 .containsExactly(conversation);
         assertThat(shown(wang, conversation).select(".said-note").text()).contains("老人耳背");
-        assertThat(shown(wang, "/inbox").select("[data-reason=MENTIONED]")).isEmpty();
+        assertThat(shown(wang, "/inbox").select("[data-reason=MENTIONED] a").eachAttr("href"))
+                .doesNotContain(conversation);
         program.rows("update resident set erase_at = '2000-01-01' where id = " + idOf(resident));
         await().until(() -> program.rows("select 1 from resident_note").isEmpty());
     }

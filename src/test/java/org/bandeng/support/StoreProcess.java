@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 public final class StoreProcess {
 
     private final Path pidFile;
+    private boolean suspended;
 
     private StoreProcess(TestProgram program, String pidFile) {
         this.pidFile = Path.of(program.property("bandeng.data-dir")).resolve(pidFile);
@@ -27,10 +28,15 @@ public final class StoreProcess {
     /** Suspends the process: connections stay open but get no response, as in a network partition. */
     public void hangs() {
         signal("STOP");
+        suspended = true;
     }
 
+    /** Resumes the process if it was suspended. */
     public void goesOn() {
-        signal("CONT");
+        if (suspended) {
+            signal("CONT");
+            suspended = false;
+        }
     }
 
     public void isKilled() {

@@ -2,6 +2,9 @@ package org.bandeng.conversation.emergency;
 
 import java.time.Clock;
 import java.time.Duration;
+import java.time.LocalDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 import java.util.Map;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentRepository;
@@ -27,6 +30,8 @@ public class UntranscribedVoice {
 
     /** People speak in several messages, and staff can be sent only a few. */
     private static final Duration ONE_ALERT_WITHIN = Duration.ofMinutes(10);
+
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT);
 
     private final DialogRunner dialogs;
     private final StaffHandover handover;
@@ -66,7 +71,10 @@ public class UntranscribedVoice {
                 .flatMapMany(first -> staff.findOfficeStaffWithWeChat())
                 .filter(member -> member.role().isAtLeast(StaffMember.Role.DISPATCHER)
                         && !context.sender().equals(member.weChat()))
-                .concatMap(member -> notifications.sendToStaff(member.id(), Notice.of("work-voice")))
+                .concatMap(member -> notifications.sendToStaff(
+                        member.id(),
+                        Notice.of("work-voice")
+                                .with("time", LocalDateTime.now(clock).format(TIME))))
                 .then();
     }
 }

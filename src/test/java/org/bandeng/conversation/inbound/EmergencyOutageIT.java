@@ -79,9 +79,7 @@ class EmergencyOutageIT {
             calls.addAll(callsForHelp());
             assertThat(calls).allSatisfy(call -> assertThat(call.reply()).contains("119"));
         } finally {
-            if (fault.equals("stalled")) {
-                stores.forEach(StoreProcess::goesOn);
-            }
+            stores.forEach(StoreProcess::goesOn);
         }
 
         await().atMost(RECOVERY).ignoreExceptions().untilAsserted(() -> assertThat(calls)

@@ -22,7 +22,9 @@ public class ConfidentialMessages {
     ConfidentialMessages(List<ChatFeature> features, List<ConfidentialSenders> senders, StaffRepository staff) {
         this.commands = features.stream()
                 .flatMap(feature -> feature.commands().stream())
-                .filter(command -> command.hasFlag(ChatCommand.Flag.CONFIDENTIAL))
+                // Staff are excluded as senders, and their commands may match any text.
+                .filter(command ->
+                        command.hasFlag(ChatCommand.Flag.CONFIDENTIAL) && !command.hasFlag(ChatCommand.Flag.STAFF))
                 .toList();
         this.senders = List.copyOf(senders);
         this.staff = staff;

@@ -574,6 +574,43 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
+            <!-- Trains the shipped models. The trainer is not started if no input was touched, and ends at once if none has changed. -->
+            <id>models</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target xmlns:unless="ant:unless">
+                <property name="trainer" location="${project.build.directory}/trainer"/>
+                <condition property="trained">
+                  <and>
+                    <available file="${project.build.outputDirectory}/understanding/models.bin"/>
+                    <uptodate targetfile="${trainer}/inputs.digest">
+                      <srcresources>
+                        <fileset dir="." includes="dialogs/**,src/main/resources/understanding/*,src/*/java/org/bandeng/nlu/*,src/main/java/org/bandeng/chinese/*"/>
+                        <!-- A deleted script touches only its folder. -->
+                        <dirset dir="dialogs"/>
+                      </srcresources>
+                    </uptodate>
+                  </and>
+                </condition>
+                <mkdir dir="${trainer}"/>
+                <javac srcdir="src/test/java" includes="org/bandeng/nlu/ModelTrainer.java" sourcepath="" destdir="${trainer}"
+                       classpathref="maven.compile.classpath" release="${java.version}" encoding="UTF-8" includeantruntime="false">
+                  <compilerarg value="-proc:none"/>
+                </javac>
+                <java classname="org.bandeng.nlu.ModelTrainer" fork="true" failonerror="true" dir="${project.basedir}" unless:set="trained">
+                  <jvmarg line="-XX:+UseSerialGC -Xmx1g"/>
+                  <classpath path="${trainer}"/>
+                  <classpath refid="maven.runtime.classpath"/>
+                  <arg file="${project.build.outputDirectory}"/>
+                  <arg file="${trainer}/inputs.digest"/>
+                </java>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
             <!-- Checkstyle and Error Prone's warnings. Only Ant's tasks read a list of exempt files. -->
             <id>lint</id>
             <phase>process-test-classes</phase>

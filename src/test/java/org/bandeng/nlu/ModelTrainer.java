@@ -1,49 +1,59 @@
 package org.bandeng.nlu;
 
-import java.io.BufferedOutputStream;
-import java.io.DataOutputStream;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bandeng.conversation.release.DialogRelease;
+import org.bandeng.yaml.ProblemsException;
 
-/** Trains the models that come with the program; {@code bin/train} runs it. */
+/**
+ * Trains the models that come with the program. The build compiles and runs this class before the tests, so it may use only
+ * the main code.
+ */
 final class ModelTrainer {
 
-    private static final Path RESOURCES = Path.of("src/main/resources");
-    private static final Pattern CLAUSE = Pattern.compile("[，,。！!？?；;\\s]+");
-
-    /** The digest of what the danger model was trained with. */
-    static final Path DIGEST = Path.of("src/test/resources/understanding/danger.digest");
+    /** The packages whose code decides what a model learns from the examples. */
+    private static final List<String> TRAINING_CODE = List.of("org/bandeng/nlu", "org/bandeng/chinese");
 
     private static final double HARMLESS = 0.4;
 
     /** The cost parameter of the danger model, chosen from 10 and 30. */
     private static final double CLOSELY = 30;
 
-    /** Shorter clauses carry too little meaning. */
-    private static final int SHORTEST_CLAUSE = 3;
-
-    /** The network accepts longer texts, but they take more time and the subject is usually in the first words. */
-    private static final int READ_AT_MOST = 64;
-
     private ModelTrainer() {}
 
-    /** @param arguments {@code encoder}: learns the sentence encoder anew, too, which takes minutes */
+    /** @param arguments the folder of the main classes, which gets the models; the file for the digest of their inputs */
     public static void main(String... arguments) throws IOException {
-        if (List.of(arguments).contains("encoder")) {
-            trainEncoder();
+        Path classes = Path.of(arguments[0]);
+        Path models = classes.resolve(TrainedModels.FILE);
+        Path lastDigest = Path.of(arguments[1]);
+        try {
+            String digest = digest(classes);
+            if (!Files.exists(models)
+                    || !Files.exists(lastDigest)
+                    || !Files.readString(lastDigest).equals(digest)) {
+                System.out.println("Training the models, which takes about half a minute");
+                TrainedModels.write(train(), models);
+            }
+            Files.writeString(lastDigest, digest);
+        } catch (ProblemsException invalid) {
+            System.out.println("The models were not trained, because scripts have mistakes:\n" + invalid.getMessage());
+            // With the earlier models the program can start, and goes on with the scripts that it published last.
+            System.exit(Files.exists(models) ? 0 : 1);
         }
+    }
+
+    private static Map<UUID, CharacterModel> train() {
         Map<UUID, CharacterModel> models = new HashMap<>();
         for (TrainingData data : TrainingData.all()) {
             models.put(
@@ -51,14 +61,28 @@ final class ModelTrainer {
                     CharacterModel.train(data.examples(), data.extended()));
         }
         models.put(TrainedModels.key(EmergencyDetector.DANGER), trainDanger());
-        TrainedModels.write(models, RESOURCES.resolve(TrainedModels.FILE));
-        Files.writeString(DIGEST, digest());
+        return models;
     }
 
-    /** Returns a digest of the current examples, which is used to detect an outdated model. */
-    static String digest() {
-        return TrainedModels.key(new TreeMap<>(EmergencyDetector.examples()) + "" + new TreeMap<>(ordinary()))
-                .toString();
+    /** Hashes the examples and the code that learns from them. */
+    private static String digest(Path classes) throws IOException {
+        ByteArrayOutputStream inputs = new ByteArrayOutputStream();
+        Stream.concat(
+                        Stream.of(EmergencyDetector.examples()),
+                        TrainingData.all().stream().map(TrainingData::examples))
+                .forEach(examples ->
+                        inputs.writeBytes(new TreeMap<>(examples).toString().getBytes(UTF_8)));
+        for (String folder : TRAINING_CODE) {
+            try (Stream<Path> files = Files.list(classes.resolve(folder))) {
+                for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+                    Files.copy(file, inputs);
+                }
+            }
+        }
+        try (InputStream trainer = ModelTrainer.class.getResourceAsStream("ModelTrainer.class")) {
+            trainer.transferTo(inputs);
+        }
+        return UUID.nameUUIDFromBytes(inputs.toByteArray()).toString();
     }
 
     /** Adds ordinary examples as negatives, except those that a first model finds similar to an emergency. */
@@ -106,46 +130,10 @@ final class ModelTrainer {
                     new TrainingData(LabelledSentences.read(MessageClassifier.EMERGENCY_REPLIES), false));
         }
 
-        private static Map<String, List<String>> categories() {
+        static Map<String, List<String>> categories() {
             return ((ExampleUnderstanding)
                             DialogRelease.read(Path.of("dialogs")).understanding())
                     .examples();
         }
-    }
-
-    private static void trainEncoder() throws IOException {
-        List<String> examples = Stream.of(
-                        TrainingData.categories(),
-                        EmergencyDetector.examples(),
-                        LabelledSentences.read(MessageClassifier.INTENTS),
-                        LabelledSentences.read(MessageClassifier.EMERGENCY_REPLIES))
-                .flatMap(each -> new TreeMap<>(each).values().stream())
-                .flatMap(List::stream)
-                .toList();
-        Set<String> whole = new LinkedHashSet<>();
-        examples.forEach(example -> whole.add(head(PlainText.withoutAddress(example))));
-        TfIdf terms = TfIdf.of(whole, 2, false);
-        Set<String> all = new LinkedHashSet<>(whole);
-        examples.stream()
-                .flatMap(CLAUSE::splitAsStream)
-                .map(PlainText::withoutAddress)
-                .filter(clause -> clause.length() >= SHORTEST_CLAUSE)
-                .forEach(clause -> all.add(head(clause)));
-        all.remove("");
-        List<String> sentences = List.copyOf(all);
-        System.out.printf("%,d sentences, %,d terms%n", sentences.size(), terms.size());
-        BgeEncoder network = new BgeEncoder();
-        float[][] vectors = IntStream.range(0, sentences.size())
-                .parallel()
-                .mapToObj(i -> network.encode(sentences.get(i)))
-                .toArray(float[][]::new);
-        try (DataOutputStream out = new DataOutputStream(
-                new BufferedOutputStream(Files.newOutputStream(RESOURCES.resolve(SentenceEncoder.FILE))))) {
-            EncoderTrainer.train(terms, sentences, vectors).write(out);
-        }
-    }
-
-    private static String head(String sentence) {
-        return sentence.length() <= READ_AT_MOST ? sentence : sentence.substring(0, READ_AT_MOST);
     }
 }

@@ -9,10 +9,7 @@ class ShippedModelsTest {
     @Test
     void wereTrainedWithTheShippedExamples() {
         assertThat(ModelTrainer.TrainingData.all())
-                .as("Examples were changed and the models were not trained again: run bin/train")
+                .as("Examples were changed and the models were not trained again: run mvn process-classes")
                 .allMatch(data -> TrainedModels.shipped().has(data.examples(), data.extended()));
-        assertThat(ModelTrainer.DIGEST)
-                .as("Examples were changed and the models were not trained again: run bin/train")
-                .hasContent(ModelTrainer.digest());
     }
 }

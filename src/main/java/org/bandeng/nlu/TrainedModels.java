@@ -22,7 +22,7 @@ import lombok.extern.slf4j.Slf4j;
 import org.springframework.core.io.ClassPathResource;
 
 /**
- * Character models, keyed by their training examples. {@code bin/train} writes the models for the packaged examples, so
+ * Character models, keyed by their training examples. The build writes the models for the packaged examples, so
  * start-up only has to read them.
  */
 @Slf4j

@@ -21,6 +21,9 @@ final class NewReportDetector {
     private static final Pattern CLAUSE_END = Pattern.compile("[，,。！!；;\\s]+(?=\\S)");
     private static final int MAX_CLAUSES = 4;
 
+    /** The classifier takes 也堵了 for a detail, and 又漏了 for a relapse. */
+    private static final Set<Intent> FAULTS = Set.of(Intent.REPORT, Intent.ADD, Intent.UNDONE);
+
     private NewReportDetector() {}
 
     /** Returns whether the text reports a problem that none of the resident's open tickets covers. */
@@ -34,25 +37,27 @@ final class NewReportDetector {
             return false;
         }
         Prediction<Intent> intent = context.interpreter().intent(input.text(), false);
-        boolean announced = SubjectChangeDetector.hasConnective(input.text());
-        boolean located = input.analysis().place().named();
-        boolean specific = script.asksForPlace() && release.soundsLikeReport(input.text());
-        boolean reports = intent.kind() == Intent.REPORT
-                ? announced || located || specific
-                : specific && (announced || located) && intent.kind() != Intent.DONE;
         List<RecentTicket> open = recent.stream().filter(RecentTicket::isOpen).toList();
-        boolean otherFault =
-                (intent.kind() == Intent.REPORT || intent.kind() == Intent.ADD || intent.kind() == Intent.UNDONE)
-                        && script.asksForPlace()
-                        && AnswerPatterns.describesProblem(input.text())
-                        && open.stream().allMatch(ticket -> new SubjectChangeDetector(release)
-                                .isAnotherProblem(input.text(), ticket.words(), ticket.title()));
         Set<String> titles = recent.stream().map(RecentTicket::title).collect(Collectors.toSet());
+        boolean otherFault = FAULTS.contains(intent.kind())
+                && script.asksForPlace()
+                && AnswerPatterns.describesProblem(input.text())
+                && open.stream().allMatch(ticket -> new SubjectChangeDetector(release)
+                        .isAnotherProblem(input.text(), ticket.words(), ticket.title()));
         return otherFault
-                || (reports
+                || (readsAsReport(input, intent.kind(), script.asksForPlace() && release.soundsLikeReport(input.text()))
                         && open.stream()
                                 .allMatch(ticket ->
                                         new FollowUpClassifier(release, input, intent, ticket, titles).isNewReport()));
+    }
+
+    /** An answer to staff often mentions a problem too, so two signs of a report must agree. */
+    private static boolean readsAsReport(Input.Words input, Intent intent, boolean sureOfCategory) {
+        boolean standsAlone = SubjectChangeDetector.hasConnective(input.text())
+                || input.analysis().place().named();
+        return intent == Intent.REPORT
+                ? standsAlone || sureOfCategory
+                : standsAlone && sureOfCategory && intent != Intent.DONE;
     }
 
     /** Finds a report that follows words about an earlier ticket: 灯修好了 另外9号楼电梯坏了. */

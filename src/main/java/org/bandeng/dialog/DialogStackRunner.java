@@ -533,7 +533,7 @@ final class DialogStackRunner {
         run(null);
     }
 
-    /** A request about another place gets its own ticket. Whoever handles the first may have no right to read it. */
+    /** A request about another place gets its own ticket. The first ticket's assignee may have no right to read it. */
     private Input.Words withoutRequestsElsewhere(Input.Words words) {
         String rest = words.text();
         for (Input.Words other : requestsToQueue(words)) {

@@ -52,7 +52,7 @@ class AssigneeNotifications implements TicketListener {
         return (outdatesOffer ? deliveries.cancelHeld(ticket.id().value(), OFFERED) : Mono.<Void>empty())
                 .then(Mono.defer(() -> notifyAssignee(ticket, event)))
                 .then(tickets.assigneeBefore(ticket)
-                        // Whoever had a withdrawn ticket already knows that it is not theirs.
+                        // The assignee of a withdrawn ticket already knows that it is not theirs.
                         .filter(before -> !before.equals(ticket.assignee()) && event.action() != TicketAction.RESTORE)
                         .flatMap(before -> notifyStaff(before, "work-taken", ticket, event)))
                 .then(Mono.defer(() -> notifyOffice(ticket, event)));

@@ -3,6 +3,9 @@ package org.bandeng.ticket.chat;
 import java.time.Instant;
 import java.util.List;
 import org.bandeng.community.PlaceId;
+import org.bandeng.dialog.Candidate;
+import org.bandeng.dialog.Input;
+import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketStatus;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +37,18 @@ public record RecentTicket(
 
     public RecentTicket {
         about = List.copyOf(about);
+    }
+
+    /** Returns the words as if they had named this ticket's place. */
+    Input.Words locate(Input.Words input) {
+        if (placeId == null) {
+            return input;
+        }
+        Candidate candidate = new Candidate(String.valueOf(placeId.value()), place);
+        return new Input.Words(
+                input.text(),
+                input.tapped(),
+                input.analysis().withPlace(new PlaceMatch(List.of(candidate), true, true)));
     }
 
     boolean isOpen() {

@@ -4,7 +4,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,13 +40,10 @@ import org.bandeng.dialog.RatingParser;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
 import org.bandeng.dialog.slot.PlaceSlot;
-import org.bandeng.nlu.FollowUpIntent;
 import org.bandeng.nlu.Intent;
 import org.bandeng.nlu.Prediction;
-import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketService;
-import org.bandeng.ticket.TicketStatus;
 import org.bandeng.ticket.survey.SurveyService;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -86,6 +82,7 @@ class TicketMessageHandler implements RequestHandler {
     private final FollowUpRunner followUps;
     private final TicketConfirmations confirmations;
     private final WithdrawalCommands withdrawalCommands;
+    private final WithdrawalObjections objections;
     private final AbandonQuestion abandonQuestion;
     private final SurveyService surveys;
     private final TicketService ticketService;
@@ -203,7 +200,7 @@ class TicketMessageHandler implements RequestHandler {
             return confirmations.ask(messageContext, Confirmation.Kind.WITHDRAW, words, numbers(List.of(named.get())));
         }
         Optional<Script> command = messageContext.release().scripts().startedBy(words);
-        Optional<Mono<TurnResult>> afterWithdrawal = afterWithdrawal(messageContext, input, command, all);
+        Optional<Mono<TurnResult>> afterWithdrawal = objections.answer(messageContext, input, command, all);
         if (afterWithdrawal.isPresent()) {
             return afterWithdrawal.get();
         }
@@ -231,8 +228,9 @@ class TicketMessageHandler implements RequestHandler {
                     continued.get().number().toString());
         }
         if (messageContext.isInDialog()) {
-            Input.Words answer =
-                    !all.isEmpty() && SAME_PLACE.matcher(words).matches() ? atPlaceOf(all.get(0), input) : input;
+            Input.Words answer = !all.isEmpty() && SAME_PLACE.matcher(words).matches()
+                    ? all.get(0).locate(input)
+                    : input;
             return handover.unlessTakenOver(messageContext, () -> matchReply(messageContext, answer, command, all));
         }
         if (all.isEmpty()) {
@@ -282,7 +280,7 @@ class TicketMessageHandler implements RequestHandler {
         if (analysis.alarm().isEmpty() || analysis.place().named() || isLatestAnEmergency(messageContext, all)) {
             return input;
         }
-        return justReported(all).map(latest -> atPlaceOf(latest, input)).orElse(input);
+        return justReported(all).map(latest -> latest.locate(input)).orElse(input);
     }
 
     /** Returns the resident's latest ticket if it is open and they have just heard of it. */
@@ -378,7 +376,7 @@ class TicketMessageHandler implements RequestHandler {
                         .filter(latest -> nextToLatest
                                 && latest.place()
                                         .equals(messageContext.directory().nameOf(latest.placeId())))
-                        .map(latest -> atPlaceOf(latest, input))
+                        .map(latest -> latest.locate(input))
                         .orElse(input),
                 decision);
     }
@@ -434,65 +432,6 @@ class TicketMessageHandler implements RequestHandler {
                 && top.answers().getOrDefault("low", Answer.NOTHING).value().equals("false");
     }
 
-    /** Restores the ticket that was just withdrawn, or offers to, if the text may object to the withdrawal. */
-    private Optional<Mono<TurnResult>> afterWithdrawal(
-            MessageContext context, Input.Words input, Optional<Script> command, List<RecentTicket> all) {
-        Instant now = clock.instant();
-        RecentTicket last =
-                all.stream().max(Comparator.comparing(RecentTicket::changedAt)).orElse(null);
-        if (last == null
-                || !last.own()
-                || last.status() != TicketStatus.WITHDRAWN
-                || last.changedAt().isBefore(now.minus(ReplyMatcher.REPLY_WINDOW))
-                || context.isInDialog()
-                || command.isPresent()
-                || !input.analysis().alarm().isEmpty()) {
-            return Optional.empty();
-        }
-        if (WithdrawalParser.takesBack(input.text(), rest -> isAnotherReport(context, input, rest, last))) {
-            return Optional.of(
-                    last.changedAt().plus(Ticket.RESTORE_WINDOW).isAfter(now)
-                            ? confirmations.restore(context, WithdrawalCommands.lastWithdrawn(all))
-                            : reportAgain(context, last));
-        }
-        return last.changedAt().isAfter(now.minus(CONTINUATION_WINDOW)) && mayObject(context, input, last)
-                ? Optional.of(
-                        confirmations.ask(context, Confirmation.Kind.RESTORE, input.text(), numbers(List.of(last))))
-                : Optional.empty();
-    }
-
-    private static boolean isAnotherReport(
-            MessageContext context, Input.Words input, String rest, RecentTicket earlier) {
-        return input.analysis().place().named()
-                || context.release().understanding().followUp(rest).kind() == FollowUpIntent.REPORT
-                        && new SubjectChangeDetector(context.release())
-                                .isAnotherProblem(rest, earlier.words(), earlier.title());
-    }
-
-    /** Returns whether the text names no other place and no other kind of problem, and is no thanks or question. */
-    private static boolean mayObject(MessageContext context, Input.Words input, RecentTicket withdrawn) {
-        Intent intent = context.interpreter().intent(input.text(), false).kind();
-        boolean otherSubject = context.release()
-                .scripts()
-                .named(input.analysis().script())
-                .filter(script -> script.answersQuestions()
-                        ? context.release()
-                                .understanding()
-                                .findFaqEntry(input.text())
-                                .isPresent()
-                        : !script.title().equals(withdrawn.title())
-                                && (script.head().about().stream().anyMatch(input.text()::contains)
-                                        || intent == Intent.REPORT
-                                                && script.opensTicket()
-                                                && !script.head().about().isEmpty()
-                                                && !script.head().inPassing()))
-                .isPresent();
-        return !input.analysis().place().named()
-                && !otherSubject
-                && !SubjectChangeDetector.hasConnective(input.text())
-                && !EnumSet.of(Intent.THANKS, Intent.PERSON, Intent.DONE).contains(intent);
-    }
-
     /** 下水那个不用了 ends the drain's ticket, and not the report of a lamp that is being taken. */
     private static Optional<RecentTicket> withdrawnByName(
             MessageContext context, String words, List<RecentTicket> all) {
@@ -509,24 +448,8 @@ class TicketMessageHandler implements RequestHandler {
         return named.size() == 1 ? Optional.of(named.get(0)) : Optional.empty();
     }
 
-    /** Registers the words of a withdrawn ticket again, at its place, when it is too late to restore it. */
-    private Mono<TurnResult> reportAgain(MessageContext context, RecentTicket withdrawn) {
-        return dialogs.runTurn(
-                context,
-                atPlaceOf(withdrawn, context.interpreter().interpret(withdrawn.words(), "", context.dialogState())));
-    }
-
     private static List<String> numbers(List<RecentTicket> tickets) {
         return tickets.stream().map(ticket -> ticket.number().toString()).toList();
-    }
-
-    private static Input.Words atPlaceOf(RecentTicket ticket, Input.Words input) {
-        if (ticket.placeId() == null) {
-            return input;
-        }
-        Candidate place = new Candidate(String.valueOf(ticket.placeId().value()), ticket.place());
-        return new Input.Words(
-                input.text(), input.tapped(), input.analysis().withPlace(new PlaceMatch(List.of(place), true, true)));
     }
 
     private Mono<TurnResult> applyDecision(

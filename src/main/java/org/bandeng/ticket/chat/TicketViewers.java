@@ -68,7 +68,7 @@ public class TicketViewers {
         return places.directory().map(directory -> TicketVisibility.outline(ticket, directory.nameOf(ticket.place())));
     }
 
-    /** Returns the actor for a command. Whoever may not work on the ticket acts as a steward, and so changes nothing. */
+    /** Returns the actor for a command. A colleague who may not work on the ticket acts as a steward, and so changes nothing. */
     Mono<Actor> actorOf(StaffMember member, Ticket ticket) {
         return visibilityOf(member)
                 .map(visibility -> visibility.mayWorkOn(ticket) ? Actor.of(member) : Actor.steward(member.id()));

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Whoever goes there must read everything that was typed about the place. */
+/** The assignee must read everything that was typed about the place. */
 class TypedPlaceIT extends TownStories {
 
     @ParameterizedTest

@@ -66,10 +66,10 @@ class WithdrawalObjections {
 
     private static boolean isAnotherReport(
             MessageContext context, Input.Words input, String rest, RecentTicket earlier) {
-        return input.analysis().place().named()
-                || context.release().understanding().followUp(rest).kind() == FollowUpIntent.REPORT
-                        && new SubjectChangeDetector(context.release())
-                                .isAnotherProblem(rest, earlier.words(), earlier.title());
+        boolean reports = context.release().understanding().followUp(rest).kind() == FollowUpIntent.REPORT
+                && new SubjectChangeDetector(context.release())
+                        .isAnotherProblem(rest, earlier.words(), earlier.title());
+        return reports || input.analysis().place().named();
     }
 
     /** Returns whether the text names no other place and no other kind of problem, and is no thanks or question. */
@@ -83,17 +83,19 @@ class WithdrawalObjections {
                                 .understanding()
                                 .findFaqEntry(input.text())
                                 .isPresent()
-                        : !script.title().equals(withdrawn.title())
-                                && (script.head().about().stream().anyMatch(input.text()::contains)
-                                        || intent == Intent.REPORT
-                                                && script.opensTicket()
-                                                && !script.head().about().isEmpty()
-                                                && !script.head().inPassing()))
+                        : !script.title().equals(withdrawn.title()) && isAbout(script, input.text(), intent))
                 .isPresent();
         return !input.analysis().place().named()
                 && !otherSubject
                 && !SubjectChangeDetector.hasConnective(input.text())
                 && !EnumSet.of(Intent.THANKS, Intent.PERSON, Intent.DONE).contains(intent);
+    }
+
+    private static boolean isAbout(Script script, String text, Intent intent) {
+        List<String> keywords = script.head().about();
+        boolean specific =
+                script.opensTicket() && !keywords.isEmpty() && !script.head().inPassing();
+        return keywords.stream().anyMatch(text::contains) || (specific && intent == Intent.REPORT);
     }
 
     /** Registers the words of a withdrawn ticket again, at its place, when it is too late to restore it. */

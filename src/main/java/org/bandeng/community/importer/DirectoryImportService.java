@@ -102,7 +102,7 @@ public class DirectoryImportService {
                 .flatMap(this::importAtStartup);
     }
 
-    private static NamedFile read(Path file) throws IOException {
+    static NamedFile read(Path file) throws IOException {
         if (!Files.isReadable(file)) {
             throw new DirectoryMistakesException(
                     List.of(DirectoryMistake.of(file.toString(), DirectoryMistake.Kind.MISSING)));
@@ -195,13 +195,19 @@ public class DirectoryImportService {
     }
 
     private static DirectoryRows parse(List<NamedFile> files, PlaceDirectory present) throws IOException {
+        Set<String> scopes = new HashSet<>();
+        present.places().forEach(place -> scopes.add(place.fullName()));
+        present.grids().forEach(grid -> scopes.add(grid.fullName()));
+        return parse(files, scopes);
+    }
+
+    /** Reads the files. The people in them may also be responsible for the stored places and grids with these full names. */
+    static DirectoryRows parse(List<NamedFile> files, Set<String> stored) throws IOException {
         List<DirectoryMistake> mistakes = new ArrayList<>();
         List<DirectoryFile.Row> placeRows = new ArrayList<>();
         List<PeopleFile.Row> people = new ArrayList<>();
         List<CsvFile> peopleFiles = new ArrayList<>();
-        Set<String> scopes = new HashSet<>();
-        present.places().forEach(place -> scopes.add(place.fullName()));
-        present.grids().forEach(grid -> scopes.add(grid.fullName()));
+        Set<String> scopes = new HashSet<>(stored);
         for (NamedFile file : files) {
             CsvFile csv = CsvFile.read(file.name(), new StringReader(file.text()));
             if (csv.has("role")) {

@@ -121,6 +121,18 @@ robot-outage-more: 【紧急】刚才求助的居民又说：{text}
 system-slow: 现在系统有点慢。过几分钟还没收到回复的话，麻烦您再发一次。有危险请马上打 119、110 或 120。
 command-outdated: 这条消息说的事已经结束，或者办法改了，刚才这一条没有记上。回复“议题”“活动”看看现在的；要找工作人员，回复“人工”。
 support-noted: 记下了，您赞成议题 {number}。召集人看得到。
+proposal-withdrawn: 好的，议题 {number} 撤回了。
+proposal-withdrawn-reason: 提议的人撤回了。
+action-item-added: 交办了：{text}
+action-item-refused: 议题 {number} 现在不能这样交办：它还没有议定、正在开会或表决，或者不归您管。请到议题页面的“决定”里看看。
+volunteers-asked: 问了 {count} 位志愿者。有人答应，就记到工单 {number} 上。
+volunteers-none: 没有登记过会“{text}”的志愿者，或者都问过了。换个词再试试，例如：请能人 {number} 家电。
+volunteers-refused: 编号 {number} 不能请志愿者：没有这一单、已经结束、是急事，或者不归您办。
+works-unwatched: 好的，不再请您去看了。谢谢您之前帮忙。
+works-check-good: 监督施工“{title}”，{text}：没问题
+works-check-bad: 监督施工“{title}”，{text}：有问题。{note}
+works-check-noted: 记下了。谢谢您替大家去看。
+works-check-reported: 登记好了，编号 {number}，请{name}去查。看到了什么问题，可以接着跟我说。
 answer-not-meant: 好的，这句话另外办。
 mine: |-
   您最近的记录：

@@ -130,7 +130,7 @@ volunteers-none: 没有登记过会“{text}”的志愿者，或者都问过了
 volunteers-refused: 编号 {number} 不能请志愿者：没有这一单、已经结束、是急事，或者不归您办。
 works-unwatched: 好的，不再请您去看了。谢谢您之前帮忙。
 works-check-good: 监督施工“{title}”，{text}：没问题
-works-check-bad: 监督施工“{title}”，{text}：有问题。{note}
+works-check-bad: 监督施工“{title}”，{text}：有问题
 works-check-noted: 记下了。谢谢您替大家去看。
 works-check-reported: 登记好了，编号 {number}，请{name}去查。看到了什么问题，可以接着跟我说。
 answer-not-meant: 好的，这句话另外办。

@@ -14,6 +14,7 @@ import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.junit.jupiter.api.Test;
+import org.springframework.util.FileSystemUtils;
 
 /** An office has nothing but the jar. */
 class JarAloneIT {
@@ -37,6 +38,10 @@ class JarAloneIT {
         }
 
         run(second, 0, "restore", backup, BINARIES);
+        assertThat(DialogFiles.texts(second.resolve("dialogs"))).isEqualTo(DialogFiles.texts(first.resolve("dialogs")));
+
+        // Even a lost folder does not bring the shipped texts back.
+        FileSystemUtils.deleteRecursively(second.resolve("dialogs"));
 
         try (PackagedProgram server = PackagedProgram.launchIn(second, withAnAccount())) {
             assertThat(TestResident.at(server.address()).says("楼道灯坏了")).contains("灯在咱们哪个楼门");

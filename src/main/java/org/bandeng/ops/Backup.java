@@ -47,18 +47,27 @@ final class Backup {
 
     private Backup() {}
 
-    /**
-     * Writes the backup file atomically.
-     *
-     * @param withFiles whether to include the media files and the master key
-     * @param masterKey the configured key, which takes precedence over the key file; empty if none is set
-     */
-    static void write(Connection connection, Path dataDirectory, Path file, boolean withFiles, String masterKey)
+    /** Writes what an update changes: the database and the dialog folder. */
+    static void writeWithoutMedia(Connection connection, Path dataDirectory, Path file, DialogBackup dialogs)
             throws SQLException, IOException {
-        write(connection, dataDirectory, file, withFiles, masterKey, Map.of());
+        write(connection, dataDirectory, file, false, "", dialogs.files());
     }
 
-    /** Writes a backup with all files. */
+    /** Returns the file, or if it exists the first free one of NAME-2.zip, NAME-3.zip and so on. */
+    static Path unusedName(Path file) {
+        String name = String.valueOf(file.getFileName());
+        return Stream.iterate(1, number -> number + 1)
+                .map(number -> number == 1 ? file : file.resolveSibling(name.replace(".zip", "-" + number + ".zip")))
+                .filter(Files::notExists)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /**
+     * Writes a backup with all files, atomically.
+     *
+     * @param masterKey the configured key, which takes precedence over the key file; empty if none is set
+     */
     static void write(Connection connection, Path dataDirectory, Path file, String masterKey, DialogBackup dialogs)
             throws SQLException, IOException {
         write(connection, dataDirectory, file, true, masterKey, dialogs.files());

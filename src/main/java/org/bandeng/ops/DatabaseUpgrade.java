@@ -1,6 +1,7 @@
 package org.bandeng.ops;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -45,6 +46,34 @@ class DatabaseUpgrade implements FlywayMigrationStrategy {
 
     @Override
     public void migrate(Flyway flyway) {
+        // Flyway's own lock covers neither the backup nor the dialog folder. This one ends with its connection.
+        try (Connection connection = flyway.getConfiguration().getDataSource().getConnection()) {
+            Backup.queryStrings(connection, "select pg_advisory_lock(hashtext('bandeng.update'))");
+            refillEmptyFolder(flyway, connection);
+            update(flyway);
+        } catch (SQLException e) {
+            throw new FlywayException(e);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot write the scripts to " + dialogs.folder(), e);
+        }
+    }
+
+    /** A mistyped path or a missing volume must not replace an office's scripts, hours and routing with the shipped ones. */
+    private void refillEmptyFolder(Flyway flyway, Connection connection) throws IOException, SQLException {
+        DialogBackup folder = DialogBackup.ofFolder(dialogs.folder());
+        if (folder.hasTexts() || !Backup.tables(connection).contains("dialog_version")) {
+            return;
+        }
+        DialogBackup published = folder.withTexts(new Restore(flyway, dataDirectory).publishedDialogs());
+        if (published.hasTexts()) {
+            log.warn(
+                    "{} was empty, so it gets the texts that were published last. If your scripts are elsewhere, set bandeng.dialogs.path.",
+                    dialogs.folder());
+            published.restoreInto(dialogs.folder(), backups);
+        }
+    }
+
+    private void update(Flyway flyway) {
         MigrationInfoService migrations = flyway.info();
         MigrationInfo current = migrations.current();
         requireNoLaterRelease(migrations);
@@ -54,7 +83,9 @@ class DatabaseUpgrade implements FlywayMigrationStrategy {
             log.info("Creating the tables");
         } else if (outdated || (plan != null && plan.hasChanges() && !plan.isInstallation())) {
             checkSettings();
-            backup(flyway, String.valueOf(current.getVersion()));
+            Path file = backups.resolve("schema-%s.zip".formatted(current.getVersion()));
+            // While the tables are old, the file of a failed attempt is outdated. Otherwise it is still a way back.
+            backup(flyway, outdated ? file : Backup.unusedName(file));
         }
         if (outdated) {
             log.info("Changing the tables");
@@ -104,12 +135,10 @@ class DatabaseUpgrade implements FlywayMigrationStrategy {
         }
     }
 
-    private void backup(Flyway flyway, String version) {
-        Path file = backups.resolve("schema-%s.zip".formatted(version));
+    private void backup(Flyway flyway, Path file) {
         log.info("Saving the data before the update. To undo it: java -jar bandeng.jar rollback {}", file);
         try (Connection connection = flyway.getConfiguration().getDataSource().getConnection()) {
-            Backup.write(connection, dataDirectory, file, false, "");
-            Rollback.saveDialogs(dialogs.folder(), file);
+            Backup.writeWithoutMedia(connection, dataDirectory, file, DialogBackup.ofFolder(dialogs.folder()));
         } catch (IOException | SQLException e) {
             throw new CannotStartException(
                     "The database must be changed for this release, but could not be saved before: %s."

@@ -31,8 +31,6 @@ final class DialogBackup {
     /** The contents by path, relative to the folder and with slashes. */
     private final Map<String, byte[]> files = new TreeMap<>();
 
-    private DialogBackup() {}
-
     static DialogBackup ofFolder(Path folder) throws IOException {
         DialogBackup found = new DialogBackup();
         if (!Files.isDirectory(folder)) {

@@ -39,8 +39,8 @@ public final class RollbackCommand implements Callable<Integer> {
                     BackupCommands.dataDirectory(environment),
                     BackupCommands.dialogFolder(environment),
                     backup);
-            return "The data are as before the update. Start the previous release. What was written since is in %s."
-                    .formatted(saved);
+            return "The data and the scripts in %s are as before the update. Start the previous release. What was written since is in %s."
+                    .formatted(BackupCommands.dialogFolder(environment), saved);
         });
     }
 }

@@ -82,6 +82,10 @@ class EarlierReleasesIT {
             }
 
             if (updated) {
+                Path elsewhere = Files.move(stores.dialogs(), stores.dialogs().resolveSibling("elsewhere"));
+                assertThat(rollBack(sample, stores)).contains("has no scripts", "Nothing was changed");
+                Files.deleteIfExists(stores.dialogs());
+                Files.move(elsewhere, stores.dialogs());
                 assertThat(rollBack(sample, stores)).contains("Start the previous release");
                 assertThat(Snapshot.of(stores)).isEqualTo(before);
             }

@@ -142,7 +142,8 @@ public final class SampleRecorder {
             }
         }
         try (Connection connection = stores.connect()) {
-            Backup.write(connection, stores.data(), sample.folder().resolve(ReleaseSample.DATABASE), false, "");
+            Backup.writeWithoutMedia(
+                    connection, stores.data(), sample.folder().resolve(ReleaseSample.DATABASE), new DialogBackup());
         }
     }
 

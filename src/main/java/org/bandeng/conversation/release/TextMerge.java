@@ -27,6 +27,15 @@ final class TextMerge {
 
     /** Merges lists whose order means nothing, such as examples. They cannot conflict. */
     static String mergeLists(String base, String office, String shipped) {
+        return mergeLines(indented(base), indented(office), indented(shipped));
+    }
+
+    /** YAML would read an item with a deeper indentation as a part of the item before it. */
+    private static String indented(String list) {
+        return list.replaceAll("(?m)^ *- +", "  - ");
+    }
+
+    private static String mergeLines(String base, String office, String shipped) {
         Set<String> removed = new HashSet<>(base.lines().toList());
         office.lines().forEach(removed::remove);
         Set<String> known = Stream.concat(base.lines(), shipped.lines()).collect(Collectors.toCollection(HashSet::new));

@@ -1,5 +1,6 @@
 package org.bandeng.ticket.routing;
 
+import io.r2dbc.spi.R2dbcException;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,7 +21,9 @@ import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketService;
 import org.bandeng.ticket.routing.PublishedRouting.CalendarVersion;
 import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Mono;
 import reactor.util.retry.Retry;
@@ -89,7 +92,16 @@ public class DeadlineRescheduler {
                 .collectList()
                 .filter(numbers -> !change.before().equals(change.after()))
                 .flatMapIterable(numbers -> numbers)
-                .concatMap(number -> move(number, change))
+                .concatMap(number -> move(number, change)
+                        // A failure of the database ends the run, which is repeated. Any other would repeat for ever.
+                        .onErrorResume(
+                                problem -> !(problem instanceof DataAccessException
+                                        || problem instanceof TransactionException
+                                        || problem instanceof R2dbcException),
+                                problem -> {
+                                    log.warn("The deadline of ticket {} could not be moved and stays", number, problem);
+                                    return Mono.empty();
+                                }))
                 .count()
                 .filter(moved -> moved > 0)
                 .doOnNext(moved -> log.info("The calendar has changed, so the deadlines of {} tickets moved", moved))

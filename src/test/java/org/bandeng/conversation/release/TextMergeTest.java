@@ -35,6 +35,12 @@ class TextMergeTest {
     }
 
     @Test
+    void aListWithAnotherIndentationKeepsItsItems() {
+        assertThat(TextMerge.mergeLists(lines("x:;  - a;"), lines("x:;    - a;    - own;"), lines("x:;  - a;  - new;")))
+                .isEqualTo(lines("x:;  - a;  - new;  - own;"));
+    }
+
+    @Test
     void aWindowsEditorChangesNothing() {
         assertThat(TextMerge.normalized("\uFEFFa: 1\r\nb: 2")).isEqualTo("a: 1\nb: 2\n");
     }

@@ -12,6 +12,9 @@ withdraw-which: |-
   这几件都还在办。您是要撤回哪一件、不派人来了吗？要撤回请回复前面的数字或者“都撤”，都还要办请回复“不是”。
   {list}
 withdraw-denied: 好的，不撤，接着办。有进展我告诉您。
+# 下面两句只在 follow-up.yaml 里没有 ticket: withdraw 时用。
+withdraw-done: 好的，编号 {ticket.number} 撤回了，不派人来。要是撤错了，24 小时内跟我说“恢复”就行。
+withdraw-too-late: 编号 {ticket.number} 现在不能撤回。想看它办到哪一步，回复“查进度”。
 abandon-ask: "{title}还没登记好。您是不报了吗？不报了请回复“是”，还要报请回复“不是”。"
 abandon-denied: 好的，我们接着登记。
 solved-ask: 您的话记到编号 {ticket.number}（{ticket.title}）上了。这件事是已经解决了吗？解决了请回复“是”，还没有请回复“不是”。

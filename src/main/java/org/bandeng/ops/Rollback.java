@@ -34,8 +34,11 @@ final class Rollback {
                             .formatted(dialogs));
         }
         Path present = Backup.unusedName(backup.resolveSibling("before-rollback.zip"));
+        String lastSerial;
         try (Connection connection = flyway.getConfiguration().getDataSource().getConnection()) {
             requireSoleClient(connection);
+            lastSerial = Backup.queryStrings(connection, "select nextval('ticket_serial')")
+                    .get(0);
             Backup.writeWithoutMedia(connection, dataDirectory, present, presentDialogs);
         }
         Flyway earlier = Flyway.configure()
@@ -43,6 +46,12 @@ final class Rollback {
                 .target(versionOf(backup))
                 .load();
         new Restore(earlier, dataDirectory).restore(backup, true);
+        try (Connection connection = flyway.getConfiguration().getDataSource().getConnection()) {
+            // Residents hold the numbers that were given out since the update.
+            Backup.queryStrings(
+                    connection,
+                    "select setval('ticket_serial', greatest(%s, nextval('ticket_serial')))".formatted(lastSerial));
+        }
         earlierDialogs.restoreInto(dialogs, dataDirectory.resolve("backups"));
         return present;
     }

@@ -86,7 +86,12 @@ class EarlierReleasesIT {
                 assertThat(rollBack(sample, stores)).contains("has no scripts", "Nothing was changed");
                 Files.deleteIfExists(stores.dialogs());
                 Files.move(elsewhere, stores.dialogs());
+                long serial = Long.parseLong(
+                        stores.query("select last_value from ticket_serial").strip());
                 assertThat(rollBack(sample, stores)).contains("Start the previous release");
+                assertThat(Long.parseLong(
+                                stores.query("select nextval('ticket_serial')").strip()))
+                        .isGreaterThan(serial);
                 assertThat(Snapshot.of(stores)).isEqualTo(before);
             }
         }

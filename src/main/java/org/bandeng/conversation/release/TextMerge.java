@@ -47,7 +47,9 @@ final class TextMerge {
 
     /** Removes what an editor on Windows changes without being asked. */
     static String normalized(String text) {
-        return text.replaceFirst("^\uFEFF", "").lines().collect(Collectors.joining("\n", "", "\n"));
+        return (text.startsWith("\uFEFF") ? text.substring(1) : text)
+                .lines()
+                .collect(Collectors.joining("\n", "", "\n"));
     }
 
     /** Returns the changed regions, as ranges of lines. */

@@ -8,7 +8,10 @@ import org.bandeng.conversation.DialogRunner;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.ReplyIntent;
 import org.bandeng.conversation.TurnResult;
+import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.Input;
+import org.bandeng.dialog.Scripts;
+import org.bandeng.dialog.Step;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
@@ -22,6 +25,9 @@ class FollowUpRunner {
 
     /** Handles the message as a new one if the ticket is not the sender's. */
     Mono<TurnResult> run(MessageContext context, Input.Words input, ReplyIntent kind, String number) {
+        if (kind == ReplyIntent.CANCEL && !canWithdraw(context.release().scripts())) {
+            return withdrawWithoutScript(context, input, number);
+        }
         return actions.findReportedOrFollowed(number, context)
                 .map(ticket -> {
                     Map<String, String> known = new HashMap<>(actions.scriptVariables(ticket, context));
@@ -40,6 +46,25 @@ class FollowUpRunner {
                 : first.flatMap(
                         done -> runForEach(context.with(done.after()), input, kind, numbers.subList(1, numbers.size()))
                                 .map(rest -> rest.precededBy(done.reply())));
+    }
+
+    /** The first release's script knows no withdrawal, and stays in force if the office has edited it. */
+    private static boolean canWithdraw(Scripts scripts) {
+        return scripts.all().stream()
+                .flatMap(script -> script.steps().stream())
+                .anyMatch(step -> step instanceof Step.Perform perform && perform.action() == Step.Action.WITHDRAW);
+    }
+
+    private Mono<TurnResult> withdrawWithoutScript(MessageContext context, Input.Words input, String number) {
+        return actions.execute(new DialogAction.Withdraw(number, input.text()), context)
+                .map(outcome -> context.release()
+                        .notices()
+                        .render(
+                                Boolean.parseBoolean(outcome.values().get("withdrawn"))
+                                        ? "withdraw-done"
+                                        : "withdraw-too-late",
+                                Map.of("ticket.number", number)))
+                .flatMap(reply -> dialogs.say(context, reply));
     }
 
     private static ReplyIntent commentKind(MessageContext context, String words) {

@@ -30,9 +30,9 @@ class EditedFollowUpIT extends TownStories {
         }
     }
 
-    private static void save(String calendar) {
+    private static void save(String script) {
         program.bean(DialogPublisher.class)
-                .publish("follow-up.yaml", former -> calendar, wangFang.id(), "")
+                .publish("follow-up.yaml", former -> script, wangFang.id(), "")
                 .block();
     }
 }

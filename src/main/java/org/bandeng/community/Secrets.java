@@ -13,7 +13,7 @@ import reactor.core.publisher.Mono;
 public class Secrets {
 
     /** The prefix of an encrypted key. Earlier releases stored keys unencrypted. */
-    private static final String ENCRYPTED = "encrypted:";
+    static final String ENCRYPTED = "encrypted:";
 
     private final Sql sql;
     private final MasterKey master;

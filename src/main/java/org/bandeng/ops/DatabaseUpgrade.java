@@ -7,6 +7,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.stream.Stream;
 import lombok.extern.slf4j.Slf4j;
+import org.bandeng.community.CommunityProperties;
+import org.bandeng.community.MasterKeyCheck;
+import org.bandeng.community.importer.DirectoryCheck;
 import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.conversation.release.DialogUpdater;
 import org.bandeng.conversation.release.UpdatePlan;
@@ -83,6 +86,7 @@ class DatabaseUpgrade implements FlywayMigrationStrategy {
             log.info("Creating the tables");
         } else if (outdated || (plan != null && plan.hasChanges() && !plan.isInstallation())) {
             checkSettings();
+            checkKeyAndDirectory(flyway);
             Path file = backups.resolve("schema-%s.zip".formatted(current.getVersion()));
             // While the tables are old, the file of a failed attempt is outdated. Otherwise it is still a way back.
             backup(flyway, outdated ? file : Backup.unusedName(file));
@@ -132,6 +136,20 @@ class DatabaseUpgrade implements FlywayMigrationStrategy {
                 .forEach(context::getBean);
         if (!context.getBean(WeChatProperties.class).appId().isBlank()) {
             context.getBean(WeChatAccount.class);
+        }
+    }
+
+    /** The start uses both only after the migration, which is too late to refuse them. */
+    private void checkKeyAndDirectory(Flyway flyway) {
+        try (Connection connection = flyway.getConfiguration().getDataSource().getConnection()) {
+            context.getBean(MasterKeyCheck.class).check(connection);
+            DirectoryCheck.check(context.getBean(CommunityProperties.class).importFiles(), connection);
+        } catch (IOException | SQLException e) {
+            throw new CannotStartException(
+                    "The master key and the directory files could not be checked before the update: %s."
+                            .formatted(e.getMessage()),
+                    "Correct that and start again; nothing was changed.",
+                    e);
         }
     }
 

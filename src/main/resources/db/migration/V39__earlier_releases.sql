@@ -8,6 +8,16 @@ drop function if exists keep_former_references cascade;
 create table if not exists former_reference (kind text not null, key text not null, value text not null, primary key (kind, key));
 comment on table former_reference is 'What the numbers and codes in the messages of the first release stand for now';
 
+create table if not exists former_record (kind text not null, subject_id bigint not null, resident_id bigint references resident, at timestamptz not null, data jsonb not null);
+comment on table former_record is 'What the first release stored and the other tables have no column for; see docs/updating.md';
+comment on column former_record.subject_id is 'The activity if the kind begins with works, else the topic';
+create index former_record_of_resident on former_record (resident_id) where resident_id is not null;
+
+-- Running meetings and waiting broadcasts go on at once.
+with resumed as (delete from former_reference where kind like 'former-%' returning kind, key)
+insert into job (name, subject_id, due_at) select kind, key::bigint, 'epoch' from resumed;
+drop table if exists waiting_broadcast;
+
 -- 0501, 5楼01, 五零一 and 501# are room 501. Open polls know their voters by the old spelling, so these homes could vote again.
 create temporary table respelt_voter on commit drop as
 with plain as (

@@ -1,3 +1,13 @@
+-- V28 drops the broadcasts that still wait. This copies them while their table has the form that V25 gave it.
+do $copy$
+begin
+if to_regclass('waiting_broadcast') is null
+    and exists (select from pg_attribute where attrelid = to_regclass('broadcast') and attname = 'subject_id') then
+    create table waiting_broadcast as select subject, subject_id from broadcast where not done;
+end if;
+end
+$copy$;
+
 -- V30 gives questionnaires, meetings, agreements, works and shifts new numbers and then drops the old tables. But residents
 -- still hold messages with the old numbers. V30 is released and cannot change, so this adds a trigger to its last insert, the one
 -- into job, where both numbers are known. It does so only between V29 and V30 of a database with data.
@@ -12,6 +22,7 @@ if not exists (select from staff) then
 end if;
 
 create table former_reference (kind text not null, key text not null, value text not null, primary key (kind, key));
+create table former_record (kind text not null, subject_id bigint not null, resident_id bigint references resident, at timestamptz not null, data jsonb not null);
 
 create or replace function keep_former_references() returns trigger language plpgsql as $keep$
 declare
@@ -83,6 +94,53 @@ begin
             from unnest(array['很不满意', '不满意', '一般', '满意', '非常满意']) with ordinality marks(caption, score)))
     from old_topic t where t.status = 'reported' and m.notice = 'topic-reported' and m.facts ->> 'topic.number' = t.number::text
         and not exists (select from topic_mark where topic_id = t.id and resident_id = m.resident_id);
+
+    -- What today's tables have no column for. A slip loses its seal, and its place in the table tells nothing about its voter.
+    insert into former_record
+    select 'ballot-slip', t.number, (select resident_id from ballot_entry where ballot_id = b.id and voter = s.voter order by id desc limit 1), b.closes_at,
+        jsonb_build_object('poll', b.id, 'type', b.kind, 'receipt', s.receipt, 'choice', s.choice, 'voter', s.voter)
+    from ballot_slip s join ballot b on b.id = s.ballot_id join old_topic t on t.id = b.topic_id order by b.id, s.receipt;
+    insert into former_record
+    select 'ballot-entry', t.number, e.resident_id, e.at, jsonb_build_object('poll', b.id, 'voter', e.voter, 'source', e.source, 'staff', e.staff_id)
+        from ballot_entry e join ballot b on b.id = e.ballot_id join old_topic t on t.id = b.topic_id
+    union all select 'terms-hash', topic, null, updated_at, jsonb_build_object('hash', hash) from agreement where hash <> ''
+    union all select 'terms-confirmation', a.topic, p.resident_id, c.at, jsonb_build_object('hash', c.hash, 'side', p.side)
+        from agreement_confirmation c join agreement a on a.id = c.agreement_id join agreement_party p on p.id = c.party_id
+    union all select 'meeting-sign-up', m.topic, a.resident_id, a.at, jsonb_build_object('meeting', m.starts_at, 'status', a.status, 'words', a.words)
+        from attendance a join meeting m on m.id = a.occasion_id
+    union all select 'works-watcher', w.activity, x.resident_id, x.at, '{}' from works_watcher x join works w on w.id = x.works_id
+    union all select 'works-check', w.activity, null, c.due_on, jsonb_build_object('position', c.position, 'what', c.what, 'category', coalesce(w.categories[1], ''))
+        from works_check c join works w on w.id = c.works_id
+    union all select 'works-finding', w.activity, f.resident_id, f.at,
+            jsonb_build_object('position', f.position, 'good', f.good, 'words', f.words, 'media', f.media_id, 'ticket', k.number)
+        from works_finding f join works w on w.id = f.works_id left join ticket k on k.id = f.ticket_id;
+
+    -- Whoever signed up has not attended yet. Only staff see feedback, and it is erased with its author.
+    insert into topic_entry (topic_id, kind, resident_id, author, content, at)
+    select m.topic, 'feedback', a.resident_id, h.name,
+        concat('报名参加 ', m.starts_at::date, ' 的会', case a.status when 'waiting' then '（候补）' end, '：' || nullif(a.words, '')), a.at
+    from attendance a join meeting m on m.id = a.occasion_id join home h on h.id = a.resident_id where a.status in ('signed_up', 'waiting');
+    insert into volunteer_assignment (resident_id, title, status, at)
+    select f.resident_id, concat('监督施工“', w.title, '”，', c.what, case when f.good then '：没问题' else '：有问题' end, '。' || nullif(f.words, '')), 'done', f.at
+    from works_finding f join works_check c using (works_id, position) join works w on w.id = f.works_id order by f.at;
+    insert into activity_ticket
+    select w.activity, k.number from works_finding f join works w on w.id = f.works_id join ticket k on k.id = f.ticket_id on conflict do nothing;
+
+    -- A meeting that should have ended hours ago was forgotten. Its chair's messages must not become minutes.
+    update topic t set chair_id = m.convenor_id from meeting m
+    where m.topic = t.id and m.status = 'open' and m.ends_at > now() - interval '4 hours' and t.status in ('open', 'decided');
+
+    -- An insert into job would fire this trigger again, so the migration "earlier releases" turns these rows into jobs.
+    insert into former_reference
+    select 'former-meeting', id::text, '' from topic where chair_id is not null
+    union select 'former-topic-news', t.number::text, ''
+        from waiting_broadcast b join topic_event e on b.subject = 'event' and e.id = b.subject_id join old_topic t on t.id = e.topic_id
+    union select 'former-topic-news', c.topic::text, '' from waiting_broadcast b join canvass c on b.subject = 'canvass' and c.id = b.subject_id
+    union select 'former-topic-news', m.topic::text, ''
+        from waiting_broadcast b join meeting m on b.subject = 'occasion' and m.id = b.subject_id where m.status in ('planned', 'open')
+    union select 'former-activity-news', o.number::text, ''
+        from waiting_broadcast b join occasion o on b.subject = 'occasion' and o.id = b.subject_id where o.kind <> 'meeting' and o.roster_id is null
+    union select 'former-activity-news', w.activity::text, '' from waiting_broadcast b join works w on b.subject = 'works' and w.id = b.subject_id;
     return null;
 end
 $keep$;

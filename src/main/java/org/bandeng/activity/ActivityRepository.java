@@ -81,6 +81,15 @@ public class ActivityRepository implements PersonalDataStore, ParticipationSourc
     public Mono<Void> countItems(long id, int in, int out) {
         return sql.execute("update activity set items_in = $2, items_out = $3 where id = $1", id, in, out);
     }
+    /** Ends a volunteer's inspections of these works, or of all if the id is 0. Returns whether they had any. */
+    public Mono<Boolean> removeSupervisor(ResidentId resident, long id) {
+        return sql.update(
+                        "update activity set supervisor_id = null where supervisor_id = $1 and $2::bigint in (0, id)",
+                        resident,
+                        id)
+                .map(rows -> rows > 0);
+    }
+
     /** Returns the sign-ups by slot, in the order in which they came. Those beyond the capacity wait. */
     public Flux<SignUp> signUps(long activity) {
         return sql.query(SignUp.class, """

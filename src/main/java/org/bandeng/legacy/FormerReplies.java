@@ -32,6 +32,8 @@ class FormerReplies implements CommandAlias {
     /** A number, and perhaps words after it. */
     private static final String NUMBERED = GAP + "*+([0-9]{2,9})号?(?:" + GAP + "++(.{1,300}?))?[。!！]?";
 
+    private static final String PERHAPS_NUMBERED = GAP + "*+([0-9]{2,9})?号?[。!！]?";
+
     private static final Pattern SIGN_IN_SCENE = Pattern.compile("sign-in-([0-9]{3,9})");
 
     /** V30 gave the watchers of works this skill. */
@@ -57,7 +59,7 @@ class FormerReplies implements CommandAlias {
      */
     private record Match(String key, String words, MessageContext context) {
         long number() {
-            return Long.parseLong(key);
+            return key.isEmpty() ? 0 : Long.parseLong(key);
         }
     }
 
@@ -93,7 +95,15 @@ class FormerReplies implements CommandAlias {
                 lookUp(
                         "(?:陈述|诉求|提出)[\\s:：]++(?:([0-9]{3,6})" + GAP + "++)?(.{1,300})",
                         said -> calls.state(said.key, said.words, said.context)),
-                fixed("(?:撤回议题|交办|请能人|不监督了?)" + NUMBERED, said -> OUTDATED));
+                fixed("撤回议题" + PERHAPS_NUMBERED, said -> call(FormerTopicCommands.WITHDRAW, said.number(), "", "")),
+                fixed(
+                        "交办(?:" + GAP + "*议题)?" + NUMBERED,
+                        said -> call(FormerTopicCommands.HAND_OUT, said.number(), said.words, "")),
+                fixed("[请叫找问]能人" + NUMBERED, said -> call(VolunteerCallCommand.NAME, said.number(), said.words, "")),
+                lookUp("我?(?:不监督了?|退出监督|取消监督)" + PERHAPS_NUMBERED, said -> references
+                        .find(WORKS, said.key)
+                        .defaultIfEmpty(said.number())
+                        .map(works -> call(FormerWorksCommands.UNWATCH, works, "", ""))));
     }
 
     private List<Form> taps() {
@@ -120,8 +130,8 @@ class FormerReplies implements CommandAlias {
                 fixed("care:reached" + id, tap -> call(VisitService.PHONE, tap.number(), "1", "")),
                 fixed("care:not_reached" + id, tap -> call(VisitService.PHONE, tap.number(), "2", "")),
                 fixed("works:watch" + id, tap -> call("volunteer-skills", 0, WATCHING, "")),
-                // The checks of works were kept only as text.
-                fixed("works:(?:good|bad)" + id, tap -> OUTDATED));
+                lookUp("works:good" + id, tap -> on(WORKS, tap.key, FormerWorksCommands.GOOD, tap.words)),
+                lookUp("works:bad" + id, tap -> on(WORKS, tap.key, FormerWorksCommands.BAD, tap.words)));
     }
 
     @Override

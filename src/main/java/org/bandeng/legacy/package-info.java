@@ -6,9 +6,12 @@
             "community",
             "conversation",
             "conversation :: command",
+            "conversation :: release",
             "data",
+            "dialog",
             "notification",
             "poll",
+            "ticket",
             "topic",
             "visit",
             "volunteer"

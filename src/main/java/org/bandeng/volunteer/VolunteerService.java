@@ -73,6 +73,11 @@ public class VolunteerService implements TicketListener {
                         .assign(resident, null, title, ADVISED, false)
                         .then(notifications.send(List.of(resident), invitation)));
     }
+    /** Lists something that a resident has done without a ticket among their assignments. */
+    public Mono<Void> credit(ResidentId resident, String title) {
+        return volunteers.assign(resident, null, title, DONE, false).then();
+    }
+
     /** Gives the ticket to the volunteer unless somebody else has it; returns whether they have it now. */
     public Mono<Boolean> take(Ticket ticket, VolunteerAssignment own) {
         return volunteers

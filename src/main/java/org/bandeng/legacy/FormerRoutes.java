@@ -45,30 +45,32 @@ class FormerRoutes {
             Map.entry("/r/measures", "/r/action-items"),
             Map.entry("/simulator/mind", "/simulator/trace"));
 
-    /** Forms whose successor takes the same fields. */
-    private static final Map<String, String> FORMS = Map.of(
-            "/inbox/care",
-            "/inbox/visits",
-            "/inbox/care/adopt",
-            "/inbox/visits/adopt",
-            "/inbox/directory/people",
-            "/inbox/staff/roles",
-            "/inbox/directory/people/" + ID + "/{action:back|invitation|left}",
-            "/inbox/staff/{id}/{action}",
-            "/inbox/lessons/" + ID + "/withdraw",
-            "/inbox/corrections/{id}/withdraw");
+    /** Forms that have a successor. {@code ui/FormAdvice} turns the query into its fields. */
+    private static final Map<String, String> FORMS = Map.ofEntries(
+            Map.entry("/inbox/care", "/inbox/visits"),
+            Map.entry("/inbox/care/adopt", "/inbox/visits/adopt"),
+            Map.entry("/inbox/care/" + ID + "/forget", "/inbox/visits/remove?former-item={id}"),
+            Map.entry("/inbox/directory/people", "/inbox/staff/roles"),
+            Map.entry("/inbox/directory/people/" + ID + "/{action:back|invitation|left}", "/inbox/staff/{id}/{action}"),
+            Map.entry("/inbox/lessons/" + ID + "/withdraw", "/inbox/corrections/{id}/withdraw"),
+            Map.entry("/inbox/talents/" + ID + "/off", "/inbox/volunteers/remove?former-item={id}"),
+            Map.entry("/inbox/topics/" + ID + "/decide", "/inbox/topics/{id}/decision?note-as=rule"),
+            Map.entry("/inbox/topics/" + ID + "/report", "/inbox/topics/{id}/result?note-as=result"),
+            Map.entry(
+                    "/inbox/topics/" + ID + "/{form:refuse|leave|withdraw}", "/inbox/topics/{id}/drop?note-as=reason"));
+
+    /** The forms of works, and their successors below the page of the activity. */
+    private static final Map<String, String> WORKS_FORMS =
+            Map.of("tell", "progress", "finish", "result?note-as=result", "cancel", "cancel?note-as=reason");
 
     /** Forms that have no such successor, and the page that does their job. A redirect would look as if they had worked. */
     private static final Map<String, String> REPLACED_FORMS = Map.ofEntries(
-            Map.entry("/inbox/answers/{id}/delete", "/inbox/answers"),
             Map.entry("/inbox/care/{id}/{action}", "/inbox/visits"),
             Map.entry("/inbox/doorstep/{message}", "/inbox"),
             Map.entry("/inbox/talents/**", "/inbox/volunteers"),
             Map.entry("/inbox/tickets/{number}/here", "/inbox"),
             Map.entry("/inbox/topics/{id}/{form:ballot|measures}/**", "/inbox/topics"),
-            Map.entry(
-                    "/inbox/topics/{id}/{form:submit|refuse|schedule|decide|leave|progress|report|withdraw}",
-                    "/inbox/topics"),
+            Map.entry("/inbox/topics/{id}/{form:submit|schedule|progress}", "/inbox/topics"),
             Map.entry("/inbox/{page:agreements|canvasses}/**", "/inbox/topics"),
             Map.entry("/inbox/{page:occasions|rosters|works}/**", "/inbox/activities"));
 
@@ -77,6 +79,10 @@ class FormerRoutes {
         RouterFunctions.Builder routes = RouterFunctions.route();
         PAGES.forEach((former, present) -> routes.GET(former, request -> redirect(request, present)));
         FORMS.forEach((former, present) -> routes.POST(former, request -> redirect(request, present)));
+        WORKS_FORMS.forEach((former, present) -> routes.POST("/inbox/works/" + ID + "/" + former, request -> references
+                .find(WORKS, request.pathVariable("id"))
+                .flatMap(activity -> redirect(request, "/inbox/activities/" + activity + "/" + present))
+                .switchIfEmpty(gone("/inbox/activities"))));
         REPLACED_FORMS.forEach((former, page) -> routes.POST(former, request -> gone(page)));
         return routes.GET(
                         "/inbox/agreements/" + ID,

@@ -64,8 +64,21 @@ class FormAdvice implements WebFluxConfigurer, HandlerMethodArgumentResolver {
                     .flatMap(List::stream)
                     .filter(FormFieldPart.class::isInstance)
                     .forEach(part -> fields.add(part.name(), ((FormFieldPart) part).value()));
+            addFormerFields(fields, exchange.getRequest().getQueryParams());
             return fields;
         });
+    }
+
+    /** A redirect of an earlier release's form cannot change its body. So it names the field that takes the note, or the item. */
+    private static void addFormerFields(MultiValueMap<String, String> fields, MultiValueMap<String, String> query) {
+        String noteField = query.getFirst("note-as");
+        if (noteField != null) {
+            fields.putIfAbsent(noteField, fields.getOrDefault("note", List.of()));
+        }
+        List<String> item = query.get("former-item");
+        if (item != null) {
+            fields.putIfAbsent("item", item);
+        }
     }
 
     private List<Place> placesNamed(String words, PlaceDirectory directory) {

@@ -53,12 +53,14 @@ class EditorController {
      *
      * @param base the revision that the draft is based on
      * @param said the messages in the simulator, one per line
+     * @param act the button of the first release's form, which posted every action to one address
      */
     record Draft(
             String text,
             @Nullable String base,
             @Nullable String note,
-            @Nullable String said) {
+            @Nullable String said,
+            @Nullable String act) {
 
         Draft {
             text = Objects.requireNonNullElse(text, "").replace("\r\n", "\n").stripTrailing() + "\n";
@@ -124,8 +126,12 @@ class EditorController {
             @PathVariable String file,
             @ModelAttribute Draft draft,
             Model model) {
+        if (draft.act != null && !draft.act.equals("publish")) {
+            return draft.act.equals("replay") ? replay(file, draft, model) : check(file, draft, model);
+        }
         String present = dialogs.release().texts().getOrDefault(file, "");
-        if (!DialogFiles.revision(present).equals(draft.base)) {
+        String base = draft.act != null && draft.base == null ? DialogFiles.revision(present) : draft.base;
+        if (!DialogFiles.revision(present).equals(base)) {
             model.addAttribute("newer", present).addAttribute("base", DialogFiles.revision(present));
             return Mono.just(REPORT);
         }
@@ -135,7 +141,7 @@ class EditorController {
                 : publisher
                         .publish(
                                 file,
-                                String.valueOf(draft.base),
+                                String.valueOf(base),
                                 draft.text,
                                 user.id(),
                                 Objects.requireNonNullElse(draft.note, "").strip())

@@ -37,6 +37,7 @@ class SettingsController {
     private final List<SettingsForm> forms;
     private final DialogVersionRepository versions;
     private final MessageSource messages;
+    private final FormerAnswerController formerAnswers;
 
     /** The description of a row that a change adds or removes. */
     record Change(String table, String row, boolean added) {}
@@ -61,6 +62,13 @@ class SettingsController {
     @PostMapping
     Mono<String> change(@PathVariable String name, Form form, Locale language, Model model) {
         SettingsForm settings = named(name);
+        if (FormerAnswerController.adds(name, form)) {
+            return formerAnswers
+                    .add(form)
+                    .onErrorResume(
+                            ProblemsException.class,
+                            broken -> page(name, 0, language, model.addAttribute("problems", broken.problems())));
+        }
         String base = form.text("base", 40);
         List<Table> tables = settings.read("").stream()
                 .map(table -> table.withSubmittedRows(form.fields()))

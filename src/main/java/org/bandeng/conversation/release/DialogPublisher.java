@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -331,12 +332,33 @@ public class DialogPublisher {
                                 .isEmpty())
                 .map(Script::name)
                 .collect(Collectors.toSet());
-        List<Problem> problems = changed.isEmpty()
-                ? List.of()
-                : ScriptChecker.checkChanged(next.scripts(), changed).problems();
+        List<Problem> problems = changed.isEmpty() ? List.of() : newProblems(next, before, changed);
         if (!problems.isEmpty()) {
             throw new ProblemsException(problems);
         }
+    }
+
+    /** An update may leave a mistake in a published script. It must not keep staff from publishing other files. */
+    private static List<Problem> newProblems(DialogRelease next, DialogRelease before, Set<String> changed) {
+        List<Problem> problems = new ArrayList<>(
+                ScriptChecker.checkChanged(next.scripts(), changed).problems());
+        Predicate<Problem> untouched = problem -> {
+            String file = problem.file().replaceFirst(".*/", "");
+            return Objects.equals(next.texts().get(file), before.texts().get(file));
+        };
+        if (problems.stream().anyMatch(untouched)) {
+            List<Problem> known =
+                    ScriptChecker.checkChanged(before.scripts(), changed).problems();
+            problems.removeIf(untouched.and(
+                    problem -> known.stream().anyMatch(old -> kindOf(old).equals(kindOf(problem)))));
+        }
+        return problems;
+    }
+
+    /** Leaves out the figures and the example dialog of a message, which change with any rewording. */
+    private static String kindOf(Problem problem) {
+        return problem.file().replaceFirst(".*/", "") + ":" + problem.line()
+                + problem.message().replaceFirst("(?s)[0-9;\n].*", "");
     }
 
     private Map<String, FileTime> modificationTimes() {

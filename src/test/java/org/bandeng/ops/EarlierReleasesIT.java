@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.assertj.core.api.Assertions;
 import org.bandeng.BandengCommand;
+import org.bandeng.data.PersonalDataStore;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.notification.NoticeTemplates;
 import org.bandeng.support.Browser;
@@ -77,7 +78,9 @@ class EarlierReleasesIT {
                 if (sample.equals(ReleaseSample.all().get(0))) {
                     assertThat(updated).isTrue();
                     assertThat(rollBack(sample, stores)).contains("Stop every Bandeng");
+                    publishWithTheOldEditorForm(sample, program, stores);
                     resolveAConflictOnThePage(program, stores);
+                    eraseFromTheArchive(program, stores);
                 }
             }
 
@@ -108,6 +111,14 @@ class EarlierReleasesIT {
                     .hasStackTraceContaining("The tables could not be changed");
             assertThatThrownBy(() -> start(sample, stores, "--bandeng.wechat.encoding-aes-key=short"))
                     .hasStackTraceContaining("must have 43 letters");
+            Path people = Files.writeString(
+                    stores.data().resolve("people.csv"), "name,role,scope,rank,duty\n孙师傅,红管家,没有的小区,1,\n");
+            assertThatThrownBy(() -> start(sample, stores, "--bandeng.community.import=" + people))
+                    .hasStackTraceContaining("没有的小区");
+            // The first release had no master key. This is a key that another one has encrypted.
+            stores.execute("insert into secret (name, value) values ('other', ?)", "encrypted:" + "ab".repeat(64));
+            assertThatThrownBy(() -> start(sample, stores)).hasStackTraceContaining("The master key is not the one");
+            stores.execute("delete from secret where name = 'other'");
             Path own = Files.writeString(
                     stores.dialogs().resolve("laundry.yaml"), "dialog: laundry\nsteps:\n  - sya: 好\n");
             assertThatThrownBy(() -> start(sample, stores)).hasStackTraceContaining("laundry.yaml:3");
@@ -171,6 +182,34 @@ class EarlierReleasesIT {
                                 .onErrorComplete()
                                 .blockOptional()
                                 .isPresent());
+    }
+
+    /** A change of the phrases has every script checked, also those that were too long before it. */
+    private static void publishWithTheOldEditorForm(ReleaseSample sample, TestProgram program, SampleStores stores)
+            throws IOException, InterruptedException {
+        Path phrases = stores.dialogs().resolve("phrases.yaml");
+        SampleStory staff = new SampleStory(
+                program.address(), program.bean(Clock.class), stores, sample.pairs(ReleaseSample.VALUES));
+        String edited = Files.readString(phrases) + "# edited\n";
+
+        staff.submit(
+                "/inbox/dialogs/phrases.yaml",
+                Map.of("act", "check", "text", edited, "base", DialogFiles.revision(Files.readString(phrases))));
+        assertThat(phrases).content(StandardCharsets.UTF_8).doesNotContain("# edited");
+        assertThat(staff.submit("/inbox/dialogs/phrases.yaml", Map.of("act", "publish", "text", edited)))
+                .contains("said=published");
+        assertThat(phrases).content(StandardCharsets.UTF_8).contains("# edited");
+    }
+
+    private static void eraseFromTheArchive(TestProgram program, SampleStores stores) {
+        PersonalDataStore archive = program.bean("formerRecordRepository", PersonalDataStore.class);
+        String signedUp = stores.query("select resident_id from former_record where kind = 'meeting-sign-up'");
+        String kinds = "select distinct kind from former_record order by 1";
+
+        archive.erase(Long.parseLong(signedUp.replaceAll("\\D", ""))).block();
+        assertThat(stores.query(kinds)).doesNotContain("meeting-sign-up").contains("works-finding", "ballot-entry");
+        archive.expire(Instant.now().plus(Duration.ofDays(365))).block();
+        assertThat(stores.query(kinds)).isEqualTo("[ballot-slip, terms-hash, works-check]");
     }
 
     private static void resolveAConflictOnThePage(TestProgram program, SampleStores stores) {

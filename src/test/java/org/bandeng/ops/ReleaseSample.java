@@ -101,6 +101,10 @@ record ReleaseSample(Path folder) {
         Path database = folder.resolve(DATABASE);
         new Restore(stores.flyway().target(Rollback.versionOf(database)).load(), stores.data())
                 .restore(database, false);
+        Path more = folder.resolve("more.sql");
+        if (Files.exists(more)) {
+            stores.execute(Files.readString(more));
+        }
         for (Map.Entry<String, String> file : shipped().entrySet()) {
             DialogFiles.save(stores.dialogs(), file.getKey(), file.getValue());
             if (DialogFiles.isContent(Path.of(file.getKey()))) {

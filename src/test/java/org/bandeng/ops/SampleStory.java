@@ -69,6 +69,12 @@ final class SampleStory {
         results.assertAll();
     }
 
+    /** Posts a form as the administrator, with values that a story's line cannot hold. */
+    String submit(String path, Map<String, String> fields) throws IOException, InterruptedException {
+        post("/login", "username=admin&password=" + Staff.PASSWORD, "/login");
+        return textOf(post(path, fields.entrySet().stream(), "/inbox/account"));
+    }
+
     private String run(String verb, String rest, List<String> wanted) throws IOException, InterruptedException {
         List<String> words = List.of((rest + " ").split(" ", 2));
         String first = words.get(0);
@@ -114,13 +120,22 @@ final class SampleStory {
 
     private HttpResponse<String> post(String path, String fields, String pageWithToken)
             throws IOException, InterruptedException {
+        return post(
+                path,
+                Stream.of(fields.split("&", -1))
+                        .filter(field -> field.contains("="))
+                        .map(field -> field.split("=", 2))
+                        .map(field -> Map.entry(field[0], field[1].replace("|", "\n"))),
+                pageWithToken);
+    }
+
+    private HttpResponse<String> post(String path, Stream<Map.Entry<String, String>> fields, String pageWithToken)
+            throws IOException, InterruptedException {
         String token = Jsoup.parse(get(pageWithToken).body())
                 .select("input[name=_csrf]")
                 .val();
-        String body = Stream.of(("_csrf=" + token + "&" + fields).split("&", -1))
-                .filter(field -> field.contains("="))
-                .map(field -> field.split("=", 2))
-                .map(field -> field[0] + "=" + URLEncoder.encode(field[1].replace("|", "\n"), StandardCharsets.UTF_8))
+        String body = Stream.concat(Stream.of(Map.entry("_csrf", token)), fields)
+                .map(field -> field.getKey() + "=" + URLEncoder.encode(field.getValue(), StandardCharsets.UTF_8))
                 .collect(Collectors.joining("&"));
         return http.send(
                 HttpRequest.newBuilder(URI.create(address + path))

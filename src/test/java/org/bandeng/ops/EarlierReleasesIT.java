@@ -21,7 +21,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.assertj.core.api.Assertions;
 import org.bandeng.BandengCommand;
+import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.data.PersonalDataStore;
+import org.bandeng.dialog.check.ScriptChecker;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.notification.NoticeTemplates;
 import org.bandeng.support.Browser;
@@ -40,6 +42,20 @@ import org.springframework.web.reactive.HandlerMapping;
 /** Starts today's program on what each earlier release wrote, and goes back again. */
 class EarlierReleasesIT {
 
+    /** A script of the office whose answer does not fit into one message. */
+    private static final String TOO_LONG = """
+            dialog: rules
+            title: 公约
+            purpose: 念一遍公约。
+            owner: 居委会
+            start: [念公约]
+            steps:
+              - when: request.contains("破")
+                then:
+                  - go to: abuse
+              - say: %s
+            """.formatted("约".repeat(700));
+
     /** Sets the clock back to when the sample was recorded, so that its polls are still open. */
     static class RecordingTime {
         @Bean
@@ -55,6 +71,7 @@ class EarlierReleasesIT {
     void everythingGoesOnAndTheUpdateCanBeUndone(ReleaseSample sample) throws Exception {
         try (SampleStores stores = new SampleStores()) {
             sample.loadInto(stores);
+            Files.writeString(stores.dialogs().resolve("rules.yaml"), TOO_LONG);
             Snapshot before = Snapshot.of(stores);
             Set<String> declared = DeclaredRoutes.in(Path.of("target/classes"));
 
@@ -90,10 +107,10 @@ class EarlierReleasesIT {
                 Files.deleteIfExists(stores.dialogs());
                 Files.move(elsewhere, stores.dialogs());
                 long serial = Long.parseLong(
-                        stores.query("select last_value from ticket_serial").strip());
+                        stores.query("select last_value from ticket_serial").replaceAll("\\D", ""));
                 assertThat(rollBack(sample, stores)).contains("Start the previous release");
                 assertThat(Long.parseLong(
-                                stores.query("select nextval('ticket_serial')").strip()))
+                                stores.query("select nextval('ticket_serial')").replaceAll("\\D", "")))
                         .isGreaterThan(serial);
                 assertThat(Snapshot.of(stores)).isEqualTo(before);
             }
@@ -184,21 +201,26 @@ class EarlierReleasesIT {
                                 .isPresent());
     }
 
-    /** A change of the phrases has every script checked, also those that were too long before it. */
+    /** A change has the scripts checked that lead to it. One of them, {@code rules.yaml}, was too long before. */
     private static void publishWithTheOldEditorForm(ReleaseSample sample, TestProgram program, SampleStores stores)
             throws IOException, InterruptedException {
-        Path phrases = stores.dialogs().resolve("phrases.yaml");
+        Path script = stores.dialogs().resolve("abuse.yaml");
         SampleStory staff = new SampleStory(
                 program.address(), program.bean(Clock.class), stores, sample.pairs(ReleaseSample.VALUES));
-        String edited = Files.readString(phrases) + "# edited\n";
+        assertThat(ScriptChecker.checkChanged(
+                                program.bean(PublishedDialogs.class).scripts(), Set.of("abuse"))
+                        .problems()
+                        .toString())
+                .contains("rules.yaml", "bytes long");
+        String edited = Files.readString(script).replace("您消消气", "您别着急");
 
         staff.submit(
-                "/inbox/dialogs/phrases.yaml",
-                Map.of("act", "check", "text", edited, "base", DialogFiles.revision(Files.readString(phrases))));
-        assertThat(phrases).content(StandardCharsets.UTF_8).doesNotContain("# edited");
-        assertThat(staff.submit("/inbox/dialogs/phrases.yaml", Map.of("act", "publish", "text", edited)))
+                "/inbox/dialogs/abuse.yaml",
+                Map.of("act", "check", "text", edited, "base", DialogFiles.revision(Files.readString(script))));
+        assertThat(script).content(StandardCharsets.UTF_8).doesNotContain("您别着急");
+        assertThat(staff.submit("/inbox/dialogs/abuse.yaml", Map.of("act", "publish", "text", edited)))
                 .contains("said=published");
-        assertThat(phrases).content(StandardCharsets.UTF_8).contains("# edited");
+        assertThat(script).content(StandardCharsets.UTF_8).contains("您别着急");
     }
 
     private static void eraseFromTheArchive(TestProgram program, SampleStores stores) {

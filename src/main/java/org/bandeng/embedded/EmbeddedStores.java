@@ -76,10 +76,14 @@ final class EmbeddedStores implements ApplicationContextInitializer<Configurable
                 && isUnset(environment, "spring.data.redis.cluster.nodes")
                 && isUnset(environment, "spring.data.redis.sentinel.nodes");
         if (ownPostgreSql) {
-            requireNoLogin(environment, "spring.r2dbc.password", "spring.r2dbc.url");
+            checkLogin(
+                    environment,
+                    "spring.r2dbc.password",
+                    "spring.r2dbc.url",
+                    !Files.exists(path.resolve("postgresql")));
         }
         if (ownRedis) {
-            requireNoLogin(environment, "spring.data.redis.password", "spring.data.redis.url");
+            checkLogin(environment, "spring.data.redis.password", "spring.data.redis.url", false);
         }
         ConfiguredStores configured = new ConfiguredStores(environment);
         if (!ownPostgreSql) {
@@ -168,13 +172,21 @@ final class EmbeddedStores implements ApplicationContextInitializer<Configurable
         }
     }
 
-    /** A password without an address shows a misspelt or forgotten address. The data must not go to an embedded store then. */
-    private static void requireNoLogin(ConfigurableEnvironment environment, String password, String address) {
-        if (!isUnset(environment, password)) {
+    /**
+     * A password without an address may show a misspelt or forgotten address, so it must not create a new embedded database.
+     * The first release ignored it, and installations that ran with it go on.
+     */
+    private static void checkLogin(
+            ConfigurableEnvironment environment, String password, String address, boolean createsDatabase) {
+        if (isUnset(environment, password)) {
+            return;
+        }
+        if (createsDatabase) {
             throw new CannotStartException(
                     "%s is set, but %s is not.".formatted(password, address),
                     "Set the address too, or remove the password to use the embedded store.");
         }
+        log.warn("{} is ignored, because {} is not set. The embedded store is used.", password, address);
     }
 
     private static boolean isUnset(ConfigurableEnvironment environment, String property) {

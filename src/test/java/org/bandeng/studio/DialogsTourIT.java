@@ -169,7 +169,9 @@ class DialogsTourIT {
             await().atMost(SOON).until(() -> dialogs.refused() != null);
         }
 
-        try (TestProgram again = TestProgram.start(data, place)) {
+        // The first release ignored a store's password without its address, so existing data must open with one too.
+        try (TestProgram again =
+                TestProgram.start(data, place, "--spring.r2dbc.password=x", "--spring.data.redis.password=x")) {
             PublishedDialogs dialogs = again.bean(PublishedDialogs.class);
             assertThat(dialogs.scripts().named("pets")).isPresent();
             assertThat(dialogs.refused()).isNotNull();

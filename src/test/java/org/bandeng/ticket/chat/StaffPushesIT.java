@@ -228,7 +228,7 @@ class StaffPushesIT {
                 "<MediaId>a-voice</MediaId><Format>amr</Format><MsgId>" + TestResident.nextMsgId() + "</MsgId>"));
 
         assertThat(program.rows("""
-                        select open_id, facts::text from message m join resident r on r.id = m.resident_id
+                        select open_id, (facts::jsonb - 'time')::text as facts from message m join resident r on r.id = m.resident_id
                         where notice = 'work-voice' and open_id in ('%s', '%s')""".formatted(outsider.phone.openId(), viewer.phone.openId())))
                 .containsExactly(Map.of("open_id", outsider.phone.openId(), "facts", "{}"));
     }

@@ -855,8 +855,7 @@ final class DialogStackRunner {
         return turns - 1;
     }
 
-    @Nullable
-    Candidate home() {
+    @Nullable Candidate home() {
         return variables.home();
     }
 

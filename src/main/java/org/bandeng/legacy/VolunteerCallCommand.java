@@ -52,7 +52,7 @@ class VolunteerCallCommand implements ChatFeature {
     }
 
     private Mono<Notice> ask(Ticket ticket, Scope scope, String words) {
-        String[] parts = words.split("[\\s\u3000,，]+", 2);
+        String[] parts = words.split("[\\s\\u3000,，]+", 2);
         String skill = parts[0];
         return volunteers
                 .confirmed(scope)

@@ -125,6 +125,7 @@ class ScopesIT {
                         .replaceAll("/residents/\\{id}", "/residents/" + resident)
                         .replaceAll("\\{action}", "note")
                         .replace(":[0-9]+}", "}")
+                        .replace(":[0-9]{1,18}}", "}")
                         .replaceAll("\\{[a-z]+:([a-z]+)\\|[^}]*}", "$1")
                         .replaceAll("\\{[a-z]+}", "1"))
                 .sorted()

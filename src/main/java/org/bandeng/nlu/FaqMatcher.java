@@ -2,8 +2,11 @@ package org.bandeng.nlu;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -31,6 +34,9 @@ final class FaqMatcher {
     /** The weight of lexical similarity, which separates 居住证 from 身份证. */
     private static final double LEXICAL_WEIGHT = 0.15;
 
+    /** Below this similarity of meaning, not even the same words lift a question to a threshold. */
+    private static final double MIN_MEANING = (MIN_OFFICE_SCORE - LEXICAL_WEIGHT) / (1 - LEXICAL_WEIGHT);
+
     /** The parties that residents ask about. 物业电话多少 and 居委会电话多少 differ in one word, but need different answers. */
     private static final List<Pattern> PARTIES = Stream.of(
                     "物业|物管|管理处",
@@ -49,7 +55,8 @@ final class FaqMatcher {
 
     private static final int CACHE_SIZE = 1_000;
 
-    private final List<IndexedEntry> known;
+    private final List<Question> known;
+    private final EmbeddingIndex index;
     private final TextVectorizer vectorizer;
     private final NearestExamples others;
     private final String category;
@@ -59,9 +66,13 @@ final class FaqMatcher {
     private final Cache<String, Optional<Faq.Entry>> found =
             Caffeine.newBuilder().maximumSize(CACHE_SIZE).build();
 
-    private record IndexedEntry(Faq.Entry entry, List<TextVector> questions) {}
+    private record Question(Faq.Entry entry, TextVector vector) {}
 
-    private record ScoredEntry(Faq.Entry entry, double score, double meaning) {}
+    private record ScoredEntry(Faq.Entry entry, double score, double meaning) {
+        ScoredEntry orBetter(ScoredEntry other) {
+            return new ScoredEntry(entry, Math.max(score, other.score), Math.max(meaning, other.meaning));
+        }
+    }
 
     /**
      * @param category the category of questions
@@ -72,10 +83,11 @@ final class FaqMatcher {
         this.vectorizer = vectorizer;
         this.others = others;
         known = faq.entries().stream()
-                .map(entry -> new IndexedEntry(
-                        entry,
-                        entry.questions().stream().map(vectorizer::vector).toList()))
+                .flatMap(
+                        entry -> entry.questions().stream().map(words -> new Question(entry, vectorizer.vector(words))))
                 .toList();
+        index = new EmbeddingIndex(
+                known.stream().map(question -> question.vector().meaning()).toList());
         unanswered = faq.unanswered().stream().map(PlainText::withoutAddress).collect(Collectors.toUnmodifiableSet());
     }
 
@@ -85,9 +97,8 @@ final class FaqMatcher {
 
     private Optional<Faq.Entry> search(String words) {
         TextVector asked = vectorizer.vector(words);
-        List<ScoredEntry> fits = known.stream()
+        List<ScoredEntry> fits = fit(asked).stream()
                 .filter(each -> !isAboutAnotherParty(each.entry(), words))
-                .map(each -> fit(asked, each))
                 .sorted((a, b) -> Double.compare(b.score(), a.score()))
                 .toList();
         if (fits.isEmpty()) {
@@ -109,21 +120,28 @@ final class FaqMatcher {
         ScoredEntry best = meant.get(0);
         return best.score() > (own.isEmpty() ? MIN_SCORE : MIN_OFFICE_SCORE)
                         && meant.size() == 1
-                        && best.meaning() + (own.isEmpty() ? 0 : OFFICE_TOLERANCE)
-                                > others.closestOutside(category, unanswered, asked.meaning())
+                        && !others.hasOutside(
+                                category,
+                                unanswered,
+                                asked.meaning(),
+                                best.meaning() + (own.isEmpty() ? 0 : OFFICE_TOLERANCE))
                 ? Optional.of(best.entry())
                 : Optional.empty();
     }
 
-    private static ScoredEntry fit(TextVector asked, IndexedEntry known) {
-        double score = 0;
-        double meaning = 0;
-        for (TextVector question : known.questions()) {
-            double means = asked.semanticSimilarity(question);
-            meaning = Math.max(meaning, means);
-            score = Math.max(score, LEXICAL_WEIGHT * asked.lexicalSimilarity(question) + (1 - LEXICAL_WEIGHT) * means);
+    /** Scores the entries that have a question near enough in meaning. */
+    private Collection<ScoredEntry> fit(TextVector asked) {
+        Map<Faq.Entry, ScoredEntry> fits = new LinkedHashMap<>();
+        for (EmbeddingIndex.Match match : index.similar(asked.meaning(), MIN_MEANING)) {
+            Question question = known.get(match.position());
+            double score = LEXICAL_WEIGHT * asked.lexicalSimilarity(question.vector())
+                    + (1 - LEXICAL_WEIGHT) * match.similarity();
+            fits.merge(
+                    question.entry(),
+                    new ScoredEntry(question.entry(), score, match.similarity()),
+                    ScoredEntry::orBetter);
         }
-        return new ScoredEntry(known.entry(), score, meaning);
+        return fits.values();
     }
 
     private static boolean isAboutAnotherParty(Faq.Entry entry, String words) {

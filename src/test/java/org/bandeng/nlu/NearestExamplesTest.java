@@ -35,7 +35,7 @@ class NearestExamplesTest {
     @Test
     void ownExamplesCountAsOutsideOnlyWhenNamed() {
         SentenceEmbedding lamp = SentenceEncoder.shipped().encode("路灯坏了");
-        assertThat(examples.closestOutside("lighting", Set.of(), lamp)).isLessThan(0.8);
-        assertThat(examples.closestOutside("lighting", Set.of("路灯坏了"), lamp)).isCloseTo(1, within(0.01));
+        assertThat(examples.hasOutside("lighting", Set.of(), lamp, 0.8)).isFalse();
+        assertThat(examples.hasOutside("lighting", Set.of("路灯坏了"), lamp, 0.99)).isTrue();
     }
 }

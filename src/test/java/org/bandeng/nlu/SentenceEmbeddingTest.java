@@ -22,15 +22,6 @@ class SentenceEmbeddingTest {
         assertThat(vector(one).similarity(vector(other))).isCloseTo(cosine, within(0.01f));
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            3 4 9 | 3 4 -9 | 1
-            0 0 9 | 3 4 9 | 0
-            """)
-    void aRoughComparisonUsesOnlyLeadingDimensions(String one, String other, float cosine) {
-        assertThat(vector(one).leading(2).similarity(vector(other).leading(2))).isCloseTo(cosine, within(0.01f));
-    }
-
     private static SentenceEmbedding vector(String components) {
         String[] written = components.split(" ");
         float[] numbers = new float[written.length];

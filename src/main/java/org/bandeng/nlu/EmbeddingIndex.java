@@ -1,0 +1,95 @@
+package org.bandeng.nlu;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.stream.IntStream;
+
+/**
+ * Searches many embeddings, but compares only those whose {@link SimHash} is near. They lie in flat arrays, because fetching
+ * scattered objects from memory would take longer than comparing them.
+ */
+final class EmbeddingIndex {
+
+    /** Covers the error of the hashes, in bits. Each further bit finds a few more of the nearest, among a quarter more candidates. */
+    private static final int MARGIN = 12;
+
+    private final int dimensions;
+    private final byte[] values;
+    private final float[] units;
+    private final long[] hashes;
+
+    /** @param position where the embedding stood in the indexed list */
+    record Match(int position, float similarity) {}
+
+    EmbeddingIndex(List<SentenceEmbedding> embeddings) {
+        dimensions = embeddings.isEmpty() ? 0 : embeddings.get(0).dimensions();
+        values = new byte[embeddings.size() * dimensions];
+        units = new float[embeddings.size()];
+        hashes = new long[embeddings.size() * SimHash.WORDS];
+        for (int i = 0; i < units.length; i++) {
+            units[i] = embeddings.get(i).copyTo(values, i * dimensions);
+            System.arraycopy(SimHash.of(embeddings.get(i)), 0, hashes, i * SimHash.WORDS, SimHash.WORDS);
+        }
+    }
+
+    /** Returns the nearest embeddings in no particular order. Now and then one is missed, and the next takes its place. */
+    List<Match> nearest(SentenceEmbedding embedding, int count) {
+        PriorityQueue<Match> nearest = new PriorityQueue<>(Comparator.comparingDouble(Match::similarity));
+        for (int position : candidates(SimHash.of(embedding), count)) {
+            float similarity = similarity(embedding, position);
+            if (nearest.size() < count || similarity > nearest.element().similarity()) {
+                nearest.add(new Match(position, similarity));
+                if (nearest.size() > count) {
+                    nearest.remove();
+                }
+            }
+        }
+        return List.copyOf(nearest);
+    }
+
+    /** Returns nearly all embeddings that reach a similarity. */
+    List<Match> similar(SentenceEmbedding embedding, double least) {
+        long[] hash = SimHash.of(embedding);
+        int limit = SimHash.distanceAt(least) + MARGIN;
+        List<Match> similar = new ArrayList<>();
+        for (int position = 0; position < units.length; position++) {
+            if (SimHash.distance(hash, hashes, position) <= limit) {
+                float similarity = similarity(embedding, position);
+                if (similarity >= least) {
+                    similar.add(new Match(position, similarity));
+                }
+            }
+        }
+        return similar;
+    }
+
+    /** Returns the positions whose hashes are at most the margin farther than the {@code count} nearest hashes. */
+    private int[] candidates(long[] hash, int count) {
+        PriorityQueue<Integer> shortest = new PriorityQueue<>(Comparator.reverseOrder());
+        IntStream.Builder seen = IntStream.builder();
+        int reach = SimHash.BITS + 1;
+        for (int position = 0; position < units.length; position++) {
+            int distance = SimHash.distance(hash, hashes, position);
+            if (distance <= reach + MARGIN) {
+                seen.add(position);
+                if (distance < reach) {
+                    shortest.add(distance);
+                    if (shortest.size() > count) {
+                        shortest.remove();
+                        reach = shortest.element();
+                    }
+                }
+            }
+        }
+        int limit = reach + MARGIN;
+        return seen.build()
+                .filter(position -> SimHash.distance(hash, hashes, position) <= limit)
+                .toArray();
+    }
+
+    private float similarity(SentenceEmbedding embedding, int position) {
+        return embedding.similarity(values, position * dimensions, units[position]);
+    }
+}

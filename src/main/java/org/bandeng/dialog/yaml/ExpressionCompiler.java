@@ -1,5 +1,7 @@
 package org.bandeng.dialog.yaml;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.CelIssue;
 import dev.cel.common.CelValidationException;
@@ -36,6 +38,13 @@ final class ExpressionCompiler {
 
     private static final Map<ValueType, CelType> TYPES = Map.of(
             ValueType.TEXT, SimpleType.STRING, ValueType.NUMBER, SimpleType.INT, ValueType.FLAG, SimpleType.BOOL);
+
+    /** A draft or a new release has nearly the same expressions as the last one, and many scripts share some. */
+    private static final Cache<Source, Expression> COMPILED =
+            Caffeine.newBuilder().maximumSize(1_000).build();
+
+    private record Source(String text, Map<String, ValueType> known) {}
+
     private static final CelRuntime RUNTIME =
             CelRuntimeFactory.standardCelRuntimeBuilder().build();
     private static final Pattern UNDECLARED = Pattern.compile("undeclared reference to '([^']*)'.*", Pattern.DOTALL);
@@ -79,6 +88,17 @@ final class ExpressionCompiler {
             throw new InvalidExpressionException(
                     0, "this expression is longer than %d characters; use several \"when\"".formatted(MAX_CHARACTERS));
         }
+        Source key = new Source(source, Map.copyOf(known));
+        Expression compiled = COMPILED.getIfPresent(key);
+        if (compiled == null) {
+            compiled = compileAnew(source, known);
+            COMPILED.put(key, compiled);
+        }
+        return compiled;
+    }
+
+    private static Expression compileAnew(String source, Map<String, ValueType> known)
+            throws InvalidExpressionException {
         CelCompilerBuilder builder = CelCompilerFactory.standardCelCompilerBuilder();
         Variable.withFormer().stream()
                 .filter(variable -> !known.containsKey(variable.name()))

@@ -66,7 +66,13 @@ public final class AnswerPatterns {
         // Avoids a regular expression because this runs many times per turn.
         String narrow = Normalizer.normalize(words, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
         StringBuilder plain = new StringBuilder(narrow.length());
-        narrow.codePoints().filter(sign -> !isDecoration(sign)).forEach(plain::appendCodePoint);
+        for (int i = 0; i < narrow.length(); ) {
+            int sign = narrow.codePointAt(i);
+            if (!isDecoration(sign)) {
+                plain.appendCodePoint(sign);
+            }
+            i += Character.charCount(sign);
+        }
         return plain.toString();
     }
 

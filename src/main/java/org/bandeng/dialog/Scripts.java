@@ -13,6 +13,7 @@ public final class Scripts {
     private final Map<String, Script> byName = new LinkedHashMap<>();
     private final Map<String, Script> byEvent = new HashMap<>();
     private final List<Script> ticketScripts;
+    private final List<Script> reportScripts;
     /** The limit on older revisions. A day of editing leaves fewer than this in use. */
     private static final int MAX_OLDER_REVISIONS = 500;
 
@@ -25,6 +26,9 @@ public final class Scripts {
         byName.values().forEach(script -> script.head().events().forEach(event -> byEvent.putIfAbsent(event, script)));
         this.ticketScripts =
                 byName.values().stream().filter(Script::opensTicket).toList();
+        this.reportScripts = ticketScripts.stream()
+                .filter(script -> !script.answersQuestions())
+                .toList();
         byName.values()
                 .forEach(script -> script.head().starts().stream().sorted().forEach(word -> starts.add(word, script)));
         this.standardReplies = standardReplies;
@@ -59,6 +63,11 @@ public final class Scripts {
     /** Returns the scripts that open a ticket. */
     public List<Script> ticketScripts() {
         return ticketScripts;
+    }
+
+    /** Returns the scripts that open a ticket for anything but a question. */
+    public List<Script> reportScripts() {
+        return reportScripts;
     }
 
     public StandardReplies standardReplies() {

@@ -3,6 +3,8 @@ package org.bandeng.interpreter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
@@ -98,10 +100,9 @@ record ScriptChoice(Scripts scripts, Understanding understanding) {
 
     /** The message is known to be a report, so only the report scripts share the probability. */
     private Optional<Script> byModel(String words) {
+        Set<String> reports = scripts.reportScripts().stream().map(Script::name).collect(Collectors.toSet());
         List<Analysis.Guess> guesses = understanding.categories(words).stream()
-                .filter(guess -> scripts.named(guess.category())
-                        .filter(script -> script.opensTicket() && !script.answersQuestions())
-                        .isPresent())
+                .filter(guess -> reports.contains(guess.category()))
                 .toList();
         double all = guesses.stream().mapToDouble(Analysis.Guess::probability).sum();
         for (Analysis.Guess guess : guesses) {

@@ -53,7 +53,12 @@ public record Situation(
 
     /** Returns the newest open question of a source. */
     public Optional<OpenQuestion> question(OpenQuestion.Source source) {
-        return questions.stream().filter(each -> each.source() == source).findFirst();
+        for (OpenQuestion question : questions) {
+            if (question.source() == source) {
+                return Optional.of(question);
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns the open confirmation, if it is of this kind. */

@@ -48,7 +48,8 @@ public record LearnedExamples(List<Example> examples, List<Alias> aliases) {
         scripts.forEach((category, sentences) -> all.put(
                 category,
                 new ArrayList<>(sentences.stream()
-                        .filter(sentence -> !corrections.containsKey(PlainText.withoutAddress(sentence)))
+                        .filter(sentence ->
+                                corrections.isEmpty() || !corrections.containsKey(PlainText.withoutAddress(sentence)))
                         .toList())));
         corrections.values().forEach(correction -> {
             for (int i = 0; i < WEIGHT; i++) {

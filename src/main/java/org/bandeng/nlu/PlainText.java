@@ -26,6 +26,9 @@ public final class PlainText {
 
     /** Keeps only letters and digits, in half-width lower case. */
     static String of(String text) {
+        if (isOnlyHan(text)) {
+            return text;
+        }
         // Start-up reads 70,000 examples, so run a pattern only if it can match.
         String narrow = toHalfWidth(text).toLowerCase(Locale.ROOT);
         String named = hasAny(narrow, "市县省镇区") ? ANONYMOUS.matcher(narrow).replaceAll("") : narrow;
@@ -44,6 +47,16 @@ public final class PlainText {
     public static String withoutAddress(String text) {
         String plain = of(text);
         return hasAny(plain, "号栋幢座元") ? ADDRESS.matcher(plain).replaceAll("") : plain;
+    }
+
+    /** Such a text is plain already. Most are, because the models normalize each other's input again. */
+    private static boolean isOnlyHan(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) < '一' || text.charAt(i) > '龥') {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static boolean hasAny(String text, String characters) {

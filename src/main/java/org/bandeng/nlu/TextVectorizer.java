@@ -11,8 +11,8 @@ import java.util.stream.LongStream;
  */
 public final class TextVectorizer {
 
-    /** The pairs and triples of characters that occur, ascending. */
-    private final long[] grams;
+    /** The pairs and triples of characters that occur. */
+    private final TermIndex index;
 
     /** In how many sentences each of them occurs. */
     private final short[] sentencesWith;
@@ -26,7 +26,8 @@ public final class TextVectorizer {
                 .flatMapToLong(sentence -> Arrays.stream(distinct(grams(sentence))))
                 .sorted()
                 .toArray();
-        this.grams = distinct(all);
+        long[] grams = distinct(all);
+        this.index = new TermIndex(grams);
         this.sentencesWith = new short[grams.length];
         int gram = 0;
         for (long each : all) {
@@ -72,7 +73,7 @@ public final class TextVectorizer {
     }
 
     private double rarity(long gram) {
-        int known = Arrays.binarySearch(grams, gram);
+        int known = index.positionOf(gram);
         return Math.log((1.0 + sentences) / (1 + (known < 0 ? 0 : sentencesWith[known]))) + 1;
     }
 

@@ -5,6 +5,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import org.bandeng.chinese.FuzzyPinyin;
@@ -29,10 +30,15 @@ final class TfIdf {
 
     private static final int SYLLABLE_BITS = 31;
 
+    /** By character, 0 until it is needed. Threads that race write the same value. */
+    private static final int[] SYLLABLE_HASHES = new int[Character.MAX_VALUE + 1];
+
     private final boolean extended;
 
     /** Ascending. */
     private final long[] terms;
+
+    private final TermIndex index;
 
     /** The inverse document frequency of each term. */
     private final float[] rarity;
@@ -40,6 +46,7 @@ final class TfIdf {
     private TfIdf(boolean extended, long[] terms, float[] rarity) {
         this.extended = extended;
         this.terms = terms;
+        this.index = new TermIndex(terms);
         this.rarity = rarity;
     }
 
@@ -58,11 +65,12 @@ final class TfIdf {
      * @param extended whether triples, pairs with a gap and pairs of syllables are terms, too
      */
     static TfIdf of(Collection<String> sentences, int least, boolean extended) {
-        Map<Long, Integer> sentencesWith = new TreeMap<>();
+        Map<Long, Integer> counts = new HashMap<>();
         sentences.forEach(sentence -> Arrays.stream(terms(sentence, extended))
                 .distinct()
-                .forEach(term -> sentencesWith.merge(term, 1, Integer::sum)));
-        sentencesWith.values().removeIf(count -> count < least);
+                .forEach(term -> counts.merge(term, 1, Integer::sum)));
+        counts.values().removeIf(count -> count < least);
+        Map<Long, Integer> sentencesWith = new TreeMap<>(counts);
         long[] terms =
                 sentencesWith.keySet().stream().mapToLong(Long::longValue).toArray();
         float[] rarity = new float[terms.length];
@@ -90,7 +98,7 @@ final class TfIdf {
             while (next < all.length && all[next] == all[i]) {
                 next++;
             }
-            int number = Arrays.binarySearch(terms, all[i]);
+            int number = index.positionOf(all[i]);
             if (number >= 0) {
                 numbers[known] = number;
                 values[known] = (next - i == 1 ? 1 : (float) (1 + Math.log(next - i))) * rarity[number];
@@ -108,16 +116,14 @@ final class TfIdf {
 
     /** Maps each term of another vocabulary to its index here, which is negative if the term is unknown. */
     int[] indexesOf(TfIdf other) {
-        return Arrays.stream(other.terms)
-                .mapToInt(term -> Arrays.binarySearch(terms, term))
-                .toArray();
+        return Arrays.stream(other.terms).mapToInt(index::positionOf).toArray();
     }
 
     /** Returns the share of the text's character pairs that are known, from 0 to 1. */
     double knownPairShare(String text) {
         int known = 0;
         for (int i = 1; i < text.length(); i++) {
-            known += Arrays.binarySearch(terms, pair(text, i)) >= 0 ? 1 : 0;
+            known += index.positionOf(pair(text, i)) >= 0 ? 1 : 0;
         }
         return text.length() < 2 ? 0 : (double) known / (text.length() - 1);
     }
@@ -141,7 +147,7 @@ final class TfIdf {
                     terms[count++] = GAP | both(text, first, i);
                 }
                 long before = syllable;
-                syllable = FuzzyPinyin.primarySyllable(text.charAt(i)).hashCode() & Integer.MAX_VALUE;
+                syllable = syllableOf(text.charAt(i));
                 if (i > 0) {
                     terms[count++] = SYLLABLES | before << SYLLABLE_BITS | syllable;
                 }
@@ -149,6 +155,13 @@ final class TfIdf {
         }
         Arrays.sort(terms, 0, count);
         return Arrays.copyOf(terms, count);
+    }
+
+    private static int syllableOf(char character) {
+        if (SYLLABLE_HASHES[character] == 0) {
+            SYLLABLE_HASHES[character] = FuzzyPinyin.primarySyllable(character).hashCode() & Integer.MAX_VALUE;
+        }
+        return SYLLABLE_HASHES[character];
     }
 
     /** The term of a character and the one before it. */

@@ -41,6 +41,7 @@ final class Features {
     private final Message message;
     private final String stage;
     private final Map<String, TextVector> vectors = new HashMap<>();
+    private final Map<String, String> kinds = new HashMap<>();
 
     Features(Situation situation, Message message) {
         this.situation = situation;
@@ -152,6 +153,10 @@ final class Features {
 
     /** Returns what kind of script the part most probably belongs to, and how probably. */
     private String kindOf(Part part) {
+        return kinds.computeIfAbsent(part.letters(), letters -> describeKind(part));
+    }
+
+    private String describeKind(Part part) {
         String kind = situation
                 .scripts()
                 .named(part.likeliest())
@@ -287,8 +292,8 @@ final class Features {
 
     /** Returns the highest probability of a kind of fault other than the script's. */
     private double otherFault(Part part, String script) {
-        return situation.scripts().ticketScripts().stream()
-                .filter(other -> !other.name().equals(script) && !other.head().inPassing() && !other.answersQuestions())
+        return situation.scripts().reportScripts().stream()
+                .filter(other -> !other.name().equals(script) && !other.head().inPassing())
                 .mapToDouble(other -> part.probabilityOf(other.name()))
                 .max()
                 .orElse(0);

@@ -21,11 +21,13 @@ import org.bandeng.nlu.Understanding;
  *
  * @param letters the text without addresses, personal data and punctuation
  * @param categories the character model's probability of each script
+ * @param likeliest the most probable script
  */
 record Part(
         Input.Words words,
         String letters,
         Map<String, Double> categories,
+        String likeliest,
         TextVector vector,
         Set<PersonalData.Kind> personal) {
 
@@ -67,10 +69,12 @@ record Part(
 
     private static Part of(Input.Words words, String letters, Set<PersonalData.Kind> personal, Message message) {
         Understanding understanding = message.reader().understanding();
+        Map<String, Double> categories = understanding.categoriesByCharacters(letters);
         return new Part(
                 words,
                 letters,
-                understanding.categoriesByCharacters(letters),
+                categories,
+                likeliestOf(categories),
                 understanding.vectorizer().vector(letters),
                 personal);
     }
@@ -88,7 +92,7 @@ record Part(
     }
 
     /** Returns the most probable script; the first by name if several are. */
-    String likeliest() {
+    private static String likeliestOf(Map<String, Double> categories) {
         return categories.entrySet().stream()
                 .min(Map.Entry.<String, Double>comparingByValue().reversed().thenComparing(Map.Entry.comparingByKey()))
                 .map(Map.Entry::getKey)

@@ -43,13 +43,14 @@ public final class PlaceReader {
 
     /** @param within the place mentioned earlier in the conversation, or null */
     public PlaceReading read(String words, @Nullable Place within) {
-        String text = PlaceText.of(words);
+        String normalized = PlaceText.normalize(words);
+        String text = Corrections.apply(normalized);
         PlaceReading meant = readText(text, within);
         if (meant.named()) {
             return meant;
         }
         // The correction may not concern the place, so try the whole text: 健身园那个 不对 是扭腰的圆盘.
-        String all = PlaceText.withRetracted(words);
+        String all = Corrections.withoutDenied(normalized);
         return all.equals(text) ? meant : readText(all, within);
     }
 

@@ -74,17 +74,8 @@ final class PlaceText {
 
     private PlaceText() {}
 
-    /** Normalizes the text to the directory's spelling and removes retracted and negated parts. */
-    static String of(String words) {
-        return Corrections.apply(normalize(words));
-    }
-
-    /** Normalizes the text and removes negated parts, but keeps retracted ones. */
-    static String withRetracted(String words) {
-        return Corrections.withoutDenied(normalize(words));
-    }
-
-    private static String normalize(String words) {
+    /** Normalizes the text to the directory's spelling. */
+    static String normalize(String words) {
         String text = PlainText.toHalfWidth(words).toLowerCase(Locale.ROOT);
         if (!NUMBERED.matcher(simplify(text)).find()) {
             return ChineseNumbers.toDigits(simplify(text));

@@ -18,6 +18,8 @@ final class UnknownPlaces {
 
     private static final Pattern SQUARE = Pattern.compile("(" + HAN + "{2})(?:广场(?!舞)|公园)");
 
+    private static final String LAST_CHARACTERS = "园苑区村寓馆府庭湾城路道街场";
+
     /** Words before 小区, 路 or 广场 that are not names. */
     private static final Pattern NO_NAME = Pattern.compile(
             ".*(?:[区我们咱本这那个你的住在整全进出到外是旧壁他别近型档通各每马公道走铁电网线短断管思水陆堵占让修铺带迷大小条了过上下一半问末后前入绕问顺挡拦路面侧旁]|门口|不[清见着了]|[旁路外里楼这那后前]边)$");
@@ -26,7 +28,10 @@ final class UnknownPlaces {
 
     /** Whether the text names an unknown place. The caller must blank out known names first. */
     static boolean isMentionedIn(String text) {
-        return List.of(COMPOUND, STREET, SQUARE).stream().anyMatch(pattern -> names(pattern.matcher(text)));
+        // The patterns try several lengths of a name at every character, and few messages have one of their last
+        // characters.
+        return text.chars().anyMatch(sign -> LAST_CHARACTERS.indexOf(sign) >= 0)
+                && List.of(COMPOUND, STREET, SQUARE).stream().anyMatch(pattern -> names(pattern.matcher(text)));
     }
 
     private static boolean names(Matcher matcher) {

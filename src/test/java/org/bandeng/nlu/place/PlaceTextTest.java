@@ -19,7 +19,7 @@ class PlaceTextTest {
             五百零一 | 501
             """)
     void spellingsOfAnAddressAreUnified(String said, String text) {
-        assertThat(PlaceText.of(said)).isEqualTo(text);
+        assertThat(Corrections.apply(PlaceText.normalize(said))).isEqualTo(text);
     }
 
     @ParameterizedTest
@@ -31,13 +31,13 @@ class PlaceTextTest {
             二起三栋 | 2期3栋
             """)
     void misheardAddressWordsAreCorrected(String heard, String text) {
-        assertThat(PlaceText.of(heard)).isEqualTo(text);
+        assertThat(Corrections.apply(PlaceText.normalize(heard))).isEqualTo(text);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"3号漏水", "3号楼1-2单元", "3号楼2门口", "是不是3号楼", "不是3号楼吗", "我家住3号楼"})
     void wordsThatOnlyResembleMistakesAreKept(String said) {
-        assertThat(PlaceText.of(said)).isEqualTo(said);
+        assertThat(Corrections.apply(PlaceText.normalize(said))).isEqualTo(said);
     }
 
     @ParameterizedTest
@@ -50,6 +50,6 @@ class PlaceTextTest {
             东门口结了一层冰 | 东门 | 1层
             """)
     void onlyTheAddressThatIsMeantRemains(String said, String meant, String dropped) {
-        assertThat(PlaceText.of(said)).contains(meant).doesNotContain(dropped);
+        assertThat(Corrections.apply(PlaceText.normalize(said))).contains(meant).doesNotContain(dropped);
     }
 }

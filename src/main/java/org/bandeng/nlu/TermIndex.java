@@ -1,0 +1,35 @@
+package org.bandeng.nlu;
+
+/** A hash table from terms to their positions in an array. A binary search would miss the processor's cache at most of its steps. */
+final class TermIndex {
+
+    /** 2^64 divided by the golden ratio, which spreads neighbouring terms over the table. */
+    private static final long SPREAD = 0x9E3779B97F4A7C15L;
+
+    private final long[] terms;
+
+    /** Positions counted from 1; 0 is an empty slot. */
+    private final int[] slots;
+
+    /** @param terms without duplicates */
+    TermIndex(long[] terms) {
+        this.terms = terms;
+        this.slots = new int[terms.length * 3 / 2 + 1];
+        for (int i = 0; i < terms.length; i++) {
+            slots[slotOf(terms[i])] = i + 1;
+        }
+    }
+
+    /** Returns the position of a term; -1 if it is unknown. */
+    int positionOf(long term) {
+        return slots[slotOf(term)] - 1;
+    }
+
+    private int slotOf(long term) {
+        int slot = (int) ((((term * SPREAD) >>> Integer.SIZE) * slots.length) >>> Integer.SIZE);
+        while (slots[slot] != 0 && terms[slots[slot] - 1] != term) {
+            slot = slot + 1 == slots.length ? 0 : slot + 1;
+        }
+        return slot;
+    }
+}

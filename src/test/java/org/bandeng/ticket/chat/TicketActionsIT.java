@@ -100,7 +100,7 @@ class TicketActionsIT extends TownStories {
                 .containsEntry("changed", "true")
                 .containsEntry("ticket.assignee", "赵师傅")
                 .containsEntry("ticket.due", "今天22:00");
-        assertThat(hears(fitterZhao, "改成当天办")).contains("消防车进不来");
+        assertThat(hears(fitterZhao, "消防车进不来")).contains("编号 " + number, "改成当天办");
         assertThat(does(auntLi, new DialogAction.Prioritize(number, "快点"))).containsEntry("changed", "false");
     }
 

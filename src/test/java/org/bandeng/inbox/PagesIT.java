@@ -36,8 +36,8 @@ import org.openqa.selenium.Dimension;
 import org.springframework.security.crypto.password.PasswordEncoder;
 
 /**
- * Checks the layout and accessibility of the inbox pages on a PC and a phone, in light and dark themes. Screenshots go
- * to {@code target/screens}; page sizes and first-paint times go to {@code pages.tsv}.
+ * Checks the layout and accessibility of the inbox pages on a PC and a phone, in light and dark themes. With {@code -Dscreens},
+ * screenshots go to {@code target/screens}; page sizes and first-paint times go to {@code pages.tsv}.
  */
 class PagesIT {
 

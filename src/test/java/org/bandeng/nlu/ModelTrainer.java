@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.interpreter.learned.LabelledTurn;
@@ -55,13 +56,14 @@ final class ModelTrainer {
     }
 
     private static Map<UUID, CharacterModel> train() {
+        CompletableFuture<CharacterModel> danger = CompletableFuture.supplyAsync(ModelTrainer::trainDanger);
         Map<UUID, CharacterModel> models = new HashMap<>();
         for (TrainingData data : TrainingData.all()) {
             models.put(
                     TrainedModels.key(data.examples(), data.extended()),
                     CharacterModel.train(data.examples(), data.extended()));
         }
-        models.put(TrainedModels.key(EmergencyDetector.DANGER), trainDanger());
+        models.put(TrainedModels.key(EmergencyDetector.DANGER), danger.join());
         return models;
     }
 

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.bandeng.support.PackagedProgram;
-import org.bandeng.support.TestEnvironment;
+import org.bandeng.support.PreparedData;
 import org.junit.jupiter.api.Test;
 
 /** The operator presses Ctrl-C. */
@@ -25,7 +25,7 @@ class ShutdownIT {
 
     @Test
     void theProgramAndItsStoresStopQuicklyDespiteOpenEventStreams() throws Exception {
-        Path data = TestEnvironment.temporary();
+        Path data = PreparedData.directory();
         PackagedProgram program = PackagedProgram.start(data);
         HttpClient page =
                 HttpClient.newBuilder().cookieHandler(new CookieManager()).build();

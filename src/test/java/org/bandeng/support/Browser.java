@@ -32,7 +32,7 @@ public final class Browser implements AutoCloseable {
     public static final Dimension PHONE = new Dimension(390, 844);
 
     private static final Duration PATIENCE = Duration.ofSeconds(15);
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(50);
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(100);
     private static final Path SCREENS = Path.of("target", "screens");
 
     /**
@@ -212,13 +212,14 @@ public final class Browser implements AutoCloseable {
                         css));
     }
 
+    /** Returns the visible text of the elements. The driver's own way takes a call for each, and walks them in a script. */
     public String text(String css) {
         try {
-            return String.join(
-                    "\n",
-                    driver.findElements(By.cssSelector(css)).stream()
-                            .map(WebElement::getText)
-                            .toList());
+            return String.valueOf(driver.executeScript("""
+                    const lines = element => element.innerText.split('\\n').map(line => line.replace(/[ \\t\\u00a0]+/g, ' ').trim());
+                    return [...document.querySelectorAll(arguments[0])]
+                        .map(each => each.checkVisibility() ? lines(each).filter(line => line).join('\\n') : '')
+                        .join('\\n');""", css));
         } catch (WebDriverException e) {
             // The page is being replaced. The driver reports this with various exceptions.
             return "";
@@ -280,8 +281,11 @@ public final class Browser implements AutoCloseable {
         }
     }
 
-    /** Saves a screenshot for manual review. */
+    /** Saves a screenshot for manual review, if the tests run with {@code -Dscreens}. */
     public void photograph(String name) {
+        if (!Boolean.getBoolean("screens")) {
+            return;
+        }
         try {
             Files.createDirectories(SCREENS);
             Files.write(SCREENS.resolve(name + ".png"), driver.getScreenshotAs(OutputType.BYTES));

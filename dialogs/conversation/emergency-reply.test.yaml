@@ -615,6 +615,25 @@ stories:
           - 别翻窗、别爬阳台。警察和消防员能破门，要告诉他们门打不开；一边隔着门说话，一边找有钥匙的家人。
           - 您的话幸福里物业服务中心看得到。
 
+  - case: 停电，制氧机停了
+    on: "emergency-reply"
+    given:
+      ticket.number: "1013"
+      ticket.office: 幸福里物业服务中心
+      ticket.title: 紧急情况
+      ticket.status: dispatched
+      ticket.told: "true"
+      alarm: injury
+      wants: advice
+      need: "life-support"
+    turns:
+      - resident: 制氧机停了 家里也没有呼吸机
+        does: [AddToTicket]
+        bot:
+          - 请马上打 120，说清楚楼号单元，开免提照着做。
+          - 有备用电池马上接上。吸氧的换氧气瓶或氧气袋，别点蜡烛、别抽烟。呼吸机不送气，光吸氧不够：摘下面罩（脖子上的管子别拔），有急救气囊就照 120 说的捏。身边别离人；叫不醒又没有正常呼吸，马上让人躺平，用力按压胸口正中。
+          - 您的话幸福里物业服务中心看得到。
+
   - case: 被压住
     on: "emergency-reply"
     given:

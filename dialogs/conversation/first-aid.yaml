@@ -20,12 +20,12 @@ steps:
     then:
       - set: topic
         to: '"bite"'
-  - when: (alarm == "injury" || wants != "") && request.matches("没有?呼吸($|[^困])|[人他她爸妈子伴].{0,4}没气了|不喘气|没有?心跳") && !request.matches("不是没")
+  - when: (alarm == "injury" || wants != "") && request.matches("没有?呼吸($|[^困机])|[人他她爸妈子伴].{0,4}没气了|不喘气|没有?心跳") && !request.matches("不是没")
     then:
       - set: topic
         to: '"no-breathing"'
   - set: hurt
-    to: 'topic in ["no-breathing", "unconscious", "choking", "bleeding", "bite", "burn", "seizure", "sudden-illness", "poisoning"] ? "yes" : ""'
+    to: 'topic in ["no-breathing", "unconscious", "choking", "bleeding", "bite", "burn", "seizure", "sudden-illness", "poisoning", "life-support"] ? "yes" : ""'
   # 一般的话：刚报危险时说，问怎么办又没说具体情形时也说。照一般的话去做反而有危险的，不说。
   - set: general
     to: >-
@@ -171,6 +171,9 @@ steps:
       - when: topic == "poisoning"
         then:
           - say: 别催吐，别灌水。留好药瓶或包装给医生看；人发困就侧躺，身边别离人。
+      - when: topic == "life-support"
+        then:
+          - say: 有备用电池马上接上。吸氧的换氧气瓶或氧气袋，别点蜡烛、别抽烟。呼吸机不送气，光吸氧不够：摘下面罩（脖子上的管子别拔），有急救气囊就照 120 说的捏。身边别离人；叫不醒又没有正常呼吸，马上让人躺平，用力按压胸口正中。
   - when: topic != "" && hurt == ""
     then:
       - when: topic == "cannot-move"

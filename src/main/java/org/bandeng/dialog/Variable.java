@@ -128,7 +128,7 @@ public record Variable(String name, ValueType type, String from, int longest, Li
         registerEnum(
                 "on: emergency",
                 "need",
-                "no-breathing unconscious choking bleeding bite burn seizure sudden-illness poisoning"
+                "no-breathing unconscious choking bleeding bite burn seizure sudden-illness poisoning life-support"
                         + " cannot-move food-or-medicine locked-door oil-fire put-out trapped flood garage go-back-in"
                         + " others-inside find-valve cut-power use-switch force-door lift-drops child-at-window jumper"
                         + " where-to-search confront cannot-call meet-rescuers rescuers-here company-number",

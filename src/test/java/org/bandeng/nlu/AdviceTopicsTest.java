@@ -21,6 +21,8 @@ class AdviceTopicsTest {
         "injury, 要不要给他喝水, food-or-medicine",
         "crime, 有人被捅了 流血了, bleeding",
         "crime, 不敢出声 你们帮我报警, cannot-call",
+        "injury, 我家停电了，老人的制氧机用不了, life-support",
+        "injury, 停电了 我妈的呼吸机停了, life-support",
         "fire, 油锅起火了, oil-fire",
         "fire, 能泼水吗, put-out",
         "fire, 楼道里全是烟 我在6楼, trapped",

@@ -811,9 +811,9 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- One more than a small machine has cores, because many tests wait for a time limit or a job. -->
-          <forkCount>3</forkCount>
-          <!-- The same on every machine, and the last classes are short, so that no fork waits long at the end. -->
+          <!-- Two at a time: each waits most of its time for what the program does by itself. -->
+          <forkCount>2</forkCount>
+          <!-- The same on every machine, and the last classes are short, so that neither fork waits long at the end. -->
           <runOrder>alphabetical</runOrder>
           <argLine>@{argLine} ${test.jvm}</argLine>
         </configuration>

@@ -216,9 +216,9 @@ public final class Browser implements AutoCloseable {
     public String text(String css) {
         try {
             return String.valueOf(driver.executeScript("""
-                    const lines = element => element.innerText.split('\\n').map(line => line.replace(/[ \\t\\u00a0]+/g, ' ').trim());
+                    const lines = element => (element.innerText ?? element.textContent).split('\\n').map(line => line.replace(/[ \\t\\u00a0]+/g, ' ').trim());
                     return [...document.querySelectorAll(arguments[0])]
-                        .map(each => each.checkVisibility() ? lines(each).filter(line => line).join('\\n') : '')
+                        .map(each => each.checkVisibility({ opacityProperty: true, visibilityProperty: true }) ? lines(each).filter(line => line).join('\\n') : '')
                         .join('\\n');""", css));
         } catch (WebDriverException e) {
             // The page is being replaced. The driver reports this with various exceptions.

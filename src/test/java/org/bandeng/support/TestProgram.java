@@ -49,9 +49,8 @@ public final class TestProgram implements AutoCloseable {
                 "--server.port=0",
                 "--bandeng.data-dir=" + dataDirectory,
                 "--bandeng.embedded.binaries=" + BINARIES,
-                // Runs due jobs quickly, so that tests do not wait long. Polling more often would take the cores from
-                // other tests.
-                "--bandeng.job-interval=750ms",
+                // Runs due jobs quickly, so that tests do not wait long.
+                "--bandeng.job-interval=300ms",
                 // With one connection, code that requests a second while holding one deadlocks and fails its test.
                 "--spring.r2dbc.pool.initial-size=1",
                 "--spring.r2dbc.pool.max-size=1",

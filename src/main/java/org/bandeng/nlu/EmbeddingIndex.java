@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
@@ -23,14 +24,16 @@ final class EmbeddingIndex {
     /** @param position where the embedding stood in the indexed list */
     record Match(int position, float similarity) {}
 
-    EmbeddingIndex(List<SentenceEmbedding> embeddings) {
-        dimensions = embeddings.isEmpty() ? 0 : embeddings.get(0).dimensions();
-        values = new byte[embeddings.size() * dimensions];
-        units = new float[embeddings.size()];
-        hashes = new long[embeddings.size() * SimHash.WORDS];
+    /** @param encoder is called item by item, so that the embeddings are never in memory twice */
+    <T> EmbeddingIndex(List<T> items, Function<T, SentenceEmbedding> encoder) {
+        dimensions = items.isEmpty() ? 0 : encoder.apply(items.get(0)).dimensions();
+        values = new byte[items.size() * dimensions];
+        units = new float[items.size()];
+        hashes = new long[items.size() * SimHash.WORDS];
         for (int i = 0; i < units.length; i++) {
-            units[i] = embeddings.get(i).copyTo(values, i * dimensions);
-            System.arraycopy(SimHash.of(embeddings.get(i)), 0, hashes, i * SimHash.WORDS, SimHash.WORDS);
+            SentenceEmbedding embedding = encoder.apply(items.get(i));
+            units[i] = embedding.copyTo(values, i * dimensions);
+            System.arraycopy(SimHash.of(embedding), 0, hashes, i * SimHash.WORDS, SimHash.WORDS);
         }
     }
 

@@ -86,8 +86,7 @@ final class FaqMatcher {
                 .flatMap(
                         entry -> entry.questions().stream().map(words -> new Question(entry, vectorizer.vector(words))))
                 .toList();
-        index = new EmbeddingIndex(
-                known.stream().map(question -> question.vector().meaning()).toList());
+        index = new EmbeddingIndex(known, question -> question.vector().meaning());
         unanswered = faq.unanswered().stream().map(PlainText::withoutAddress).collect(Collectors.toUnmodifiableSet());
     }
 

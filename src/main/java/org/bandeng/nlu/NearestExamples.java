@@ -45,8 +45,7 @@ final class NearestExamples {
             double share = (double) examples.size() / (sentences.size() * Math.max(1, each.size()));
             weights.put(label, Math.pow(share, BALANCE));
         });
-        index = new EmbeddingIndex(
-                examples.stream().map(SentenceEncoder.shipped()::encode).toList());
+        index = new EmbeddingIndex(examples, SentenceEncoder.shipped()::encode);
     }
 
     /** Returns the probability of each label; they sum to 1. */

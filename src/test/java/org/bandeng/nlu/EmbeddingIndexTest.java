@@ -20,7 +20,7 @@ class EmbeddingIndexTest {
     private static final List<SentenceEmbedding> ASKED = every(400, 0);
     private static final List<SentenceEmbedding> KNOWN = every(4, 1);
 
-    private final EmbeddingIndex index = new EmbeddingIndex(KNOWN);
+    private final EmbeddingIndex index = new EmbeddingIndex(KNOWN, each -> each);
 
     @Test
     void nearlyAllOfTheNearestAreFound() {
@@ -53,9 +53,10 @@ class EmbeddingIndexTest {
 
     @Test
     void aSmallIndexReturnsAllThatItHas() {
-        assertThat(new EmbeddingIndex(KNOWN.subList(0, 3)).nearest(ASKED.get(0), 12))
+        assertThat(new EmbeddingIndex(KNOWN.subList(0, 3), each -> each).nearest(ASKED.get(0), 12))
                 .hasSize(3);
-        assertThat(new EmbeddingIndex(List.of()).nearest(ASKED.get(0), 12)).isEmpty();
+        assertThat(new EmbeddingIndex(KNOWN.subList(0, 0), each -> each).nearest(ASKED.get(0), 12))
+                .isEmpty();
     }
 
     private static List<Match> exactly(SentenceEmbedding asked) {

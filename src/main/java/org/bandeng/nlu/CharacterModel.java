@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,11 +33,16 @@ final class CharacterModel {
     /** One new example among thousands changes the gradient by less than {@link #TOLERANCE}, so the solver would not take a step. */
     private static final double RETRAINING_TOLERANCE = 0.001;
 
+    /** Below this margin, a probability of 5 %, a label has nothing to learn from another label's new example. */
+    private static final double UNRELATED = -3;
+
     private final List<String> labels;
+    private final List<ExampleHashes> trainedOn;
     private final LinearModel margins;
 
-    private CharacterModel(List<String> labels, LinearModel margins) {
+    private CharacterModel(List<String> labels, List<ExampleHashes> trainedOn, LinearModel margins) {
         this.labels = labels;
+        this.trainedOn = trainedOn;
         this.margins = margins;
     }
 
@@ -51,7 +57,7 @@ final class CharacterModel {
     }
 
     /**
-     * Trains a new model, starting from this model's weights. If most examples are unchanged, this is faster.
+     * Trains a new model, starting from this model's weights. Labels that the changes do not affect keep their weights.
      *
      * @param examples sentences by label
      */
@@ -82,8 +88,10 @@ final class CharacterModel {
         }));
         // Most extended terms occur only once and would waste memory.
         TfIdf terms = TfIdf.of(sentences, extended ? 2 : 1, extended);
+        List<ExampleHashes> trainedOn =
+                ordered.values().stream().map(ExampleHashes::of).toList();
         if (labels.size() < 2) {
-            return new CharacterModel(labels, LinearModel.of(terms, 0, label -> new double[0]));
+            return new CharacterModel(labels, trainedOn, LinearModel.of(terms, 0, label -> new double[0]));
         }
         Problem problem = new Problem();
         problem.l = sentences.size();
@@ -99,18 +107,41 @@ final class CharacterModel {
         // into a 256 MB heap.
         boolean two = labels.size() == 2;
         Linear.disableDebugOutput();
-        return new CharacterModel(labels, LinearModel.of(terms, two ? 1 : labels.size(), label -> {
+        CharacterModel warm = start != null && start.labels.size() > 2 && !two ? start : null;
+        Set<String> unaffected = warm == null ? Set.of() : warm.unaffectedLabels(ordered);
+        return new CharacterModel(labels, trainedOn, LinearModel.of(terms, two ? 1 : labels.size(), label -> {
+            double[] before =
+                    warm == null ? null : warm.margins.weightsFor(terms, warm.labels.indexOf(labels.get(label)));
+            if (before != null && unaffected.contains(labels.get(label))) {
+                return before;
+            }
             problem.y = targets.stream()
                     .mapToDouble(target -> target == label ? 1 : -1)
                     .toArray();
             Parameter parameter =
                     new Parameter(SolverType.L2R_LR, cost, start == null ? TOLERANCE : RETRAINING_TOLERANCE);
             parameter.setWeights(new double[] {weights[label], two ? weights[1] : 1}, new int[] {1, -1});
-            if (start != null && start.labels.size() > 2 && !two) {
-                parameter.setInitSol(start.margins.weightsFor(terms, start.labels.indexOf(labels.get(label))));
+            if (before != null) {
+                parameter.setInitSol(before);
             }
             return Linear.train(problem, parameter).getFeatureWeights();
         }));
+    }
+
+    /** Returns the labels that have the same examples as before and would not claim a new example of another label. */
+    Set<String> unaffectedLabels(Map<String, List<String>> examples) {
+        Set<String> unaffected = new HashSet<>(labels);
+        examples.forEach((label, sentences) -> {
+            ExampleHashes before = labels.contains(label) ? trainedOn.get(labels.indexOf(label)) : ExampleHashes.NONE;
+            if (!before.matches(sentences)) {
+                unaffected.remove(label);
+                sentences.stream().filter(each -> !before.contains(each)).forEach(added -> {
+                    float[] outputs = margins.outputs(PlainText.withoutAddress(added));
+                    unaffected.removeIf(other -> outputs[labels.indexOf(other)] > UNRELATED);
+                });
+            }
+        });
+        return unaffected;
     }
 
     /** Gives more weight to a label with few examples, because it is not equally rare in real messages. */
@@ -156,6 +187,9 @@ final class CharacterModel {
         for (String label : labels) {
             out.writeUTF(label);
         }
+        for (ExampleHashes examples : trainedOn) {
+            examples.write(out);
+        }
         margins.write(out);
     }
 
@@ -164,6 +198,10 @@ final class CharacterModel {
         for (int i = 0; i < labels.length; i++) {
             labels[i] = in.readUTF();
         }
-        return new CharacterModel(List.of(labels), LinearModel.read(in));
+        List<ExampleHashes> trainedOn = new ArrayList<>();
+        while (trainedOn.size() < labels.length) {
+            trainedOn.add(ExampleHashes.read(in));
+        }
+        return new CharacterModel(List.of(labels), trainedOn, LinearModel.read(in));
     }
 }

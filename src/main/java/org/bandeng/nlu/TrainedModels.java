@@ -32,7 +32,7 @@ final class TrainedModels {
     static final String FILE = "understanding/models.bin";
 
     /** The version of the file format and of the training method. Changing it invalidates older files. */
-    private static final int VERSION = 1;
+    private static final int VERSION = 2;
 
     private final Map<UUID, CharacterModel> models;
 

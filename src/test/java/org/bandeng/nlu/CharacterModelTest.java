@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.bandeng.conversation.release.DialogRelease;
 import org.junit.jupiter.api.Test;
 
@@ -46,6 +47,24 @@ class CharacterModelTest {
 
         assertThat(release.understanding().categories("老黄牛又歇菜三天").get(0))
                 .matches(guess -> guess.category().equals("parking") && guess.probability() > 0.5);
+    }
+
+    @Test
+    void aCorrectionRetrainsOnlyItsCategoryAndThoseThatWouldClaimIt() {
+        Map<String, List<String>> examples = new HashMap<>(ModelTrainer.TrainingData.categories());
+        CharacterModel shipped = TrainedModels.shipped().get(examples, false);
+        assertThat(shipped.unaffectedLabels(examples)).isEqualTo(examples.keySet());
+
+        examples.put(
+                "parking",
+                Stream.concat(examples.get("parking").stream(), Stream.of("三楼的楼道灯又不亮了呀"))
+                        .toList());
+        examples.put(
+                "pets", examples.get("pets").subList(1, examples.get("pets").size()));
+
+        assertThat(shipped.unaffectedLabels(examples))
+                .doesNotContain("parking", "lighting", "pets")
+                .hasSizeGreaterThan(examples.size() / 2);
     }
 
     @Test

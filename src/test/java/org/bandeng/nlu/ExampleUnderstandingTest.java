@@ -28,7 +28,8 @@ class ExampleUnderstandingTest {
     /** Small-talk categories, which contain no request. */
     private static final Set<String> TALK = Set.of("greeting", "thanks", "chatter", "abuse", "advertising");
 
-    private final Understanding understanding =
+    /** Shared, because its models would otherwise be collected and trained again. */
+    private static final Understanding UNDERSTANDING =
             new ExampleUnderstanding(examples(), "", Faq.NONE, LearnedExamples.NOTHING);
 
     @ParameterizedTest
@@ -139,7 +140,7 @@ class ExampleUnderstandingTest {
     }
 
     private Analysis understood(String words) {
-        return understanding.understand(words, NOWHERE, null, NOW);
+        return UNDERSTANDING.understand(words, NOWHERE, null, NOW);
     }
 
     private static Map<String, List<String>> examples() {

@@ -40,12 +40,13 @@ final class ModelTrainer {
         Path models = classes.resolve(TrainedModels.FILE);
         Path lastDigest = Path.of(arguments[1]);
         try {
-            String digest = digest(classes);
+            List<TrainingData> inputs = TrainingData.all();
+            String digest = digest(inputs, classes);
             if (!Files.exists(models)
                     || !Files.exists(lastDigest)
                     || !Files.readString(lastDigest).equals(digest)) {
                 System.out.println("Training the models, which takes about half a minute");
-                TrainedModels.write(train(), models);
+                TrainedModels.write(train(inputs), models);
             }
             Files.writeString(lastDigest, digest);
         } catch (ProblemsException invalid) {
@@ -55,10 +56,10 @@ final class ModelTrainer {
         }
     }
 
-    private static Map<UUID, CharacterModel> train() {
+    private static Map<UUID, CharacterModel> train(List<TrainingData> inputs) {
         CompletableFuture<CharacterModel> danger = CompletableFuture.supplyAsync(ModelTrainer::trainDanger);
         Map<UUID, CharacterModel> models = new HashMap<>();
-        for (TrainingData data : TrainingData.all()) {
+        for (TrainingData data : inputs) {
             models.put(
                     TrainedModels.key(data.examples(), data.extended()),
                     CharacterModel.train(data.examples(), data.extended()));
@@ -68,11 +69,9 @@ final class ModelTrainer {
     }
 
     /** Hashes the examples and the code that learns from them. */
-    private static String digest(Path classes) throws IOException {
+    private static String digest(List<TrainingData> data, Path classes) throws IOException {
         ByteArrayOutputStream inputs = new ByteArrayOutputStream();
-        Stream.concat(
-                        Stream.of(EmergencyDetector.examples()),
-                        TrainingData.all().stream().map(TrainingData::examples))
+        Stream.concat(Stream.of(EmergencyDetector.examples()), data.stream().map(TrainingData::examples))
                 .forEach(examples ->
                         inputs.writeBytes(new TreeMap<>(examples).toString().getBytes(UTF_8)));
         for (String folder : TRAINING_CODE) {

@@ -15,12 +15,24 @@ import org.bandeng.dialog.slot.PlaceSlot;
  * @param head the metadata and triggers
  * @param steps the program; nested branches are flattened into jumps
  * @param lines the source position of each step
+ * @param types the value type of each slot; derived from the steps, and kept because every condition needs it
  */
-public record Script(Head head, List<Step> steps, List<Line> lines) {
+public record Script(Head head, List<Step> steps, List<Line> lines, Map<String, ValueType> types) {
 
     public Script {
         steps = List.copyOf(steps);
         lines = List.copyOf(lines);
+        types = Map.copyOf(types);
+    }
+
+    public Script(Head head, List<Step> steps, List<Line> lines) {
+        this(
+                head,
+                steps,
+                lines,
+                questionsIn(steps)
+                        .collect(Collectors.toMap(
+                                Question::slot, question -> question.kind().type(), (one, same) -> one)));
     }
 
     /**
@@ -84,6 +96,10 @@ public record Script(Head head, List<Step> steps, List<Line> lines) {
 
     /** Returns the questions in file order. */
     public Stream<Question> questions() {
+        return questionsIn(steps);
+    }
+
+    private static Stream<Question> questionsIn(List<Step> steps) {
         return steps.stream().filter(Step.Ask.class::isInstance).map(step -> ((Step.Ask) step).question());
     }
 
@@ -105,13 +121,6 @@ public record Script(Head head, List<Step> steps, List<Line> lines) {
             }
         }
         return 0;
-    }
-
-    /** Returns the value type of each slot. */
-    Map<String, ValueType> types() {
-        return questions()
-                .collect(Collectors.toMap(
-                        Question::slot, question -> question.kind().type(), (one, same) -> one));
     }
 
     /** Whether one of its questions is for a place. */

@@ -52,12 +52,22 @@ public final class ScriptChecker {
                 .flatMap(event -> scripts.forEvent(event).stream())
                 .anyMatch(script -> changed.contains(script.name()));
         if (exits) {
-            return check(scripts);
+            // Residents can leave a script wherever it waits for them, and "begin" can start any script.
+            scripts.all().stream()
+                    .filter(ScriptChecker::mayReachExit)
+                    .map(Script::name)
+                    .forEach(affected::add);
         }
         while (scripts.all().stream().anyMatch(script -> leadsTo(script, affected) && affected.add(script.name()))) {
             // Repeat until all scripts that lead indirectly to a changed one are added.
         }
         return check(scripts, script -> affected.contains(script.name()));
+    }
+
+    private static boolean mayReachExit(Script script) {
+        return script.steps().stream()
+                .anyMatch(
+                        step -> step instanceof Step.Ask || step instanceof Step.Confirm || step instanceof Step.Begin);
     }
 
     private static boolean leadsTo(Script script, Set<String> affected) {

@@ -10,9 +10,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.bandeng.dialog.Scripts;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.ProblemsException;
@@ -49,6 +51,20 @@ class BrokenScriptsTest {
             assertThat(first.file()).isEqualTo("dialogs/" + name);
             assertThat(first.line()).isEqualTo(Integer.parseInt(expected.group(1)));
         }
+    }
+
+    @Test
+    void aChangedExitIsCheckedFromEveryScriptThatWaits() {
+        Scripts shipped = DialogFiles.of("dialogs", HOUSE).scripts();
+        Scripts few = new Scripts(
+                Stream.of("cancel", "home", "first-aid")
+                        .map(name -> shipped.named(name).orElseThrow())
+                        .toList(),
+                shipped.standardReplies());
+
+        assertThat(ScriptChecker.checkChanged(few, Set.of("cancel")).explored())
+                .extracting(ScriptCheckReport.Explored::dialog)
+                .containsExactlyInAnyOrder("cancel", "home");
     }
 
     @Test

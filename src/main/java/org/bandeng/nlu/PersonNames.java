@@ -101,7 +101,7 @@ final class PersonNames {
     static List<PersonalData.Found> find(String narrow) {
         List<PersonalData.Found> found = new ArrayList<>();
         Matcher dotted = DOTTED.matcher(narrow);
-        boolean hasDot = narrow.chars().anyMatch(sign -> "·•‧".indexOf(sign) >= 0);
+        boolean hasDot = containsAny(narrow, "·•‧");
         while (hasDot && dotted.find()) {
             found.add(name(withoutCue(narrow, dotted.start(), dotted.end()), dotted.end()));
         }
@@ -109,10 +109,31 @@ final class PersonNames {
         titled(narrow, found);
         cued(narrow, found);
         beforeNumber(narrow, found);
-        Stream.concat(BARE.matcher(narrow).results(), INTRODUCED.matcher(narrow).results())
+        Stream.concat(
+                        hasCommonGivenName(narrow) ? BARE.matcher(narrow).results() : Stream.empty(),
+                        containsAny(narrow, "叫名") ? INTRODUCED.matcher(narrow).results() : Stream.empty())
                 .filter(each -> !NO_NAME.matcher(each.group()).matches())
                 .forEach(each -> found.add(name(each.start(), each.end())));
         return found;
+    }
+
+    /** A quick check before a pattern, whose long lists of characters are slow to search. */
+    private static boolean containsAny(String text, String characters) {
+        for (int i = 0; i < characters.length(); i++) {
+            if (text.indexOf(characters.charAt(i)) >= 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean hasCommonGivenName(String text) {
+        for (int i = 2; i < text.length(); i++) {
+            if (COMMON_GIVEN.indexOf(text.charAt(i)) >= 0 && COMMON_GIVEN.indexOf(text.charAt(i - 1)) >= 0) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns the few characters that decide whether a name begins or ends at this index. */
@@ -134,7 +155,7 @@ final class PersonNames {
     /** Finds stated surnames: 我姓陈. */
     private static void surnames(String text, List<PersonalData.Found> found) {
         Matcher said = SAID_SURNAME.matcher(text);
-        while (said.find()) {
+        while (text.indexOf('姓') >= 0 && said.find()) {
             found.add(name(said.start(), said.end()));
         }
     }

@@ -32,8 +32,8 @@ import org.openjdk.jmh.annotations.Warmup;
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
 @Fork(1)
-@Warmup(iterations = 6, time = 5)
-@Measurement(iterations = 5, time = 4)
+@Warmup(iterations = 16, time = 5) // On two cores the compiler needs a minute for this much code.
+@Measurement(iterations = 8, time = 4)
 public class InterpreterBenchmark {
 
     private final DialogRelease release = DialogRelease.read(Path.of("dialogs").toAbsolutePath());

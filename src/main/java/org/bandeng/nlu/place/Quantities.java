@@ -23,9 +23,15 @@ final class Quantities {
             Pattern.compile("(?<=大概|大约|差不多|[花收]了?)[0-9]-[0-9]00(?![0-9])"),
             Pattern.compile("(?<![0-9-])[0-9]{1,2}-[0-9]{1,2}[楼层](?![道梯上下顶前后门里外边])"));
 
+    /** Each pattern needs one of these characters. Most texts have none, which is much quicker to find out. */
+    private static final String MARKS = "栋幢座层-";
+
     private Quantities() {}
 
     static String removeFrom(String text) {
+        if (text.chars().noneMatch(each -> MARKS.indexOf(each) >= 0)) {
+            return text;
+        }
         String rest = text;
         for (Pattern quantity : PATTERNS) {
             rest = quantity.matcher(rest).replaceAll("");

@@ -83,6 +83,9 @@ class ClosedLoopIT {
     @BeforeEach
     void aNewWeekBegins() {
         weChat.works();
+        // Otherwise the stewards would still have the tickets of earlier tests.
+        program.rows(
+                "update ticket set status = 'withdrawn', due_at = null, remind_at = null, outcome = null, waiting_for = null, waiting_since = null, merged_into = null");
         mondayMorning();
         auntLi = TestResident.of(program);
         uncleWang = TestResident.of(program);

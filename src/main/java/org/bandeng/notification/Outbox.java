@@ -246,7 +246,8 @@ public class Outbox {
                 .onErrorResume(NoTransactionException.class, none -> Mono.fromRunnable(() -> wake(priority)));
     }
 
-    private void wake(Priority priority) {
+    /** Makes the relay look for due messages of this priority and below. */
+    void wake(Priority priority) {
         wakeUps.emitNext(priority, Sinks.EmitFailureHandler.busyLooping(Duration.ofSeconds(1)));
     }
 

@@ -179,8 +179,16 @@ class PagesIT {
                 browser.logIn("admin");
                 browser.find("main.workbench");
                 pages.forEach((name, address) -> {
-                    browser.go(program.address() + address);
-                    look(browser, name, screen, found, weights);
+                    boolean loadedOnPhone = LAID_OUT_ANEW.contains(name) || Boolean.getBoolean("screens");
+                    if (screen.equals(PC) || loadedOnPhone) {
+                        browser.go(program.address() + address);
+                        look(browser, name, screen, found, weights);
+                    }
+                    if (screen.equals(PC) && !loadedOnPhone) {
+                        // Cheaper than loading the page again.
+                        checkWidth(browser.resize(PHONE), name, PHONE, found);
+                        browser.resize(PC);
+                    }
                 });
                 if (screen.equals(PC)) {
                     browser.script("localStorage.setItem('theme', 'dark')");
@@ -234,25 +242,22 @@ class PagesIT {
         weights.add("%s\t%d\t%s".formatted(name, screen.width, browser.weight()));
         // On a phone, accessibility is checked only for pages with a different layout.
         boolean another = screen.equals(PC) || LAID_OUT_ANEW.contains(name);
-        List<Rule> violations = another ? seriousFindings(browser) : List.of();
+        List<Rule> violations = another ? browser.seriousViolations() : List.of();
         violations.forEach(rule -> found.put(
                 name + "-" + screen.width + " " + rule.getId(),
                 rule.getNodes().stream()
                         .limit(4)
                         .map(node -> node.getTarget() + " " + node.getHtml())
                         .collect(Collectors.joining(" | "))));
-        long overflow = (long) browser.script(
-                "return Math.max(0, document.documentElement.scrollWidth - document.documentElement.clientWidth)");
-        if (overflow > 1) {
-            found.put(name + "-" + screen.width + " too wide", overflow + " pixels");
-        }
+        checkWidth(browser, name, screen, found);
         browser.complaints().forEach(line -> found.put(name + "-" + screen.width + " console", line));
     }
 
-    private static List<Rule> seriousFindings(Browser browser) {
-        return browser.accessibility().stream()
-                .filter(rule -> List.of("serious", "critical").contains(rule.getImpact()))
-                .toList();
+    private static void checkWidth(Browser browser, String name, Dimension screen, Map<String, String> found) {
+        long overflow = browser.overflow();
+        if (overflow > 1) {
+            found.put(name + "-" + screen.width + " too wide", overflow + " pixels");
+        }
     }
 
     @Test

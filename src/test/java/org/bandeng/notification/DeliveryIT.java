@@ -72,6 +72,14 @@ class DeliveryIT {
         awaitDelivery("pending", "503");
 
         weChat.works();
+        // Without the default listener, only the relay's own timer finds the message.
+        await().conditionEvaluationListener(condition -> {})
+                .atMost(Duration.ofSeconds(30))
+                .until(() -> program.value(
+                                "select count(*) from delivery d join resident r on r.id = d.resident_id where d.status = 'pending' and r.open_id = '%s'"
+                                        .formatted(auntLi.openId()))
+                        .equals(0L));
+        awaitDelivery("sent", null);
         weChat.awaitPush(auntLi.openId(), "已接单");
     }
 

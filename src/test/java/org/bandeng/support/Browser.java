@@ -6,21 +6,22 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.openqa.selenium.By;
+import java.util.Set;
 import org.openqa.selenium.Dimension;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
-import org.openqa.selenium.chrome.ChromeDriverService;
-import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
+import org.openqa.selenium.support.ui.Sleeper;
 import org.openqa.selenium.support.ui.WebDriverWait;
 import org.springframework.core.io.ClassPathResource;
 import tools.jackson.databind.json.JsonMapper;
@@ -36,40 +37,37 @@ public final class Browser implements AutoCloseable {
     private static final Path SCREENS = Path.of("target", "screens");
 
     /**
-     * Chromium without its own user interface, which needs less CPU. Debian's wrapper in {@code /usr/bin} does not pass
-     * on signals, so the browser would outlive the test.
+     * Functions for the scripts below. The driver's own commands take a call for each element, and with emulated device metrics
+     * its click treats elements as unreachable after scrolling (ChromeDriver 156).
      */
-    private static final String HEADLESS_SHELL = "/usr/lib/chromium/chromium-headless-shell";
+    private static final String HELPERS = """
+            const all = css => [...document.querySelectorAll(css)];
+            const hasSize = element => element.offsetWidth * element.offsetHeight !== 0 || [...element.children].some(hasSize);
+            const isVisible = element => element.checkVisibility({ opacityProperty: true, visibilityProperty: true });
+            const isShown = element => element.matches('option') ? isShown(element.closest('select')) : isVisible(element) && hasSize(element);
+            const clickUnlessCovered = element => {
+                if (!element) { return false; }
+                element.scrollIntoView({ block: 'center', behavior: 'instant' });
+                const box = element.getBoundingClientRect();
+                const top = document.elementFromPoint(box.left + box.width / 2, box.top + box.height / 2);
+                if (!top || !(element.contains(top) || top.contains(element)) || element.disabled) { return false; }
+                element.click();
+                return true;
+            };
+            """;
 
     private final ChromeDriver driver;
+    private final Set<String> origins = new HashSet<>();
+    private boolean closed;
     private Duration patience = PATIENCE;
 
     private Browser(ChromeDriver driver) {
         this.driver = driver;
     }
 
-    /** Opens a window with a fresh profile. */
+    /** Opens a window without cookies or stored data. */
     public static Browser open(Dimension size) {
-        ChromeOptions options = new ChromeOptions();
-        options.addArguments(
-                "--headless",
-                "--no-sandbox",
-                "--disable-gpu",
-                "--disable-dev-shm-usage",
-                "--disable-background-networking",
-                "--disable-component-update",
-                "--disable-sync",
-                "--no-first-run",
-                "--force-device-scale-factor=1",
-                "--window-size=%d,%d".formatted(size.width, size.height));
-        Optional.of(HEADLESS_SHELL)
-                .filter(path -> Files.isExecutable(Path.of(path)))
-                .or(() -> found("chromium", "chromium-browser", "google-chrome"))
-                .ifPresent(options::setBinary);
-        options.setCapability("goog:loggingPrefs", java.util.Map.of(LogType.BROWSER, "ALL"));
-        ChromeDriverService.Builder service = new ChromeDriverService.Builder();
-        found("chromedriver").ifPresent(path -> service.usingDriverExecutable(new java.io.File(path)));
-        return new Browser(new ChromeDriver(service.build(), options)).resize(size);
+        return new Browser(Chromium.acquire()).resize(size);
     }
 
     /** Changes the size of the screen, which is much cheaper than a second browser. */
@@ -88,29 +86,28 @@ public final class Browser implements AutoCloseable {
         return this;
     }
 
-    private static Optional<String> found(String... programs) {
-        return Stream.of(programs)
-                .flatMap(program -> Stream.of("/usr/bin/", "/usr/local/bin/", "/usr/lib/chromium-browser/")
-                        .map(folder -> folder + program))
-                .filter(path -> Files.isExecutable(Path.of(path)))
-                .findFirst();
-    }
-
     /** Polls more often than the default of 500 ms, which would slow down the tests. */
     private WebDriverWait waiting() {
-        return new WebDriverWait(driver, patience, BETWEEN_LOOKS);
+        Instant begin = Instant.now();
+        return new WebDriverWait(driver, patience, BETWEEN_LOOKS, Clock.systemUTC(), pause -> {
+            JobsOnDemand.testHasWaited(Duration.between(begin, Instant.now()));
+            Sleeper.SYSTEM_SLEEPER.sleep(pause);
+        });
     }
 
     public Browser go(String url) {
+        if (url.startsWith("http")) {
+            origins.add(url.replaceFirst("(//[^/]*).*", "$1"));
+        }
         driver.get(url);
         return this;
     }
 
     /** Fills in the login page. */
     public void logIn(String username) {
-        type("#username", username);
-        type("#password", Staff.PASSWORD);
-        press(text("button[type=submit]").strip());
+        fill("#username", username);
+        fill("#password", Staff.PASSWORD);
+        click("button[type=submit]");
     }
 
     /** Sends a message from the simulated phone. */
@@ -126,12 +123,15 @@ public final class Browser implements AutoCloseable {
 
     /** Waits until the element is there, and returns it. */
     public WebElement find(String css) {
+        return (WebElement) awaitScript("return all(arguments[0]).find(isShown)", css);
+    }
+
+    /** Runs the script until it returns neither null nor false. */
+    private Object awaitScript(String script, String argument) {
         return waiting()
+                .withMessage(argument)
                 .ignoring(WebDriverException.class)
-                .until(any -> driver.findElements(By.cssSelector(css)).stream()
-                        .filter(WebElement::isDisplayed)
-                        .findFirst()
-                        .orElse(null));
+                .until(any -> driver.executeScript(HELPERS + script, argument));
     }
 
     /** Waits longer from now on, for a page that has much to do. */
@@ -141,9 +141,7 @@ public final class Browser implements AutoCloseable {
 
     /** Waits until the element is there, and clicks it; again if the page replaced it meanwhile. */
     public void click(String css) {
-        waiting().ignoring(WebDriverException.class).until(any -> {
-            return clicked(driver.findElement(By.cssSelector(css)));
-        });
+        awaitScript("return clickUnlessCovered(all(arguments[0])[0])", css);
     }
 
     /** Types into the field; again if the page replaced it meanwhile. */
@@ -161,32 +159,9 @@ public final class Browser implements AutoCloseable {
 
     /** Waits for a button with this caption and presses it. */
     public void press(String caption) {
-        By button = By.xpath(
-                "//button[normalize-space()='%s']|//summary[normalize-space()='%s']".formatted(caption, caption));
-        waiting().ignoring(WebDriverException.class).until(any -> {
-            List<WebElement> shown = driver.findElements(button).stream()
-                    .filter(WebElement::isDisplayed)
-                    .toList();
-            if (shown.isEmpty()) {
-                return false;
-            }
-            return clicked(shown.get(shown.size() - 1));
-        });
-    }
-
-    /**
-     * Scrolls an element into view and clicks it unless it is covered. With emulated device metrics, the driver's own
-     * click treats elements as unreachable after scrolling (ChromeDriver 156).
-     */
-    private boolean clicked(WebElement element) {
-        return Boolean.TRUE.equals(driver.executeScript("""
-                const element = arguments[0];
-                element.scrollIntoView({ block: 'center', behavior: 'instant' });
-                const box = element.getBoundingClientRect();
-                const top = document.elementFromPoint(box.left + box.width / 2, box.top + box.height / 2);
-                if (!top || !(element.contains(top) || top.contains(element)) || element.disabled) { return false; }
-                element.click();
-                return true;""", element));
+        awaitScript("""
+                const hasCaption = button => button.textContent.replace(/[ \\t\\r\\n]+/g, ' ').trim() === arguments[0];
+                return clickUnlessCovered(all('button, summary').filter(hasCaption).findLast(isShown));""", caption);
     }
 
     /** Waits until the element contains the text. */
@@ -194,7 +169,9 @@ public final class Browser implements AutoCloseable {
         return waiting()
                 .withMessage(() -> "\"%s\" in %s; there is: %s".formatted(words, css, text(css)))
                 .ignoring(WebDriverException.class)
-                .until(any -> text(css).contains(words) ? text(css) : null);
+                .until(any -> Optional.of(text(css))
+                        .filter(text -> text.contains(words))
+                        .orElse(null));
     }
 
     /** Waits until the image has loaded. */
@@ -215,11 +192,9 @@ public final class Browser implements AutoCloseable {
     /** Returns the visible text of the elements. The driver's own way takes a call for each, and walks them in a script. */
     public String text(String css) {
         try {
-            return String.valueOf(driver.executeScript("""
+            return String.valueOf(driver.executeScript(HELPERS + """
                     const lines = element => (element.innerText ?? element.textContent).split('\\n').map(line => line.replace(/[ \\t\\u00a0]+/g, ' ').trim());
-                    return [...document.querySelectorAll(arguments[0])]
-                        .map(each => each.checkVisibility({ opacityProperty: true, visibilityProperty: true }) ? lines(each).filter(line => line).join('\\n') : '')
-                        .join('\\n');""", css));
+                    return all(arguments[0]).map(each => isVisible(each) ? lines(each).filter(line => line).join('\\n') : '').join('\\n');""", css));
         } catch (WebDriverException e) {
             // The page is being replaced. The driver reports this with various exceptions.
             return "";
@@ -247,10 +222,21 @@ public final class Browser implements AutoCloseable {
 
     /** Returns the accessibility violations that axe-core finds. */
     public List<Rule> accessibility() {
+        return violations(List.of());
+    }
+
+    /** Returns the serious and critical violations. That is quicker, because the other rules do not run. */
+    public List<Rule> seriousViolations() {
+        return violations(List.of("minor", "moderate"));
+    }
+
+    private List<Rule> violations(List<String> ignoredImpacts) {
         // AxeBuilder would load the library twice and send back every rule that passed. No page has frames.
         driver.executeCdpCommand("Runtime.evaluate", java.util.Map.of("expression", axe()));
-        Object violations = driver.executeScript(
-                "return axe.run({ resultTypes: ['violations'] }).then(found => JSON.stringify(found.violations))");
+        Object violations = driver.executeScript("""
+                const ignored = axe._audit.rules.filter(rule => arguments[0].includes(rule.impact));
+                const rules = Object.fromEntries(ignored.map(rule => [rule.id, { enabled: false }]));
+                return axe.run({ rules, resultTypes: ['violations'] }).then(found => JSON.stringify(found.violations));""", ignoredImpacts);
         return List.of(JsonMapper.shared().readValue(String.valueOf(violations), Rule[].class));
     }
 
@@ -260,6 +246,13 @@ public final class Browser implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Returns by how many pixels the page is wider than the screen, after it has reacted to a resize. */
+    public long overflow() {
+        return (long) script("""
+                const page = document.documentElement;
+                return new Promise(requestAnimationFrame).then(() => Math.max(0, page.scrollWidth - page.clientWidth));""");
     }
 
     /** Returns the first contentful paint in milliseconds, the transferred kB and the number of requests. */
@@ -296,6 +289,9 @@ public final class Browser implements AutoCloseable {
 
     @Override
     public void close() {
-        driver.quit();
+        if (!closed) {
+            closed = true;
+            Chromium.release(driver, origins);
+        }
     }
 }

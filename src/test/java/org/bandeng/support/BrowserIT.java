@@ -21,4 +21,42 @@ class BrowserIT {
                     });
         }
     }
+
+    @Test
+    void seriousViolationsLeaveOutTheLesserOnes() {
+        try (Browser browser = Browser.open(Browser.PHONE)) {
+            browser.go("data:text/html,<html lang=en><title>t</title><button></button>");
+
+            assertThat(browser.accessibility()).extracting("id").contains("button-name", "landmark-one-main");
+            assertThat(browser.seriousViolations()).extracting("id").containsExactly("button-name");
+        }
+    }
+
+    @Test
+    void aPageThatIsTooWideIsNoticedAfterAResize() {
+        try (Browser browser = Browser.open(Browser.DESKTOP)) {
+            browser.go(
+                    "data:text/html,<!doctype html><meta name=viewport content=width=device-width><body style=margin:0><p style=width:500px>x");
+
+            assertThat(browser.overflow()).isZero();
+            assertThat(browser.resize(Browser.PHONE).overflow()).isGreaterThan(100);
+        }
+    }
+
+    @Test
+    void nothingIsLeftForTheNextTest() {
+        String login = TestEnvironment.program().address() + "/login";
+        try (Browser first = Browser.open(Browser.DESKTOP)) {
+            first.go(login)
+                    .script(
+                            "localStorage.left = sessionStorage.left = 'over'; document.cookie = 'left=over'; console.error('left over')");
+        }
+
+        try (Browser next = Browser.open(Browser.DESKTOP)) {
+            assertThat(next.go(login).script("return localStorage.left ?? sessionStorage.left ?? document.cookie"))
+                    .asString()
+                    .doesNotContain("over");
+            assertThat(next.complaints()).isEmpty();
+        }
+    }
 }

@@ -49,8 +49,7 @@ public final class TestProgram implements AutoCloseable {
                 "--server.port=0",
                 "--bandeng.data-dir=" + dataDirectory,
                 "--bandeng.embedded.binaries=" + BINARIES,
-                // Runs due jobs quickly, so that tests do not wait long.
-                "--bandeng.job-interval=300ms",
+                "--bandeng.job-interval=" + JobsOnDemand.INTERVAL,
                 // With one connection, code that requests a second while holding one deadlocks and fails its test.
                 "--spring.r2dbc.pool.initial-size=1",
                 "--spring.r2dbc.pool.max-size=1",
@@ -64,7 +63,7 @@ public final class TestProgram implements AutoCloseable {
             all.add(argument);
         }
         return new TestProgram(new SpringApplicationBuilder(BandengApplication.class)
-                .sources(FastPasswordEncoding.class)
+                .sources(FastPasswordEncoding.class, JobsOnDemand.class)
                 .sources(parts.toArray(Class[]::new))
                 .run(all.toArray(String[]::new)));
     }

@@ -173,8 +173,7 @@ class SetupGuideIT {
         }
         if (ONLY_IN_THE_SANDBOX.contains(name)) {
             desk.photograph("first-day-" + name);
-            assertThat(desk.accessibility())
-                    .filteredOn(rule -> List.of("serious", "critical").contains(rule.getImpact()))
+            assertThat(desk.seriousViolations())
                     .as(name)
                     .map(rule -> rule.getId() + " " + rule.getNodes().get(0).getHtml())
                     .isEmpty();

@@ -1,0 +1,104 @@
+package org.bandeng.support;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Deque;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.stream.Stream;
+import org.openqa.selenium.WebDriverException;
+import org.openqa.selenium.WindowType;
+import org.openqa.selenium.chrome.ChromeDriver;
+import org.openqa.selenium.chrome.ChromeDriverService;
+import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.logging.LogType;
+
+/** Starts headless Chromium and reuses it, because a start and its first page cost as much as four more pages. */
+final class Chromium {
+
+    /**
+     * Chromium without its own user interface, which needs less CPU. Debian's wrapper in {@code /usr/bin} does not pass on
+     * signals, so the browser would outlive the test.
+     */
+    private static final String HEADLESS_SHELL = "/usr/lib/chromium/chromium-headless-shell";
+
+    private static final Deque<ChromeDriver> IDLE = new ConcurrentLinkedDeque<>();
+
+    static {
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> IDLE.forEach(ChromeDriver::quit)));
+    }
+
+    private Chromium() {}
+
+    /** Returns a browser without cookies, stored data or console messages. */
+    static ChromeDriver acquire() {
+        return Optional.ofNullable(IDLE.poll()).orElseGet(Chromium::start);
+    }
+
+    /** Erases what a test has left at these origins. A browser that cannot be reset is ended instead. */
+    static void release(ChromeDriver driver, Set<String> origins) {
+        // With -Dscreens pages are weighed, which needs an empty cache.
+        if (!Boolean.getBoolean("screens") && reset(driver, origins)) {
+            IDLE.push(driver);
+        } else {
+            driver.quit();
+        }
+    }
+
+    private static boolean reset(ChromeDriver driver, Set<String> origins) {
+        try {
+            // A new tab has its own session storage and history.
+            Set<String> used = driver.getWindowHandles();
+            String fresh = driver.switchTo().newWindow(WindowType.TAB).getWindowHandle();
+            used.forEach(tab -> driver.switchTo().window(tab).close());
+            driver.switchTo().window(fresh);
+            driver.executeCdpCommand("Network.clearBrowserCookies", Map.of());
+            origins.forEach(origin -> driver.executeCdpCommand(
+                    "Storage.clearDataForOrigin", Map.of("origin", origin, "storageTypes", "local_storage")));
+            // Reading the log empties it.
+            driver.manage().logs().get(LogType.BROWSER);
+            return true;
+        } catch (WebDriverException e) {
+            return false;
+        }
+    }
+
+    private static ChromeDriver start() {
+        ChromeOptions options = new ChromeOptions();
+        options.addArguments(
+                "--headless",
+                "--no-sandbox",
+                "--disable-gpu",
+                "--disable-dev-shm-usage",
+                "--disable-background-networking",
+                "--disable-component-update",
+                "--disable-sync",
+                "--no-first-run",
+                // Fewer processes need less CPU.
+                "--no-zygote",
+                "--in-process-gpu",
+                "--enable-features=NetworkServiceInProcess2",
+                "--disable-features=RenderDocument,SpareRendererForSitePerProcess",
+                "--force-device-scale-factor=1",
+                "--window-size=1440,900");
+        Optional.of(HEADLESS_SHELL)
+                .filter(path -> Files.isExecutable(Path.of(path)))
+                .or(() -> find("chromium", "chromium-browser", "google-chrome"))
+                .ifPresent(options::setBinary);
+        options.setCapability("goog:loggingPrefs", Map.of(LogType.BROWSER, "ALL"));
+        ChromeDriverService.Builder service = new ChromeDriverService.Builder();
+        find("chromedriver").ifPresent(path -> service.usingDriverExecutable(new File(path)));
+        return new ChromeDriver(service.build(), options);
+    }
+
+    private static Optional<String> find(String... programs) {
+        return Stream.of(programs)
+                .flatMap(program -> Stream.of("/usr/bin/", "/usr/local/bin/", "/usr/lib/chromium-browser/")
+                        .map(folder -> folder + program))
+                .filter(path -> Files.isExecutable(Path.of(path)))
+                .findFirst();
+    }
+}

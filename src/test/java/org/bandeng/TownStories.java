@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.community.LinkCodes;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.importer.DirectoryImportService;
@@ -92,6 +93,8 @@ public abstract class TownStories {
         clock.becomes(today().with(TemporalAdjusters.next(DayOfWeek.MONDAY)) + "T09:00");
         clerk.logIn("admin", Staff.PASSWORD);
         Stream.of(stewardChen, fitterZhao, convenor).forEach(colleague -> colleague.says("取消"));
+        // The cache may still hold somebody as unreachable who unfollowed in the previous test.
+        program.bean(AreaRoleRepository.class).invalidateCache();
     }
     /** Closes everything that is still open, so that it does not affect the next test. */
     @AfterEach

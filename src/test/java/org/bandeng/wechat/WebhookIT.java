@@ -3,8 +3,11 @@ package org.bandeng.wechat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.net.Socket;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -14,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -162,13 +166,26 @@ class WebhookIT {
         assertThat(TestResident.textOf(answer.body())).contains("您好");
     }
 
+    /** Sends no body: the server closes the connection, and a client that is still writing would miss the answer. */
     @Test
     void anOversizedBodyIsRefused() throws Exception {
-        isRefused(
-                post(
-                        signed(TestResident.TOKEN, Instant.now()),
-                        auntLi.text("灯".repeat(40_000), TestResident.nextMsgId())),
-                413);
+        String head =
+                "POST /wechat?%s HTTP/1.1\r\nHost: localhost\r\nContent-Type: text/xml\r\nContent-Length: %d\r\n\r\n"
+                        .formatted(
+                                uri(signed(TestResident.TOKEN, Instant.now())).getRawQuery(),
+                                program.bean(WeChatProperties.class).maxBody().toBytes() + 1);
+        try (Socket socket = new Socket("localhost", program.port())) {
+            socket.setSoTimeout(10_000);
+            socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
+
+            List<String> answer = new BufferedReader(
+                            new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII))
+                    .lines()
+                    .takeWhile(line -> !line.isEmpty())
+                    .toList();
+            assertThat(answer.get(0)).startsWith("HTTP/1.1 413");
+            assertThat(answer).anyMatch("content-length: 0"::equalsIgnoreCase);
+        }
     }
 
     private void isRefused(HttpResponse<String> answer, int status) {

@@ -149,11 +149,14 @@ class EmergencyAlertsIT extends TownStories {
     }
 
     private static void awaitFailedAttempt(TestResident person, TicketNumber number) {
-        await("a failed attempt").until(() -> !program.rows(
-                        """
-                select 1 from message m join delivery d on d.message_id = m.id
-                where m.resident_id = %s and m.ticket_id = %d and d.status = 'pending' and d.problem is not null""".formatted(idOf(person), ticket(number).id().value()))
-                .isEmpty());
+        String recipient = idOf(person);
+        String deliveries = """
+                select m.resident_id::text as recipient, m.notice, d.status, d.problem, d.attempts
+                from message m join delivery d on d.message_id = m.id where m.ticket_id = %d""".formatted(ticket(number).id().value());
+        await("a failed attempt to reach " + recipient).untilAsserted(() -> assertThat(program.rows(deliveries))
+                .anyMatch(delivery -> delivery.get("recipient").equals(recipient)
+                        && delivery.get("status").equals("pending")
+                        && delivery.get("problem") != null));
     }
 
     private static Object assigneeOf(TicketNumber number) {

@@ -2,8 +2,11 @@ package org.bandeng;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.PackagedProgram;
@@ -12,7 +15,7 @@ import org.bandeng.support.TestProgram;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The commands of the jar, beside a program that runs on the same data directory. */
+/** The commands, beside a program that runs on the same stores or data directory. */
 class CommandsIT {
 
     private final TestProgram program = TestEnvironment.program();
@@ -25,10 +28,18 @@ class CommandsIT {
 
     @Test
     void theMenuIsPublishedWithoutUnicodeEscapes() {
-        PackagedProgram menu = run("menu", "publish");
+        ByteArrayOutputStream console = new ByteArrayOutputStream();
+        String[] arguments = Stream.of(
+                        new String[] {"menu", "publish", "--bandeng.data-dir=" + TestEnvironment.temporary()},
+                        program.storesAsArguments(),
+                        TestEnvironment.arguments())
+                .flatMap(Stream::of)
+                .toArray(String[]::new);
 
-        assertThat(menu.ended()).as(menu.console()).isZero();
-        assertThat(menu.console()).contains("The menu is published");
+        OptionalInt exitCode = BandengCommand.run(new PrintStream(console, true, StandardCharsets.UTF_8), arguments);
+
+        assertThat(console.toString(StandardCharsets.UTF_8)).contains("The menu is published");
+        assertThat(exitCode).hasValue(0);
         assertThat(weChat.postsTo("/cgi-bin/menu/create")).singleElement().satisfies(call -> {
             String body = new String(call.getBody(), StandardCharsets.UTF_8);
             assertThat(body)

@@ -4,9 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.net.CookieManager;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.dialog.yaml.DialogFolder;
@@ -22,11 +28,14 @@ class JarAloneIT {
 
     private static final String BINARIES = "--bandeng.embedded.binaries=" + TestProgram.BINARIES;
 
+    /** Less than the 30 s that the server would wait for an open event stream. */
+    private static final Duration SOON = Duration.ofSeconds(15);
+
     private final Path first = TestEnvironment.temporary();
     private final Path second = TestEnvironment.temporary();
 
     @Test
-    void anOfficeStartsEditsAndMovesToAnotherServer() throws IOException {
+    void anOfficeStartsEditsStopsAndMovesToAnotherServer() throws Exception {
         String backup = first.resolve("bandeng.zip").toString();
         try (PackagedProgram server = PackagedProgram.launchIn(first, "--server.port=0", BINARIES)) {
             server.address();
@@ -36,6 +45,7 @@ class JarAloneIT {
             Files.writeString(lighting, Files.readString(lighting).replace("是几号楼几单元", "灯在咱们哪个楼门"));
             await().atMost(Duration.ofSeconds(90)).until(() -> server.console().contains("Published: lighting.yaml"));
             run(first, 0, "backup", backup);
+            stopsQuicklyDespiteOpenEventStreams(server, first.resolve("data"));
         }
 
         run(second, 0, "restore", backup, BINARIES);
@@ -55,6 +65,34 @@ class JarAloneIT {
         assertThat(run(first, 2, "bakup", "a.zip")).contains("did you mean \"backup\"?");
 
         assertThat(first.toFile().list()).containsExactly("bandeng.jar");
+    }
+
+    /** The operator presses Ctrl-C. */
+    private static void stopsQuicklyDespiteOpenEventStreams(PackagedProgram server, Path data) throws Exception {
+        HttpClient page =
+                HttpClient.newBuilder().cookieHandler(new CookieManager()).build();
+        page.send(get(server.address() + "/simulator"), HttpResponse.BodyHandlers.ofString());
+        CompletableFuture<HttpResponse<Stream<String>>> listening =
+                page.sendAsync(get(server.address() + "/simulator/live"), HttpResponse.BodyHandlers.ofLines());
+        await().until(listening::isDone);
+        assertThat(listening.join().statusCode()).isEqualTo(200);
+        long redis = pid(data.resolve("redis/redis.pid"));
+        long postgreSql = pid(data.resolve("postgresql/data/postmaster.pid"));
+
+        long start = System.nanoTime();
+        server.close();
+
+        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(SOON);
+        await("Redis to end").until(() -> ProcessHandle.of(redis).isEmpty());
+        await("PostgreSQL to end").until(() -> ProcessHandle.of(postgreSql).isEmpty());
+    }
+
+    private static HttpRequest get(String uri) {
+        return HttpRequest.newBuilder(URI.create(uri)).build();
+    }
+
+    private static long pid(Path file) throws IOException {
+        return Long.parseLong(Files.readAllLines(file).get(0).strip());
     }
 
     private static String run(Path folder, int exitCode, String... arguments) throws IOException {

@@ -2,15 +2,12 @@ package org.bandeng;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
+import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
@@ -33,6 +30,8 @@ import org.junit.jupiter.api.Test;
  */
 class RegexComplexityTest {
 
+    private static final Path SOURCES = Path.of("src/main/java");
+
     /** The maximum number of characters that are read from a message. */
     private static final int LONGEST = 1_000;
 
@@ -53,12 +52,10 @@ class RegexComplexityTest {
     @Test
     void everyRegexHandlesHostileTextWithinTimeAndStackLimits() throws Exception {
         Map<String, Pattern> patterns = new TreeMap<>();
-        for (JavaClass each : new ClassFileImporter()
-                .withImportOption(new ImportOption.DoNotIncludeTests())
-                .importPackages("org.bandeng")) {
-            collect(Class.forName(each.getName()), patterns);
+        for (Path source : sources()) {
+            inFields(source, patterns);
+            inline(source, patterns);
         }
-        inSources(patterns);
         assertThat(patterns).hasSizeGreaterThan(150);
 
         Map<String, String> failed = new TreeMap<>();
@@ -175,20 +172,28 @@ class RegexComplexityTest {
         }
     }
 
-    private static void inSources(Map<String, Pattern> patterns) throws IOException {
-        List<Path> sources = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
-            files.filter(file -> file.toString().endsWith(".java")).forEach(sources::add);
+    private static List<Path> sources() throws IOException {
+        try (Stream<Path> files = Files.walk(SOURCES)) {
+            return files.filter(file -> file.toString().endsWith(".java") && !file.endsWith("package-info.java"))
+                    .toList();
         }
-        for (Path source : sources) {
-            INLINE.matcher(Files.readString(source)).results().forEach(found -> {
-                String pattern = found.group(1).translateEscapes();
-                try {
-                    patterns.put(source.getFileName() + " " + pattern, Pattern.compile(pattern));
-                } catch (PatternSyntaxException replacement) {
-                    // The argument of Matcher.replaceAll is a replacement, not a pattern.
-                }
-            });
+    }
+
+    private static void inFields(Path source, Map<String, Pattern> patterns) throws ReflectiveOperationException {
+        String name = SOURCES.relativize(source).toString().replace(".java", "").replace(File.separatorChar, '.');
+        for (Class<?> type : Class.forName(name).getNestMembers()) {
+            collect(type, patterns);
         }
+    }
+
+    private static void inline(Path source, Map<String, Pattern> patterns) throws IOException {
+        INLINE.matcher(Files.readString(source)).results().forEach(found -> {
+            String pattern = found.group(1).translateEscapes();
+            try {
+                patterns.put(source.getFileName() + " " + pattern, Pattern.compile(pattern));
+            } catch (PatternSyntaxException replacement) {
+                // The argument of Matcher.replaceAll is a replacement, not a pattern.
+            }
+        });
     }
 }

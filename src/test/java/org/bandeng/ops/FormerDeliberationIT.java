@@ -35,6 +35,7 @@ class FormerDeliberationIT {
     static void update() throws Exception {
         stores = new SampleStores();
         sample().loadInto(stores);
+        sample().revertCommonFiles(stores);
         stores.execute(UNDER_WAY);
         program = EarlierReleasesIT.start(sample(), stores);
         play("await select count(*) from job where name like 'former-%' and due_at < '2000-01-01' => [0]");

@@ -92,6 +92,7 @@ class FormerScriptsIT {
         ReleaseSample sample = ReleaseSample.all().get(0);
         try (SampleStores stores = new SampleStores()) {
             sample.loadInto(stores);
+            sample.revertCommonFiles(stores);
             Map<String, String> shipped = sample.shipped();
             for (String name : CHANGED) {
                 DialogFiles.save(

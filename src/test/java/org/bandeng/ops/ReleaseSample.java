@@ -8,6 +8,8 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -105,18 +107,29 @@ record ReleaseSample(Path folder) {
         if (Files.exists(more)) {
             stores.execute(Files.readString(more));
         }
-        for (Map.Entry<String, String> file : shipped().entrySet()) {
-            DialogFiles.save(stores.dialogs(), file.getKey(), file.getValue());
-            if (DialogFiles.isContent(Path.of(file.getKey()))) {
-                stores.execute(
-                        "update dialog_version set content = ? where file = ? and content = ''",
-                        file.getValue(),
-                        file.getKey());
+        try (Connection connection = stores.connect();
+                PreparedStatement fill = connection.prepareStatement(
+                        "update dialog_version set content = ? where file = ? and content = ''")) {
+            for (Map.Entry<String, String> file : shipped().entrySet()) {
+                DialogFiles.save(stores.dialogs(), file.getKey(), file.getValue());
+                if (DialogFiles.isContent(Path.of(file.getKey()))) {
+                    fill.setString(1, file.getValue());
+                    fill.setString(2, file.getKey());
+                    fill.execute();
+                }
             }
         }
         DialogFiles.texts(folder.resolve("dialogs"))
                 .forEach((file, text) -> DialogFiles.save(stores.dialogs(), file, text));
         pairs(STATES).forEach(stores.redis()::set);
+    }
+
+    /** Undoes the office's changes to the files that all scripts use. After such a change, a start checks most scripts. */
+    void revertCommonFiles(SampleStores stores) throws IOException {
+        Map<String, String> shipped = shipped();
+        for (String file : List.of("cancel.yaml", "phrases.yaml")) {
+            DialogFiles.save(stores.dialogs(), file, shipped.get(file));
+        }
     }
 
     private Stream<String> linesOf(String verb) {

@@ -63,6 +63,8 @@ public final class PackagedProgram implements AutoCloseable {
                 "-XX:TieredStopAtLevel=1",
                 "-XX:MetaspaceSize=128m",
                 "-Xmx256m",
+                "-XX:+IgnoreUnrecognizedVMOptions",
+                "-XX:+UseTransparentHugePages",
                 "-jar",
                 jar));
     }

@@ -25,17 +25,17 @@ public final class TestEnvironment {
     private static final Path DIALOGS = dialogs();
 
     private static final FakeWeChat WECHAT = new FakeWeChat();
-    private static final Path DATA = temporary();
 
     private TestEnvironment() {}
 
     private static final class First {
+        private static final Path DATA = PreparedData.directory();
         private static final TestProgram PROGRAM =
                 SharedPrograms.add(TestProgram.start(DATA, arguments("--bandeng.wechat.compatible=true")));
     }
 
     private static final class Second {
-        private static final TestProgram PROGRAM = TestProgram.start(DATA, together());
+        private static final TestProgram PROGRAM = TestProgram.start(First.DATA, together());
 
         private static String[] together() {
             List<String> all = new ArrayList<>(List.of(First.PROGRAM.storesAsArguments()));

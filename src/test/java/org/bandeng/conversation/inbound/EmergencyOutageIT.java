@@ -16,6 +16,7 @@ import org.bandeng.community.StaffId;
 import org.bandeng.community.importer.DirectoryImportService;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
+import org.bandeng.support.PreparedData;
 import org.bandeng.support.ResidentTickets;
 import org.bandeng.support.StoreProcess;
 import org.bandeng.support.TestEnvironment;
@@ -42,7 +43,7 @@ class EmergencyOutageIT {
     static void startWithTheProductionTimeLimit() {
         WECHAT.works();
         program = TestProgram.start(
-                TestEnvironment.temporary(),
+                PreparedData.directory(),
                 TestEnvironment.arguments(
                         "--bandeng.wechat.compatible=true",
                         "--bandeng.wechat.reply-within=4500ms",

@@ -14,6 +14,7 @@ import org.bandeng.interpreter.Interpreter;
 import org.bandeng.support.Browser;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
+import org.bandeng.support.PreparedData;
 import org.bandeng.support.ResidentTickets;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestEnvironment;
@@ -41,7 +42,7 @@ class LlmInterpreterIT {
     @BeforeAll
     static void start() {
         program = TestProgram.start(
-                TestEnvironment.temporary(),
+                PreparedData.directory(),
                 TestEnvironment.arguments(
                         "--bandeng.llm.url=" + MODEL.url(),
                         "--bandeng.wechat.compatible=true",

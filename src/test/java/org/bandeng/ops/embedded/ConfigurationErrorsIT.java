@@ -8,6 +8,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.bandeng.support.PackagedProgram;
+import org.bandeng.support.PreparedData;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.junit.jupiter.api.Test;
@@ -175,7 +176,7 @@ class ConfigurationErrorsIT {
         Files.writeString(
                 dialogs.resolve("repair.yaml"), "dialog: repair\ntitle: 报修\nstart: [报修]\nsteps:\n  - sya: 您好\n");
 
-        startedWith("--bandeng.dialogs.path=" + dialogs);
+        startedOn(PreparedData.directory(), "--bandeng.dialogs.path=" + dialogs);
 
         assertThat(output.getOut())
                 .contains("repair.yaml:5:5:", "did you mean \"say\"")
@@ -187,7 +188,7 @@ class ConfigurationErrorsIT {
         Path file = TestEnvironment.temporary().resolve("places.csv");
         Files.writeString(file, "compound,building,unit,spot,aliases,office\n幸福里,,2单元,,,\n");
 
-        startedWith("--bandeng.community.import=" + file);
+        startedOn(PreparedData.directory(), "--bandeng.community.import=" + file);
 
         assertThat(output.getOut())
                 .contains("places.csv: row 2: column unit", "needs a building")
@@ -209,8 +210,11 @@ class ConfigurationErrorsIT {
 
     /** Starts the program and returns the start-up failure. */
     private static Throwable startedWith(String... arguments) {
-        return catchThrowable(
-                () -> TestProgram.start(TestEnvironment.temporary(), arguments).close());
+        return startedOn(TestEnvironment.temporary(), arguments);
+    }
+
+    private static Throwable startedOn(Path data, String... arguments) {
+        return catchThrowable(() -> TestProgram.start(data, arguments).close());
     }
 
     /** Finds the exit code in the chain of causes, as Spring Boot does. */

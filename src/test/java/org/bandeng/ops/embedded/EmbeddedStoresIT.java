@@ -8,16 +8,29 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.data.redis.connection.ReactiveRedisConnectionFactory;
 
 /** The embedded PostgreSQL and Redis are durable and private to the program. */
 class EmbeddedStoresIT {
 
+    private static final Path DATA = TestEnvironment.temporary().resolve("own");
+    private static TestProgram program;
+
+    @BeforeAll
+    static void start() {
+        program = TestProgram.start(DATA);
+    }
+
+    @AfterAll
+    static void stop() {
+        program.close();
+    }
+
     @Test
     void postgreSqlUsesDurableSettingsAndListensOnlyLocally() {
-        TestProgram program = TestEnvironment.program();
-
         assertThat(program.value("show fsync")).isEqualTo("on");
         assertThat(program.value("show synchronous_commit")).isEqualTo("on");
         assertThat(program.value("show full_page_writes")).isEqualTo("on");
@@ -27,14 +40,13 @@ class EmbeddedStoresIT {
     /** A superuser of PostgreSQL can run any program on the machine. */
     @Test
     void theProgramIsNoSuperuser() {
-        assertThat(TestEnvironment.program().value("select usesuper from pg_user where usename = current_user"))
+        assertThat(program.value("select usesuper from pg_user where usename = current_user"))
                 .isEqualTo(false);
     }
 
     @Test
     void redisKeepsAnAppendOnlyFile() {
-        assertThat(TestEnvironment.program()
-                        .bean(ReactiveRedisConnectionFactory.class)
+        assertThat(program.bean(ReactiveRedisConnectionFactory.class)
                         .getReactiveConnection()
                         .serverCommands()
                         .getConfig("appendonly")
@@ -44,24 +56,16 @@ class EmbeddedStoresIT {
 
     @Test
     void twoProgramsUseSeparateDatabases() {
-        try (TestProgram other = TestProgram.start(TestEnvironment.temporary())) {
-            assertThat(other.property("spring.r2dbc.url"))
-                    .isNotEqualTo(TestEnvironment.program().property("spring.r2dbc.url"));
-            assertThat(other.value("select count(*) from message")).isEqualTo(0L);
-        }
+        assertThat(program.property("spring.r2dbc.url"))
+                .isNotEqualTo(TestEnvironment.program().property("spring.r2dbc.url"));
+        assertThat(program.value("select count(*) from message")).isEqualTo(0L);
     }
 
     @Test
     void nobodyElseOnTheMachineCanReadTheData() throws IOException {
-        Path data = TestEnvironment.temporary();
-        Path folder = data.resolve("own");
-        try (TestProgram program = TestProgram.start(folder)) {
-            assertThat(program.port()).isPositive();
-            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder)))
-                    .isEqualTo("rwx------");
-            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(
-                            folder.resolve("postgresql").resolve("password"))))
-                    .isEqualTo("rw-------");
-        }
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(DATA)))
+                .isEqualTo("rwx------");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(DATA.resolve("postgresql/password"))))
+                .isEqualTo("rw-------");
     }
 }

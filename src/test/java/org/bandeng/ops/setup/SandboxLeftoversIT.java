@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.support.Clerk;
+import org.bandeng.support.PreparedData;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
@@ -26,7 +27,7 @@ class SandboxLeftoversIT {
 
     @Test
     void realTicketsOutliveTheSandboxsData() throws Exception {
-        Path data = TestEnvironment.temporary();
+        Path data = PreparedData.directory();
         String link;
         try (TestProgram sandbox = TestProgram.start(data)) {
             SandboxPlay.leaveTraces(sandbox);

@@ -22,8 +22,11 @@
   </licenses>
 
   <properties>
-    <!-- In a test run, the optimizing compiler costs more than it saves. -->
-    <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -Xms1g -Xmx1g</test.jvm>
+    <!-- In a test run, the optimizing compiler costs more than it saves. Only Linux knows the option for huge pages.
+         The tests that start the jar still verify its bytecode. -->
+    <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -Xms1400m -Xmx1400m -Xmn700m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm>
+    <!-- Only libraries have assert statements, and production runs without them. -->
+    <enableAssertions>false</enableAssertions>
     <java.version>17</java.version>
     <start-class>org.bandeng.Launcher</start-class>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -71,8 +74,8 @@
     <palantir-java-format.version>2.80.0</palantir-java-format.version>
     <!-- Measuring coverage makes the tests slower: -Djacoco.skip=false does it, into target/site/jacoco. -->
     <jacoco.skip>true</jacoco.skip>
-    <!-- A build without tests is also without lint. -->
-    <skipTests>false</skipTests>
+    <!-- Continuous integration also checks format, style, bug patterns and nulls: -Dlint.skip=false. -->
+    <lint.skip>true</lint.skip>
     <!-- JaCoCo puts its agent here. -->
     <argLine/>
   </properties>
@@ -539,12 +542,8 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <showWarnings>true</showWarnings>
-          <!-- Error Prone's errors and NullAway, for all main code. Its warnings are part of the lint, below. -->
           <compilerArgs>
             <arg>-Xlint:all,-processing,-serial,-classfile</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepExcludedPaths:.*/(src/test|generated-test-sources)/.*</arg>
           </compilerArgs>
           <annotationProcessorPaths>
             <path>
@@ -564,21 +563,6 @@
               <artifactId>spring-boot-configuration-processor</artifactId>
               <version>${project.parent.version}</version>
             </path>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${error-prone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
-            <path>
-              <groupId>org.openjdk.jmh</groupId>
-              <artifactId>jmh-generator-annprocess</artifactId>
-              <version>${jmh.version}</version>
-            </path>
           </annotationProcessorPaths>
         </configuration>
         <executions>
@@ -588,6 +572,18 @@
               <excludes>
                 <exclude>org/bandeng/Launcher.java</exclude>
               </excludes>
+            </configuration>
+          </execution>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <annotationProcessorPaths combine.self="override">
+                <path>
+                  <groupId>org.openjdk.jmh</groupId>
+                  <artifactId>jmh-generator-annprocess</artifactId>
+                  <version>${jmh.version}</version>
+                </path>
+              </annotationProcessorPaths>
             </configuration>
           </execution>
           <execution>
@@ -652,40 +648,58 @@
             </configuration>
           </execution>
           <execution>
-            <!-- Checkstyle and Error Prone's warnings. Only Ant's tasks read a list of exempt files. -->
+            <!-- Checkstyle, Error Prone and NullAway. Only Ant's tasks read a list of exempt files. -->
             <id>lint</id>
             <phase>process-test-classes</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
-              <skip>${skipTests}</skip>
+              <skip>${lint.skip}</skip>
               <target>
                 <property name="lint" location="${project.build.directory}/lint"/>
                 <delete dir="${lint}"/>
                 <taskdef resource="com/puppycrawl/tools/checkstyle/ant/checkstyle-ant-task.properties"/>
+                <property name="null.checks" value="-Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:HandleTestAssertionLibraries=true"/>
                 <macrodef name="error-prone">
                   <attribute name="part"/>
+                  <attribute name="options"/>
+                  <element name="files" implicit="true"/>
                   <sequential>
                     <mkdir dir="${lint}/@{part}"/>
-                    <javac srcdir="." includes="src/@{part}/java/**/*.java" excludesfile="src/lint/exempt.txt" sourcepath=""
+                    <javac srcdir="." sourcepath=""
                            destdir="${lint}/@{part}" classpathref="maven.test.classpath" release="${java.version}" encoding="UTF-8"
                            includeantruntime="false" createMissingPackageInfoClass="false" failonerror="false" errorProperty="lint.errors">
+                      <files/>
                       <compilerarg value="-processorpath"/>
                       <compilerarg pathref="maven.plugin.classpath"/>
                       <compilerarg line="-Xstdout '${lint}/@{part}.log' -XDcompilePolicy=simple --should-stop=ifError=FLOW"/>
-                      <compilerarg value="-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode"/>
+                      <compilerarg value="-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode @{options}"/>
                     </javac>
                   </sequential>
                 </macrodef>
                 <!-- Each task uses one core. -->
                 <parallel>
-                  <error-prone part="main"/>
+                  <sequential>
+                    <error-prone part="main" options="${null.checks}">
+                      <include name="src/main/java/**/*.java"/>
+                      <excludesfile name="src/lint/exempt.txt"/>
+                    </error-prone>
+                    <error-prone part="test" options="-Xep:NullAway:OFF -Xep:RequireExplicitNullMarking:OFF">
+                      <include name="src/test/java/**/*.java"/>
+                      <excludesfile name="src/lint/exempt.txt"/>
+                    </error-prone>
+                  </sequential>
                   <sequential>
                     <checkstyle config="src/lint/checkstyle.xml">
                       <fileset dir="." includes="src/*/java/**/*.java" excludesfile="src/lint/exempt.txt"/>
                     </checkstyle>
-                    <error-prone part="test"/>
+                    <!-- Exempt from the warnings only. -->
+                    <error-prone part="exempt" options="-XepDisableAllWarnings ${null.checks}">
+                      <includesfile name="src/lint/exempt.txt"/>
+                      <exclude name="src/test/**"/>
+                      <exclude name="**/Launcher.java"/>
+                    </error-prone>
                   </sequential>
                 </parallel>
                 <!-- With -Werror, Error Prone would fall silent after the first file that has a warning. -->
@@ -710,6 +724,11 @@
             <groupId>com.google.errorprone</groupId>
             <artifactId>error_prone_core</artifactId>
             <version>${error-prone.version}</version>
+          </dependency>
+          <dependency>
+            <groupId>com.uber.nullaway</groupId>
+            <artifactId>nullaway</artifactId>
+            <version>${nullaway.version}</version>
           </dependency>
           <dependency>
             <groupId>com.puppycrawl.tools</groupId>
@@ -811,9 +830,9 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- Two at a time: each waits most of its time for what the program does by itself. -->
-          <forkCount>2</forkCount>
-          <!-- The same on every machine, and the last classes are short, so that neither fork waits long at the end. -->
+          <!-- More than the two cores, because a test often waits for what the program does by itself. -->
+          <forkCount>3</forkCount>
+          <!-- The same on every machine, and the last classes are short, so that no fork waits long at the end. -->
           <runOrder>alphabetical</runOrder>
           <argLine>@{argLine} ${test.jvm}</argLine>
         </configuration>
@@ -841,10 +860,13 @@
         </configuration>
         <executions>
           <execution>
-            <phase>verify</phase>
+            <phase>process-test-classes</phase>
             <goals>
               <goal>check</goal>
             </goals>
+            <configuration>
+              <skip>${lint.skip}</skip>
+            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import tools.jackson.databind.JsonNode;
@@ -40,6 +41,7 @@ public final class FakeWeChat implements AutoCloseable {
     private static final String OK = """
             {"errcode":0,"errmsg":"ok"}""";
     private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final int DEFAULT_PRIORITY = 100;
     private static final JsonMapper JSON = new JsonMapper();
 
     private final WireMockServer server =
@@ -62,28 +64,38 @@ public final class FakeWeChat implements AutoCloseable {
 
     public FakeWeChat() {
         server.start();
-        works();
+        byDefault(post(urlPathEqualTo(TOKEN)).willReturn(okJson("""
+                {"access_token":"ACCESS_TOKEN","expires_in":7200}""")));
+        byDefault(post(urlPathEqualTo(SEND)).willReturn(okJson(OK)));
+        byDefault(post(urlPathEqualTo(TEMPLATE)).willReturn(okJson("""
+                {"errcode":0,"errmsg":"ok","msgid":3148209457602035718}""")));
+        byDefault(post(urlPathEqualTo(SUBSCRIBE)).willReturn(okJson(OK)));
+        byDefault(post(urlPathEqualTo("/cgi-bin/message/custom/typing")).willReturn(okJson(OK)));
+        byDefault(post(urlPathEqualTo("/cgi-bin/menu/create")).willReturn(okJson(OK)));
+        byDefault(get(urlPathEqualTo("/cgi-bin/menu/get")).willReturn(okJson("""
+                {"errcode":46003,"errmsg":"menu no exist"}""")));
+        byDefault(post(urlPathEqualTo("/cgi-bin/qrcode/create")).willReturn(okJson("""
+                {"ticket":"gQH47joAAAAAAAAAASxodHRwOi8vd2VpeGluLnFxLmNvbS9x","url":"http://weixin.qq.com/q/kZgfwMTm72WWPkovabbI"}""")));
+        byDefault(post(urlPathEqualTo("/cgi-bin/media/upload")).willReturn(okJson("""
+                {"type":"image","media_id":"UPLOADED","created_at":1700000000}""")));
+        byDefault(get(urlPathEqualTo("/cgi-bin/media/get"))
+                .willReturn(aResponse().withHeader("Content-Type", "image/jpeg").withBody(JPEG)));
     }
 
-    /** Clears the recorded requests and restores the default responses. */
+    private void byDefault(MappingBuilder mapping) {
+        server.stubFor(mapping.atPriority(DEFAULT_PRIORITY));
+    }
+
+    /**
+     * Clears the recorded requests and restores the default responses. These are never removed, because a message of the
+     * previous test may still be on its way.
+     */
     public void works() {
-        server.resetAll();
-        server.stubFor(post(urlPathEqualTo(TOKEN)).willReturn(okJson("""
-                {"access_token":"ACCESS_TOKEN","expires_in":7200}""")));
-        answersSending(okJson(OK));
-        server.stubFor(post(urlPathEqualTo(TEMPLATE)).willReturn(okJson("""
-                {"errcode":0,"errmsg":"ok","msgid":3148209457602035718}""")));
-        server.stubFor(post(urlPathEqualTo(SUBSCRIBE)).willReturn(okJson(OK)));
-        server.stubFor(post(urlPathEqualTo("/cgi-bin/message/custom/typing")).willReturn(okJson(OK)));
-        server.stubFor(post(urlPathEqualTo("/cgi-bin/menu/create")).willReturn(okJson(OK)));
-        server.stubFor(get(urlPathEqualTo("/cgi-bin/menu/get")).willReturn(okJson("""
-                {"errcode":46003,"errmsg":"menu no exist"}""")));
-        server.stubFor(post(urlPathEqualTo("/cgi-bin/qrcode/create")).willReturn(okJson("""
-                {"ticket":"gQH47joAAAAAAAAAASxodHRwOi8vd2VpeGluLnFxLmNvbS9x","url":"http://weixin.qq.com/q/kZgfwMTm72WWPkovabbI"}""")));
-        server.stubFor(post(urlPathEqualTo("/cgi-bin/media/upload")).willReturn(okJson("""
-                {"type":"image","media_id":"UPLOADED","created_at":1700000000}""")));
-        server.stubFor(get(urlPathEqualTo("/cgi-bin/media/get"))
-                .willReturn(aResponse().withHeader("Content-Type", "image/jpeg").withBody(JPEG)));
+        server.getStubMappings().stream()
+                .filter(stub -> !Objects.equals(stub.getPriority(), DEFAULT_PRIORITY))
+                .forEach(server::removeStub);
+        server.resetScenarios();
+        server.resetRequests();
     }
 
     /** Sets the response to customer-service messages. */

@@ -101,7 +101,7 @@ final class PersonNames {
     static List<PersonalData.Found> find(String narrow) {
         List<PersonalData.Found> found = new ArrayList<>();
         Matcher dotted = DOTTED.matcher(narrow);
-        boolean hasDot = containsAny(narrow, "·•‧");
+        boolean hasDot = PlainText.hasAny(narrow, "·•‧");
         while (hasDot && dotted.find()) {
             found.add(name(withoutCue(narrow, dotted.start(), dotted.end()), dotted.end()));
         }
@@ -111,22 +111,15 @@ final class PersonNames {
         beforeNumber(narrow, found);
         Stream.concat(
                         hasCommonGivenName(narrow) ? BARE.matcher(narrow).results() : Stream.empty(),
-                        containsAny(narrow, "叫名") ? INTRODUCED.matcher(narrow).results() : Stream.empty())
+                        PlainText.hasAny(narrow, "叫名")
+                                ? INTRODUCED.matcher(narrow).results()
+                                : Stream.empty())
                 .filter(each -> !NO_NAME.matcher(each.group()).matches())
                 .forEach(each -> found.add(name(each.start(), each.end())));
         return found;
     }
 
-    /** A quick check before a pattern, whose long lists of characters are slow to search. */
-    private static boolean containsAny(String text, String characters) {
-        for (int i = 0; i < characters.length(); i++) {
-            if (text.indexOf(characters.charAt(i)) >= 0) {
-                return true;
-            }
-        }
-        return false;
-    }
-
+    /** A quick check before {@link #BARE}, whose long lists of characters are slow to search. */
     private static boolean hasCommonGivenName(String text) {
         for (int i = 2; i < text.length(); i++) {
             if (COMMON_GIVEN.indexOf(text.charAt(i)) >= 0 && COMMON_GIVEN.indexOf(text.charAt(i - 1)) >= 0) {

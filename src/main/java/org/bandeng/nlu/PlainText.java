@@ -59,7 +59,8 @@ public final class PlainText {
         return true;
     }
 
-    private static boolean hasAny(String text, String characters) {
+    /** Returns whether the text has one of the characters. Much quicker than a pattern. */
+    public static boolean hasAny(String text, String characters) {
         for (int i = 0; i < characters.length(); i++) {
             if (text.indexOf(characters.charAt(i)) >= 0) {
                 return true;

@@ -2,6 +2,7 @@ package org.bandeng.nlu.place;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import org.bandeng.nlu.PlainText;
 
 /** Removes numbers that look like an address but count something: 有一栋楼, 2-3天. */
 final class Quantities {
@@ -29,7 +30,7 @@ final class Quantities {
     private Quantities() {}
 
     static String removeFrom(String text) {
-        if (text.chars().noneMatch(each -> MARKS.indexOf(each) >= 0)) {
+        if (!PlainText.hasAny(text, MARKS)) {
             return text;
         }
         String rest = text;

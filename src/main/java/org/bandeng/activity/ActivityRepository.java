@@ -26,6 +26,7 @@ public class ActivityRepository implements PersonalDataStore, ParticipationSourc
 
     private final Sql sql;
     private final Clock clock;
+    private final OpenActivities<Activity> open = new OpenActivities<>(this::loadOpen);
 
     public Mono<Activity> find(long id) {
         return sql.queryFirst(Activity.class, ALL + "and id = $1", id);
@@ -45,6 +46,10 @@ public class ActivityRepository implements PersonalDataStore, ParticipationSourc
     }
     /** Returns what is not over, the earliest first. */
     public Flux<Activity> open() {
+        return open.get();
+    }
+
+    private Flux<Activity> loadOpen() {
         return sql.query(Activity.class, ALL + "and status = 'open' order by starts_at, id");
     }
 

@@ -24,6 +24,7 @@ public class OutageRepository implements OutageSource, PlaceListener {
 
     private final Sql sql;
     private final Clock clock;
+    private final OpenActivities<Outage> open = new OpenActivities<>(() -> query(ALL + "and status = 'open' order by starts_at, id"));
 
     /** A resident whom the bot has told of an outage, with the latest time. */
     public record Enquirer(ResidentId resident, Instant at) {}
@@ -65,7 +66,7 @@ public class OutageRepository implements OutageSource, PlaceListener {
 
     @Override
     public Flux<Outage> current() {
-        return query(ALL + "and status = 'open' and ends_at > $1 order by starts_at, id", clock.instant());
+        return open.get().filter(outage -> outage.terms().endsAt().isAfter(clock.instant()));
     }
 
     /** Returns the latest outages, open ones first. */

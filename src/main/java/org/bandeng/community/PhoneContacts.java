@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.chinese.PhoneNumber;
 import org.bandeng.data.Sql;
+import org.bandeng.data.UnitOfWork;
+import org.bandeng.data.Write;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
@@ -26,6 +29,10 @@ public class PhoneContacts {
 
     /** The retention period. These residents cannot request erasure themselves. */
     public static final Duration RETENTION = Duration.ofDays(365);
+
+    private static final Write<Changed> UPDATE = Write.change(Changed.class, """
+            update resident set name = given.name, phone = decode(given.phone, 'hex'), phone_hash = nullif(hash, '') from given
+            where id = given.resident and erased_at is null and not starts_with(open_id, '%s')""".formatted(OpenId.OFFICE));
 
     private final Clock clock;
     private final Encryption encryption;
@@ -156,31 +163,39 @@ public class PhoneContacts {
 
     /** Returns the name and the telephone number of any resident. Both may be empty. */
     public Mono<ContactDetails> contact(ResidentId resident) {
-        return read(resident, "");
+        return UnitOfWork.recall(Remembered.class)
+                .filter(known -> known.resident.equals(resident))
+                .map(known -> decrypt(known.stored))
+                .switchIfEmpty(read(resident, ""));
     }
 
-    private record Row(String name, @Nullable ByteBuffer phone) {}
+    /** The columns {@code name} and {@code phone} of a resident. */
+    public record Stored(String name, @Nullable ByteBuffer phone) {}
+
+    private record Remembered(ResidentId resident, Stored stored) {}
+
+    /** Spares the caller's unit of work the query for a contact that it has read with the resident. */
+    public static Mono<Void> remember(ResidentId resident, Stored stored) {
+        return UnitOfWork.remember(new Remembered(resident, stored));
+    }
 
     private Mono<ContactDetails> read(ResidentId resident, String prefix) {
-        return sql.queryFirst(
-                        Row.class,
-                        "select name, phone from resident where id = $1 and starts_with(open_id, $2)",
-                        resident,
-                        prefix)
-                .map(row -> new ContactDetails(
-                        row.name, row.phone == null ? "" : PhoneNumber.normalize(encryption.decrypt(row.phone))));
+        return sql.queryFirst(Stored.class, "select name, phone from resident where id = $1 and starts_with(open_id, $2)", resident, prefix)
+                .map(this::decrypt);
+    }
+
+    private ContactDetails decrypt(Stored row) {
+        return new ContactDetails(row.name, row.phone == null ? "" : PhoneNumber.normalize(encryption.decrypt(row.phone.duplicate())));
     }
 
     /** Updates a resident's name and phone number. Ignores erased residents and offices. */
     public Mono<Void> update(ResidentId resident, String name, String phone) {
-        return sql.execute(
-                "update resident set name = $2, phone = $3, phone_hash = nullif($4, '') where id = $1 and erased_at is null and not starts_with(open_id, $5)",
-                resident,
-                name,
-                phone.isEmpty() ? null : encryption.encrypt(PhoneNumber.normalize(phone)),
-                hash(phone),
-                OpenId.OFFICE);
+        ByteBuffer secret = phone.isEmpty() ? null : encryption.encrypt(PhoneNumber.normalize(phone));
+        return sql.write(UPDATE, new Changed(resident, name, secret == null ? null : HexFormat.of().formatHex(secret.array()), hash(phone)))
+                .then(remember(resident, new Stored(name, secret)));
     }
+
+    private record Changed(ResidentId resident, String name, @Nullable String phone, String hash) {}
 
     /** Returns the value of {@code phone_hash} for a number in any spelling, or the first of several; empty for an empty text. */
     public String hash(String phone) {

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.data.Sql;
-import org.bandeng.data.SqlParameters;
+import org.bandeng.data.Write;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
@@ -27,19 +27,15 @@ public class ResidentRepository {
     /** Requests the next fencing token, for callers that cannot know the last one. */
     public static final long NEXT_FENCE = 0;
 
-    /**
-     * Upserts the resident and locks the row until the transaction ends. Affects no row if a later turn has already run. An
-     * action that only a follower can perform cancels a scheduled erasure.
-     */
-    public static final String LOCK_FOR_TURN = """
-            insert into resident (open_id, account, followed, turn_fence, last_message_at)
-            values (:openId, :account, :follows, :fence, :now)
-            on conflict (open_id) do update
-                set turn_fence = greatest(excluded.turn_fence, resident.turn_fence + 1), last_message_at = excluded.last_message_at,
-                    account = coalesce(nullif(excluded.account, ''), resident.account),
-                    followed = resident.followed or excluded.followed,
-                    erase_at = case when excluded.followed then null else resident.erase_at end
-                where excluded.turn_fence = 0 or resident.turn_fence < excluded.turn_fence""";
+    /** How a turn updates a known resident, for an upsert. */
+    public static final String AFTER_TURN = """
+            turn_fence = greatest(excluded.turn_fence, resident.turn_fence + (excluded.turn_fence = 0)::int),
+            last_message_at = excluded.last_message_at, account = coalesce(nullif(excluded.account, ''), resident.account),
+            followed = resident.followed or excluded.followed,
+            erase_at = case when excluded.followed then null else resident.erase_at end""";
+
+    private static final Write<Handover> HAND_OVER = Write.change(
+            Handover.class, "update resident set with_staff_since = coalesce(with_staff_since, at) from given where id = given.resident");
 
     private final Clock clock;
     private final Sql sql;
@@ -51,15 +47,11 @@ public class ResidentRepository {
      * @return empty if a later turn has already run; this turn must then do nothing
      */
     public Mono<Resident> lockForTurn(OpenId openId, String account, long fence) {
-        return sql.queryFirst(
-                Resident.class,
-                LOCK_FOR_TURN + " returning" + COLUMNS,
-                new SqlParameters()
-                        .with("openId", openId)
-                        .with("account", account)
-                        .with("fence", fence)
-                        .with("follows", false)
-                        .with("now", clock.instant()));
+        return sql.queryFirst(Resident.class, """
+                insert into resident (open_id, account, followed, turn_fence, last_message_at) values ($1, $2, false, $3, $4)
+                on conflict (open_id) do update set %s
+                where excluded.turn_fence = 0 or resident.turn_fence < excluded.turn_fence
+                returning %s""".formatted(AFTER_TURN, COLUMNS), openId, account, fence, clock.instant());
     }
 
     public Mono<Resident> find(ResidentId id) {
@@ -117,11 +109,10 @@ public class ResidentRepository {
 
     /** Hands the conversation over to staff. */
     public Mono<Void> handOver(ResidentId id) {
-        return sql.execute(
-                "update resident set with_staff_since = coalesce(with_staff_since, $1) where id = $2",
-                clock.instant(),
-                id);
+        return sql.write(HAND_OVER, new Handover(id, clock.instant()));
     }
+
+    private record Handover(ResidentId resident, Instant at) {}
 
     /** Hands the conversation back to the bot. Returns false if the bot already had it. */
     public Mono<Boolean> handBack(ResidentId id) {

@@ -2,7 +2,6 @@ package org.bandeng.conversation;
 
 import java.time.Clock;
 import java.time.Duration;
-import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,7 +9,6 @@ import java.util.UUID;
 import java.util.function.Function;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.Excerpt;
-import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.ResidentRepository;
@@ -24,9 +22,6 @@ import org.bandeng.conversation.correction.LearnedCorrections;
 import org.bandeng.conversation.correction.MisreadState;
 import org.bandeng.conversation.handler.CommandExecutor;
 import org.bandeng.conversation.held.HeldUpdates;
-import org.bandeng.conversation.history.FallbackStates;
-import org.bandeng.conversation.release.DialogRelease;
-import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.data.ValidationException;
 import org.bandeng.dialog.Answer;
 import org.bandeng.dialog.DialogFrame;
@@ -36,11 +31,9 @@ import org.bandeng.interpreter.CommandBuilder;
 import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.Decision;
 import org.bandeng.interpreter.DialogCommand;
-import org.bandeng.interpreter.HomeAddress;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Label;
 import org.bandeng.interpreter.Message;
-import org.bandeng.interpreter.MessageReader;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Verb;
 import org.bandeng.interpreter.learned.CorrectedTurns;
@@ -49,9 +42,7 @@ import org.bandeng.interpreter.learned.TurnSituation;
 import org.bandeng.interpreter.learned.TurnSituations;
 import org.bandeng.notification.Outbox;
 import org.bandeng.notification.OutgoingMessage;
-import org.springframework.dao.DataAccessException;
 import org.springframework.stereotype.Service;
-import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -65,20 +56,17 @@ public class CorrectionService {
 
     private final ConversationLock lock;
     private final ResidentRepository residents;
-    private final PlaceRepository places;
-    private final PublishedDialogs dialogs;
-    private final FallbackStates fallbackStates;
+    private final MessageContexts contexts;
+    private final LockedConversations conversations;
     private final SituationLoader situations;
     private final TicketSource tickets;
     private final CommandExecutor executor;
     private final TurnRepository turns;
-    private final PendingQuestions pendingQuestions;
     private final Outbox outbox;
     private final HeldUpdates heldUpdates;
     private final ConfidentialMessages confidential;
     private final CorrectionRepository corrections;
     private final LearnedCorrections learned;
-    private final TransactionalOperator transaction;
     private final Clock clock;
 
     /**
@@ -119,28 +107,15 @@ public class CorrectionService {
         return residents
                 .find(request.resident())
                 .filter(resident -> !resident.isErased())
-                .flatMap(resident -> lock.acquire(resident.openId(), "correction|" + UUID.randomUUID())
-                        .ofType(ConversationLock.Acquired.class)
-                        .flatMap(turn -> inTurn(request, resident, turn)))
+                .flatMap(resident -> inTurn(request, resident))
                 .then(learned.refresh());
     }
 
-    private Mono<Void> inTurn(Request request, Resident resident, ConversationLock.Acquired turn) {
-        Mono<StoredConversation> work = residents
-                .lockForTurn(turn.openId(), resident.account(), turn.fence())
-                .flatMap(present -> fallbackStates
-                        .take(present.id(), turn.state())
-                        .flatMap(state -> load(present, state, request.message())
-                                .flatMap(subject -> subject.stored.isCorrectedTo(request.command())
-                                        ? Mono.just(state)
-                                        : carryOut(request, subject, state))))
-                .switchIfEmpty(ValidationException.error("correction"));
-        return transaction
-                .transactional(work)
-                .flatMap(after -> lock.commit(turn, resident.id(), after, Reply.NONE))
-                .onErrorResume(problem -> lock.release(turn)
-                        .onErrorComplete(DataAccessException.class)
-                        .then(Mono.error(problem)));
+    private Mono<Void> inTurn(Request request, Resident resident) {
+        return conversations
+                .withoutMessage(resident, "correction|" + UUID.randomUUID(), (present, state) -> load(present, state, request.message())
+                        .flatMap(subject -> subject.stored.isCorrectedTo(request.command()) ? Mono.just(state) : carryOut(request, subject, state)))
+                .flatMap(done -> done ? Mono.empty() : ValidationException.error("correction"));
     }
 
     private Mono<Subject> load(Resident resident, StoredConversation state, long id) {
@@ -159,22 +134,8 @@ public class CorrectionService {
     }
 
     private Mono<MessageContext> contextOf(Resident resident, StoredConversation state, InterpretedMessage stored) {
-        return places.directory().map(directory -> {
-            DialogRelease release = dialogs.release();
-            HomeAddress home = HomeAddress.at(resident.home(), resident.homeRoom(), directory)
-                    .orElse(null);
-            return new MessageContext(
-                    resident,
-                    state,
-                    new InboundMessage.Content.Text(stored.text(), "").forAnalysis(),
-                    stored.id(),
-                    null,
-                    new InboundMessageWriter.Subjects(
-                            true, stored.interpretation().situation().staff(), null),
-                    release,
-                    new MessageReader(release.understanding(), directory, home, LocalDateTime.now(clock)),
-                    MessageContext.Understood.NOTHING);
-        });
+        return contexts.of(resident, state, new InboundMessage.Content.Text(stored.text(), ""), stored.id(), null,
+                new InboundMessageWriter.Subjects(true, stored.interpretation().situation().staff(), null));
     }
 
     private Mono<StoredConversation> carryOut(Request request, Subject subject, StoredConversation before) {
@@ -269,13 +230,12 @@ public class CorrectionService {
                 result.choices(),
                 context.messageId(),
                 Duration.ZERO);
-        Mono<Long> sent = result.reply().isEmpty()
+        Mono<Void> sent = result.reply().isEmpty()
                 ? Mono.empty()
                 : outbox.put(label.verb() == Verb.RAISE_ALARM ? reply.urgent() : reply);
         return sent.then(turns.store(
                         context,
-                        TurnResult.silent(result.after()),
-                        pendingQuestions.changeAfter(context, result.after())))
+                        TurnResult.silent(result.after())))
                 .thenReturn(result.after());
     }
 }

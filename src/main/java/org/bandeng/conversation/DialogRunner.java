@@ -65,20 +65,6 @@ public class DialogRunner {
         return executeActions(run, run.turn(input)).map(run::outcome);
     }
 
-    /** Returns whether an input would lead to an action other than a look into the FAQ. The engine has no side effects. */
-    public boolean wouldWrite(MessageContext context, Input input) {
-        Variables variables = context.variables(community);
-        Scripts scripts = context.release().scripts();
-        EngineResult result = DialogEngine.turn(scripts, context.dialogState(), input, variables);
-        while (result.effect() instanceof DialogAction.FindAnswer find) {
-            result = DialogEngine.turn(
-                    scripts,
-                    result.state(),
-                    Input.Outcome.of(answer(find, context, Instant.now(clock)).variables()),
-                    variables);
-        }
-        return result.effect() != null;
-    }
 
     private FoundAnswer answer(DialogAction.FindAnswer find, MessageContext context, Instant now) {
         Enquiry enquiry = Enquiry.of(find.question(), context.before().question());

@@ -3,12 +3,14 @@ package org.bandeng.conversation;
 import java.time.Clock;
 import java.time.Instant;
 import lombok.RequiredArgsConstructor;
-import org.bandeng.community.Resident;
+import lombok.With;
+import org.bandeng.community.OpenId;
+import org.bandeng.community.ResidentId;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.InboundMessage.Content;
-import org.bandeng.conversation.history.FallbackStates;
 import org.bandeng.data.Sql;
-import org.bandeng.data.SqlParameters;
+import org.bandeng.data.UnitOfWork;
+import org.bandeng.data.Write;
 import org.bandeng.notification.MessageQuota;
 import org.bandeng.notification.MessagingWindow;
 import org.bandeng.notification.Outbox;
@@ -16,57 +18,44 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Mono;
 
-/** Stores an inbound message and updates the sender's subscription status and messaging window, in the turn's transaction. */
+/** Stores an inbound message and updates the sender's subscription status and messaging window. */
 @Repository
 @RequiredArgsConstructor
 public class InboundMessageWriter {
 
-    /** Selects the {@link Subjects} of the resident {@code sender}. */
-    static final String SUBJECTS = """
-            exists (select 1 from ticket where resident_id = sender.id)
-                or exists (select 1 from ticket_follower where resident_id = sender.id) as tickets,
-            exists (select 1 from staff where resident_id = sender.id) as staff,
-            (select max(question_until) from message where resident_id = sender.id and question_until is not null) as question_until""";
+    /** A message from staff that has overtaken the resident's would look like its answer. */
+    private static final Write<Seen> UNCHANGED = Write.check(Seen.class, """
+            select unit from (select *, min(unit) over (partition by open_id) as first from given) seen
+            where unit <> first or case
+                when row_version is null then exists (select 1 from resident where open_id = seen.open_id offset 0)
+                else not exists (select 1 from resident where id = seen.resident and xmin::text = row_version
+                                 and (fence = 0 or turn_fence < fence) for no key update skip locked)
+                    or exists (select 1 from message where resident_id = seen.resident and author = 'staff' and id > seen.message)
+                    or not held and exists (select 1 from delivery where resident_id = seen.resident and %s offset 0) end""".formatted(Outbox.HELD));
 
-    private static final String INSERT_MESSAGE = """
-            with sender as (%s returning *),
+    /** An action that only a follower can perform cancels a scheduled erasure. */
+    private static final Write<Received> INSERT = Write.change(Received.class, """
+            with sender as (
+                insert into resident (id, open_id, account, followed, turn_fence, last_message_at) overriding system value
+                select resident, open_id, account, follows, fence, at from given
+                on conflict (id) do update set %s),
             medium as (
-                insert into media (resident_id, kind, media_id, status, due_at, created_at)
-                select id, :kind, :mediaId, 'pending', :now, :now from sender where :mediaId <> '' returning id),
-            written as (
-                insert into message (resident_id, direction, author, kind, content, media_id, dedup_key, created_at)
-                select id, 'in', 'resident', :kind, :content, (select id from medium), :key, :now from sender
-                on conflict (dedup_key) where dedup_key is not null do nothing returning id),
-            opened as (%s)
-            select %s, (select id from written) as message_id, (select id from medium) as media,
-                exists (select 1 from delivery where resident_id = sender.id and %s) as held, %s, %s as has_fallback_state
-            from sender""".formatted(
-                    ResidentRepository.LOCK_FOR_TURN,
-                    MessageQuota.OPEN_WINDOW.formatted(
-                            "select id, :interaction, :until, :remaining from sender where :remaining > 0"),
-                    ResidentRepository.COLUMNS,
-                    Outbox.HELD,
-                    SUBJECTS,
-                    FallbackStates.EXISTS);
+                insert into media (id, resident_id, kind, media_id, status, due_at, created_at) overriding system value
+                select media, resident, kind, media_id, 'pending', at, at from given where media is not null)
+            insert into message (id, resident_id, direction, author, kind, content, media_id, dedup_key, interpretation, created_at)
+            overriding system value
+            select message, resident, 'in', 'resident', kind, content, media, key, interpretation, at from given""".formatted(ResidentRepository.AFTER_TURN));
 
     private final Sql sql;
+    private final ResidentRepository residents;
+    private final MessageQuota quota;
     private final Outbox outbox;
     private final Clock clock;
 
-    /**
-     * A stored inbound message.
-     *
-     * @param messageId its id in the transcript; null if it is a duplicate
-     * @param media our id of its picture, voice or video; null if it has none
-     * @param subjects the earlier subjects that it may refer to
-     * @param hasFallbackState whether PostgreSQL has a newer state of the conversation than Redis
-     */
-    record Arrival(
-            Resident resident,
-            @Nullable Long messageId,
-            @Nullable Long media,
-            Subjects subjects,
-            boolean hasFallbackState) {}
+    private record Seen(ResidentId resident, OpenId openId, @Nullable String rowVersion, long fence, long message, boolean held) {}
+
+    private record Received(ResidentId resident, OpenId openId, String account, boolean follows, long fence, long message, String key,
+            String kind, String content, @Nullable Long media, String mediaId, @With @Nullable String interpretation, Instant at) {}
 
     /**
      * The earlier subjects that a resident's message may refer to.
@@ -88,44 +77,44 @@ public class InboundMessageWriter {
     }
 
     /**
-     * Stores a message and releases the outgoing messages that were held for its sender.
+     * Stores a message and releases the outgoing messages that were held for its sender. The caller's unit of work fails if the sender
+     * has changed since the arrival was read, or a later turn has been stored.
      *
      * @param fence the turn's fencing token
-     * @return empty if a later turn of the resident has already been stored
      */
-    Mono<Arrival> write(InboundMessage message, long fence) {
+    Mono<Void> write(InboundMessage message, Arrival arrival, long fence) {
         Instant now = Instant.now(clock);
-        MessagingWindow messagingWindow = message.interaction();
-        return sql.queryFirst(
-                        InsertResult.class,
-                        INSERT_MESSAGE,
-                        new SqlParameters()
-                                .with("openId", message.openId())
-                                .with("account", message.account())
-                                .with("follows", messagingWindow != MessagingWindow.NONE)
-                                .with("fence", fence)
-                                .with("now", now)
-                                .with("kind", TranscriptFormat.kind(message.content()))
-                                .with("mediaId", mediaId(message.content()))
-                                .with("content", TranscriptFormat.of(message.content()))
-                                .with("key", message.key())
-                                .with("interaction", messagingWindow.code())
-                                .with("until", message.windowEnds(now))
-                                .with("remaining", messagingWindow.messages()))
-                .flatMap(written -> written.held && messagingWindow != MessagingWindow.NONE
-                        ? outbox.releaseHeld(written.arrival.resident().id()).thenReturn(written.arrival)
-                        : Mono.just(written.arrival));
+        ResidentId sender = arrival.sender().id();
+        MessagingWindow window = message.interaction();
+        Content content = message.content();
+        Received received = new Received(sender, message.openId(), message.account(), window != MessagingWindow.NONE, fence,
+                arrival.messageId(), message.key(), TranscriptFormat.kind(content), TranscriptFormat.of(content), arrival.media(),
+                mediaId(content), null, now);
+        return sql.write(UNCHANGED, new Seen(sender, message.openId(), arrival.residentVersion(), fence, arrival.messageId(), arrival.held()))
+                .then(sql.write(INSERT, received))
+                .then(quota.openWindow(sender, window, message.windowEnds(now).minus(window.window())))
+                .then(arrival.held() && received.follows ? outbox.releaseHeld(sender) : Mono.empty());
     }
 
-    /**
-     * The result of the insert.
-     *
-     * @param held whether outgoing messages are held for the resident
-     */
-    private record InsertResult(Arrival arrival, boolean held) {}
+    /** Locks the sender until the caller's transaction ends. Fails if a later turn has been stored. */
+    Mono<Void> lockSender(InboundMessage message, long fence) {
+        return residents.lockForTurn(message.openId(), message.account(), fence)
+                .switchIfEmpty(Mono.error(() -> new IllegalStateException("A later turn of this resident came first")))
+                .then();
+    }
+
+    /** Adds to the turn's message how it was read. */
+    Mono<Void> addInterpretation(long messageId, String interpretation) {
+        return UnitOfWork.amend(INSERT, received -> received.withInterpretation(interpretation))
+                .filter(amended -> !amended)
+                .flatMap(stored -> sql.execute(
+                        "update message set interpretation = $2 where id = $1 and kind <> 'sealed'", messageId, interpretation));
+    }
+
+    
 
     /** Returns WeChat's id of a picture, voice or video; empty for other content. */
-    private static String mediaId(Content content) {
+    static String mediaId(Content content) {
         if (content instanceof Content.Picture picture) {
             return picture.mediaId();
         }

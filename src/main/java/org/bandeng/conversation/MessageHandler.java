@@ -2,6 +2,7 @@ package org.bandeng.conversation;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.conversation.command.FeatureHandlers;
@@ -33,15 +34,18 @@ public class MessageHandler {
     private final ScriptOverride override;
     private final VideoWording videoWording;
     private final DialogActionExecutor actions;
+    private final Transcript transcript;
 
-    /** Answers a message for which no plan was made before its transaction. */
+    /** Answers a message that has no text to interpret. */
     Mono<TurnResult> handle(MessageContext context) {
-        return planner.plan(context, false)
-                .flatMap(plan -> carryOut(plan, context))
-                .switchIfEmpty(Mono.defer(() -> handleWithoutText(context)
-                        .map(result -> RepeatedQuestions.reword(result, context, List.of()))
-                        .flatMap(result -> withHelpline(result, context))
-                        .flatMap(result -> withoutSilence(result, context))));
+        if (context.content() instanceof InboundMessage.Content.Unreadable unreadable) {
+            return transcript.storeUnreadable(context.messageId(), unreadable.raw())
+                    .thenReturn(TurnResult.of(context.release().notices().render("unreadable", Map.of()), context.before()));
+        }
+        return handleWithoutText(context)
+                .map(result -> RepeatedQuestions.reword(result, context, List.of()))
+                .flatMap(result -> withHelpline(result, context))
+                .flatMap(result -> withoutSilence(result, context));
     }
 
     private Mono<TurnResult> withoutSilence(TurnResult result, MessageContext context) {
@@ -56,10 +60,6 @@ public class MessageHandler {
                 : situations.load(context).map(situation -> HelplineReplies.keepInView(result, situation, ""));
     }
 
-    /** Returns whether carrying out the plan may change anything outside the conversation. */
-    boolean writes(Plan plan, MessageContext context) {
-        return override.isInUse(context) || executor.writes(plan, context);
-    }
 
     Mono<TurnResult> carryOut(Plan plan, MessageContext context) {
         return handover.endExpiredLease(context)

@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
  * database disk, where the stores respond but cannot write.
  */
 @Component("messages")
-class MessageMetrics implements HealthIndicator {
+public class MessageMetrics implements HealthIndicator {
 
     /** A single failure may be caused by the message itself. */
     private static final long FAILURE_THRESHOLD = 3;
@@ -40,12 +40,12 @@ class MessageMetrics implements HealthIndicator {
                 .register(meters);
     }
 
-    void recordSuccess(Duration time) {
+    public void recordSuccess(Duration time) {
         duration.record(time);
         consecutiveFailures.set(0);
     }
 
-    void recordFailure() {
+    public void recordFailure() {
         failures.increment();
         lastFailure = System.nanoTime();
         consecutiveFailures.incrementAndGet();

@@ -13,8 +13,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import tools.jackson.databind.PropertyNamingStrategies;
-import tools.jackson.databind.annotation.JsonNaming;
 
 /** Tracks unanswered dialog questions: when to remind the resident and when to pause the dialog. */
 @Repository
@@ -38,7 +36,7 @@ class PendingQuestions implements BusyResidents {
      * @param reminded whether the resident has been reminded
      * @param answered whether the pending question is cleared
      */
-    @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
+    
     record Change(@Nullable Long askedIn, @Nullable Instant dueAt, boolean reminded, boolean answered) {}
 
     /** Computes the change to the pending question, which is stored with the turn. */

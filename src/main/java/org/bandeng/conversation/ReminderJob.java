@@ -3,7 +3,9 @@ package org.bandeng.conversation;
 import java.time.Duration;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
+import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentRepository;
+import org.bandeng.conversation.held.HeldUpdates;
 import org.bandeng.data.DueJob;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
@@ -20,7 +22,11 @@ class ReminderJob {
 
     private final PendingQuestions pendingQuestions;
     private final ResidentRepository residents;
-    private final ConversationService conversationService;
+    private final LockedConversations conversations;
+    private final MessageContexts contexts;
+    private final MessageHandler handler;
+    private final HeldUpdates heldUpdates;
+    private final TurnRepository turns;
 
     @DueJob
     Mono<Void> remind() {
@@ -32,11 +38,24 @@ class ReminderJob {
     private Mono<Void> remind(PendingQuestions.Due due) {
         return residents
                 .find(due.resident())
-                .flatMap(resident -> conversationService.handleSilence(resident, due.message(), due.last()))
+                .flatMap(resident -> conversations.withoutMessage(resident, "silence|%d|%b".formatted(due.message(), due.last()),
+ (present, state) -> present.isErased() ? Mono.empty() : remind(present, state, due)))
                 .then(pendingQuestions.delete(due))
                 .onErrorResume(problem -> {
                     log.warn("A resident could not be reminded, trying again", problem);
                     return Mono.empty();
                 });
+    }
+
+    private Mono<StoredConversation> remind(Resident resident, StoredConversation state, PendingQuestions.Due due) {
+        if (state.pendingMessageId() != due.message()) {
+            return Mono.just(state);
+        }
+        return contexts.of(resident, state, new InboundMessage.Content.Silent("silence"), 0, null, InboundMessageWriter.Subjects.NONE)
+                .flatMap(context -> handler.handleSilence(context, due.last())
+                        // A reminder that cannot be pushed would arrive only with the answer that it asks for.
+                        .map(result -> heldUpdates.onlyReplies() ? result.withoutReply() : result.composedBy(heldUpdates.composer()))
+                        .delayUntil(result -> turns.storePushed(context, result)))
+                .map(TurnResult::after);
     }
 }

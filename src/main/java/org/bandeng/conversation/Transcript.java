@@ -11,6 +11,8 @@ import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.Sql;
 import org.bandeng.data.SqlParameters;
+import org.bandeng.data.UnitOfWork;
+import org.bandeng.data.Write;
 import org.bandeng.interpreter.Confirmation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
@@ -24,6 +26,11 @@ public class Transcript {
 
     /** Pictures sent within this time before a ticket is opened are attached to it. */
     private static final Duration PICTURES_BEFORE_TICKET = Duration.ofHours(1);
+
+    private static final Write<Attached> ATTACH = Write.change(Attached.class, """
+            update message set ticket_id = ticket from given
+            where resident_id = resident and ticket_id is null and direction = 'in'
+              and (id = given.message or media_id is not null and kind <> 'sealed' and created_at > media_since)""");
 
     private final Sql sql;
     private final Clock clock;
@@ -270,21 +277,13 @@ public class Transcript {
                 clock.instant());
     }
 
-    /** Finds the reply to the message with this deduplication key. */
-    Mono<Reply> replyTo(String key) {
-        return sql.queryFirst(Reply.class, """
-                        select o.id as message_id, coalesce(o.content, '') as text from message i left join message o on o.reply_to = i.id
-                        where i.dedup_key = $1 order by o.id limit 1""", key);
-    }
 
     /** Attaches a message and the resident's recent media to a ticket. */
     public Mono<Void> attach(ResidentId resident, long messageId, long ticket) {
-        return sql.execute("""
-                        update message set ticket_id = $1
-                        where resident_id = $2 and ticket_id is null
-                          and direction = 'in'
-                          and (id = $3 or media_id is not null and kind <> 'sealed' and created_at > $4)""", ticket, resident, messageId, clock.instant().minus(PICTURES_BEFORE_TICKET));
+        return sql.write(ATTACH, new Attached(resident, messageId, ticket, clock.instant().minus(PICTURES_BEFORE_TICKET)));
     }
+
+    private record Attached(ResidentId resident, long message, long ticket, Instant mediaSince) {}
 
     /**
      * Moves pictures from a resident's earlier tickets to the new one that they show. The report must be the next thing that the
@@ -425,9 +424,8 @@ public class Transcript {
 
     /** Returns whether staff have written to the resident since the given time. */
     Mono<Boolean> staffWroteSince(ResidentId resident, Instant since) {
-        return sql.queryFirst(Boolean.class, """
-                        select exists (select 1 from message where resident_id = $1 and author = 'staff'
-                            and created_at >= $2)""", resident, since);
+        return UnitOfWork.withoutFlush(sql.queryFirst(Boolean.class, """
+                select exists (select 1 from message where resident_id = $1 and author = 'staff' and created_at >= $2)""", resident, since));
     }
 
     /** A notification that a member of the staff got in WeChat. */

@@ -2,6 +2,7 @@ package org.bandeng.conversation;
 
 import java.util.List;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.data.UnitOfWork;
 import org.bandeng.dialog.ReplyPart;
 import org.bandeng.dialog.Rewordings;
 import org.springframework.stereotype.Component;
@@ -20,6 +21,13 @@ class VideoWording {
         List<ReplyPart> reworded = result.parts().stream().map(phrases::applyTo).toList();
         return reworded.equals(result.parts())
                 ? Mono.just(result)
-                : transcript.sentVideoLast(context.sender()).map(video -> video ? result.withParts(reworded) : result);
+                : isVideo(context).map(video -> video ? result.withParts(reworded) : result);
+    }
+
+    private Mono<Boolean> isVideo(MessageContext context) {
+        boolean video = context.content() instanceof InboundMessage.Content.Video;
+        return video || context.content() instanceof InboundMessage.Content.Picture
+                ? Mono.just(video)
+                : UnitOfWork.withoutFlush(transcript.sentVideoLast(context.sender()));
     }
 }

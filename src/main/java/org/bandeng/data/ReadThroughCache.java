@@ -56,7 +56,7 @@ public final class ReadThroughCache<K, V> {
                 return Mono.just(copy.value);
             }
             long before = invalidations.get();
-            return loader.apply(key).doOnNext(loaded -> putUnlessInvalidated(key, loaded, before));
+            return UnitOfWork.withoutFlush(loader.apply(key)).doOnNext(loaded -> putUnlessInvalidated(key, loaded, before));
         });
     }
 

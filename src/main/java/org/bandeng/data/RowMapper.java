@@ -30,10 +30,14 @@ interface RowMapper {
 
     /** @throws IllegalArgumentException if a component has no column */
     static RowMapper of(Class<?> type, List<String> columns) {
-        return isComposite(type) ? composite(type, "", columns) : column(type, columns.get(0));
+        return isComposite(type) ? composite(type, "", columns) : column(type, 0);
     }
 
-    private static boolean isComposite(Class<?> type) {
+    static String columnOf(RecordComponent component) {
+        return component.getName().replaceAll("[A-Z]", "_$0").toLowerCase(Locale.ROOT);
+    }
+
+    static boolean isComposite(Class<?> type) {
         return type.isRecord() && type.getRecordComponents().length > 1;
     }
 
@@ -46,42 +50,45 @@ interface RowMapper {
             @Nullable Object[] values = new Object[components.size()];
             for (int i = 0; i < values.length; i++) {
                 values[i] = components.get(i).map(row);
+                if (values[0] == null && !prefix.isEmpty()) {
+                    return null;
+                }
             }
-            return !prefix.isEmpty() && values[0] == null ? null : BeanUtils.instantiateClass(constructor, values);
+            return BeanUtils.instantiateClass(constructor, values);
         };
     }
 
     private static RowMapper component(RecordComponent component, String prefix, List<String> columns) {
-        String name = component.getName().replaceAll("[A-Z]", "_$0").toLowerCase(Locale.ROOT);
+        String name = columnOf(component);
         if (isComposite(component.getType())) {
             return composite(component.getType(), name + "_", columns);
         }
         return Stream.of(prefix + name, name, name + "_id")
                 .filter(columns::contains)
                 .findFirst()
-                .map(found -> column(component.getType(), found))
+                .map(found -> column(component.getType(), columns.indexOf(found)))
                 .orElseThrow(() -> new IllegalArgumentException("%s needs the column %s, but the query returns %s"
                         .formatted(component.getDeclaringRecord().getSimpleName(), name, columns)));
     }
 
-    private static RowMapper column(Class<?> type, String name) {
+    private static RowMapper column(Class<?> type, int index) {
         if (type.isEnum()) {
             Enum<?>[] constants = (Enum<?>[]) type.getEnumConstants();
             return converted(
-                    name,
+                    index,
                     value -> ObjectUtils.caseInsensitiveValueOf(
                             constants, value.toString().replace('-', '_')));
         }
         if (type.isRecord()) {
             Constructor<?> constructor = canonicalConstructor(type);
-            return converted(name, value -> BeanUtils.instantiateClass(constructor, value));
+            return converted(index, value -> BeanUtils.instantiateClass(constructor, value));
         }
         Class<?> boxed = ClassUtils.resolvePrimitiveIfNecessary(type);
-        return type == List.class ? converted(name, array -> List.of((Object[]) array)) : row -> row.get(name, boxed);
+        return type == List.class ? converted(index, array -> List.of((Object[]) array)) : row -> row.get(index, boxed);
     }
 
-    private static RowMapper converted(String name, Function<Object, Object> converter) {
-        return row -> Optional.ofNullable(row.get(name)).map(converter).orElse(null);
+    private static RowMapper converted(int index, Function<Object, Object> converter) {
+        return row -> Optional.ofNullable(row.get(index)).map(converter).orElse(null);
     }
 
     private static Constructor<?> canonicalConstructor(Class<?> type) {

@@ -8,10 +8,13 @@ import io.r2dbc.spi.RowMetadata;
 import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +38,7 @@ public class Sql {
     private final Cache<Query, RowMapper> mappers =
             Caffeine.newBuilder().maximumSize(1_000).build();
 
+    private final Map<Read<?, ?>, Batcher<Record, Record, Collection<Object>>> readers = new ConcurrentHashMap<>();
     private final DatabaseClient database;
 
     private record Query(Class<?> type, String sql) {}
@@ -49,7 +53,7 @@ public class Sql {
      * can wait for a connection for ever.
      */
     public <T> Flux<T> stream(Class<T> type, String sql, @Nullable Object... parameters) {
-        return Flux.defer(() -> bind(sql, parameters)
+        return UnitOfWork.afterChanges(() -> bind(sql, parameters)
                 .map((row, metadata) -> type.cast(
                         Objects.requireNonNull(mapper(type, sql, metadata).map(row))))
                 .all());
@@ -67,7 +71,7 @@ public class Sql {
 
     /** Runs a statement and returns the number of changed rows. */
     public Mono<Long> update(String sql, @Nullable Object... parameters) {
-        return Mono.defer(() -> bind(sql, parameters).fetch().rowsUpdated());
+        return UnitOfWork.afterChanges(() -> bind(sql, parameters).fetch().rowsUpdated()).singleOrEmpty();
     }
     /** Returns the first row; empty if there is none. */
     public <T> Mono<T> queryFirst(Class<T> type, String sql, @Nullable Object... parameters) {
@@ -75,7 +79,7 @@ public class Sql {
     }
     /** Runs a statement and ignores its result. */
     public Mono<Void> execute(String sql, @Nullable Object... parameters) {
-        return Mono.defer(() -> bind(sql, parameters).then());
+        return UnitOfWork.afterChanges(() -> bind(sql, parameters).then()).then();
     }
 
     /** Runs statements in order, each with the same single parameter. */
@@ -83,6 +87,39 @@ public class Sql {
         return Flux.just(statements)
                 .concatMap(each -> execute(each, new Object[] {parameter}))
                 .then();
+    }
+
+    /** Leaves a change to the caller's {@link UnitOfWork}, or makes it at once if none is collecting. */
+    public <R extends Record> Mono<Void> write(Write<R> write, R row) {
+        return Mono.deferContextual(context -> {
+            Optional<UnitOfWork> unit = UnitOfWork.collecting(context);
+            unit.ifPresent(present -> present.changes.add(new WritePlan.Change(write, row)));
+            return unit.isPresent() || write.kind == Write.Kind.CHECK
+                    ? Mono.empty()
+                    : execute(write.single, write.toJson(row));
+        });
+    }
+
+    /** Returns all rows. Units of work that ask at the same time share one statement, and equal values get the same rows. */
+    public <P extends Record, T> Flux<T> read(Read<P, T> read, P values) {
+        return Mono.deferContextual(context -> UnitOfWork.collecting(context).isPresent()
+                        ? readers.computeIfAbsent(read, key -> new Batcher<>(each -> each, all -> readAll(read, all)))
+                                .add(values)
+                        : UnitOfWork.afterChanges(() -> readAll(read, List.of(values))).single().mapNotNull(rows -> rows.get(values)))
+                .flatMapIterable(rows -> rows)
+                .cast(read.result);
+    }
+
+    private Mono<Map<Record, Collection<Object>>> readAll(Read<?, ?> read, List<Record> values) {
+        List<Record> distinct = values.stream().distinct().toList();
+        String given = RowWriter.array(json ->
+                IntStream.range(0, distinct.size()).forEach(unit -> read.rows.write(unit, distinct.get(unit), json)));
+        return bind(read.sql, given)
+                .map((row, metadata) -> Map.entry(
+                        distinct.get(Objects.requireNonNull(row.get("unit", Integer.class))),
+                        Objects.requireNonNull(mapper(read.result, read.sql, metadata).map(row))))
+                .all()
+                .collectMultimap(Map.Entry::getKey, Map.Entry::getValue);
     }
 
     private DatabaseClient.GenericExecuteSpec bind(String sql, @Nullable Object... parameters) {
@@ -95,7 +132,7 @@ public class Sql {
         return statement.bindValues(Stream.of(parameters).map(Sql::toColumn).toList());
     }
     /** A list is sent as {@code text[]}; a statement casts it if it needs numbers. */
-    private static Object toColumn(@Nullable Object value) {
+    static Object toColumn(@Nullable Object value) {
         if (value == null) {
             // For an untyped null, PostgreSQL uses the column's type.
             return Parameters.in(Object.class);

@@ -3,11 +3,17 @@ package org.bandeng.notification;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
+import org.bandeng.data.Read;
 import org.bandeng.data.Sql;
+import org.bandeng.data.UnitOfWork;
+import org.bandeng.data.Write;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Mono;
@@ -17,13 +23,23 @@ import reactor.core.publisher.Mono;
 @RequiredArgsConstructor
 public class MessageQuota {
 
-    /** Opens or renews a messaging window. Format it with the SQL that supplies the values. */
-    public static final String OPEN_WINDOW = """
-            insert into service_window (resident_id, kind, until, remaining) %s
+    private static final Write<Window> OPEN_WINDOW = Write.change(Window.class, """
+            insert into service_window (resident_id, kind, until, remaining) select resident, kind, until, remaining from given
             on conflict (resident_id, kind) do update set
                 remaining = case when excluded.until >= service_window.until then excluded.remaining
                     else service_window.remaining end,
-                until = greatest(excluded.until, service_window.until)""";
+                until = greatest(excluded.until, service_window.until)""");
+
+    private static final Read<Recipients, Row> STATUS = new Read<>(Recipients.class, Row.class, """
+            select r.id, r.followed, w.remaining, w.until, c.template_id, c.remaining as subscriptions,
+                   coalesce(c.refused and c.refused_at > given.refused_since, false) as refused, coalesce(not c.refused, false) as agreed
+            from resident r
+            cross join lateral (
+                select coalesce(max(remaining), 0)::int as remaining,
+                       coalesce(max(until) filter (where remaining > 0), max(until)) as until
+                from service_window where resident_id = r.id and until > given.at) w
+            left join template_consent c on c.resident_id = r.id
+            where r.id = any(given.residents::bigint[])""");
 
     /** WeChat does not report that a resident has lifted a refusal. Only another attempt shows it. */
     private static final Duration REFUSAL_LIFETIME = Duration.ofDays(1);
@@ -34,29 +50,41 @@ public class MessageQuota {
 
     /** Returns the resident's current quota. */
     public Mono<QuotaStatus> statusOf(ResidentId resident) {
-        return sql.query(
-                        Row.class,
-                        """
-                        select r.followed, w.remaining, w.until, c.template_id, c.remaining as subscriptions,
-                            coalesce(c.refused and c.refused_at > $3, false) as refused, coalesce(not c.refused, false) as agreed
-                        from resident r
-                        cross join (
-                            select coalesce(max(remaining), 0)::int as remaining,
-                                coalesce(max(until) filter (where remaining > 0), max(until)) as until
-                            from service_window where resident_id = $1 and until > $2) w
-                        left join template_consent c on c.resident_id = r.id
-                        where r.id = $1""",
-                        resident,
-                        clock.instant(),
-                        clock.instant().minus(REFUSAL_LIFETIME))
-                .map(row -> row.toStatus(account))
-                .reduce(QuotaStatus::merge)
+        return UnitOfWork.memory(Remembered.class, Remembered::new)
+                .mapNotNull(known -> known.statuses.get(resident))
+                .switchIfEmpty(Mono.defer(() -> load(List.of(resident)).mapNotNull(all -> all.get(resident))))
                 .defaultIfEmpty(new QuotaStatus(false, 0, null, Map.of(), Set.of()))
                 .map(status -> status.limitedTo(account));
     }
 
+    /** Reads with one query the quotas that the caller's unit of work is about to ask for. */
+    public Mono<Void> prefetch(List<ResidentId> residents) {
+        return UnitOfWork.memory(Remembered.class, Remembered::new)
+                .filter(known -> !known.statuses.keySet().containsAll(residents))
+                .flatMap(known -> load(residents))
+                .then();
+    }
+
+    private Mono<Map<ResidentId, QuotaStatus>> load(List<ResidentId> residents) {
+        Instant now = clock.instant();
+        return UnitOfWork.waiting(OPEN_WINDOW)
+                .filter(windows -> windows.stream().anyMatch(window -> residents.contains(window.resident)))
+                .flatMap(windows -> UnitOfWork.flush())
+                .thenMany(sql.read(STATUS, new Recipients(residents, now, now.minus(REFUSAL_LIFETIME))))
+                .collect(Collectors.toMap(Row::id, row -> row.toStatus(account), QuotaStatus::merge))
+                .delayUntil(all -> UnitOfWork.memory(Remembered.class, Remembered::new).doOnNext(known -> known.statuses.putAll(all)));
+    }
+
+    private static final class Remembered {
+        private final Map<ResidentId, QuotaStatus> statuses = new ConcurrentHashMap<>();
+    }
+
+    private record Recipients(List<ResidentId> residents, Instant at, Instant refusedSince) {}
+
+    private record Window(ResidentId resident, String kind, Instant until, int remaining) {}
+
     /** Maps a row with one template. The template is null if the resident has no consent records. */
-    private record Row(
+    private record Row(ResidentId id,
             boolean followed,
             int remaining,
             @Nullable Instant until,
@@ -78,16 +106,10 @@ public class MessageQuota {
     }
 
     /** Opens or renews a messaging window after an interaction. */
-    Mono<Void> openWindow(ResidentId resident, MessagingWindow messagingWindow, Instant at) {
-        if (messagingWindow == MessagingWindow.NONE) {
-            return Mono.empty();
-        }
-        return sql.execute(
-                OPEN_WINDOW.formatted("values ($1, $2, $3, $4)"),
-                resident,
-                messagingWindow.code(),
-                at.plus(messagingWindow.window()),
-                messagingWindow.messages());
+    public Mono<Void> openWindow(ResidentId resident, MessagingWindow window, Instant at) {
+        return window == MessagingWindow.NONE
+                ? Mono.empty()
+                : sql.write(OPEN_WINDOW, new Window(resident, window.code(), at.plus(window.window()), window.messages()));
     }
 
     /** Records that the resident accepted one more message with a template, or refused the template. */

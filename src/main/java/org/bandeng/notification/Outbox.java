@@ -14,10 +14,10 @@ import org.bandeng.data.Batcher;
 import org.bandeng.data.Sql;
 import org.bandeng.data.SqlParameters;
 import org.bandeng.data.StatusCount;
+import org.bandeng.data.UnitOfWork;
+import org.bandeng.data.Write;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
-import org.springframework.transaction.NoTransactionException;
-import org.springframework.transaction.reactive.TransactionSynchronization;
-import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -46,6 +46,29 @@ public class Outbox {
                 select resident, 'out', 'bot', kind, reply, choices, message, at from %s where reply is not null
                 returning id, reply_to)""";
 
+    static final Write<Row> PUT = Write.change(Row.class, """
+            with known as (
+                select given.*, nextval('message_id_seq') as id from given join resident r on r.id = given.resident
+                where r.erased_at is null for key share of r),
+            written as (
+                insert into message (id, resident_id, direction, author, staff_id, kind, content, choices, notice, facts, ai_made,
+                                     media_id, ticket_id, event_id, reply_to, created_at) overriding system value
+                select id, resident, 'out', author, staff, kind, text, choices, notice, facts::jsonb, ai_made, media, ticket,
+                       (select e.id from ticket_event e where e.ticket_id = ticket and e.version = known.version),
+                       reply_to, at from known)
+            insert into delivery (message_id, resident_id, status, due_at, important, reserve, urgent)
+            select id, resident, 'pending', due, important, reserve, urgent from known""");
+
+    private static final Write<Release> RELEASE = Write.change(Release.class, """
+            with expired as (
+                delete from delivery using given where resident_id = resident and status = 'held' and expires_at < at
+                returning message_id),
+            sealed as (
+                update message set kind = 'sealed', question = null, question_until = null
+                where id in (select message_id from expired))
+            update delivery set status = 'pending', due_at = at, attempts = 0, template_id = null, template_since = null
+            from given where resident_id = resident and pushes and message_id not in (select message_id from expired) and\s""" + HELD);
+
     private final AccountChannels account;
     private final Sql sql;
     private final JsonMapper json;
@@ -53,49 +76,25 @@ public class Outbox {
     private final Batcher<Long, Long, Boolean> passiveReplies = new Batcher<>(id -> id, this::takeAsPassiveReplies);
     private final Sinks.Many<Priority> wakeUps = Sinks.many().unicast().onBackpressureBuffer();
 
+    /** A message and its delivery, as they are stored. */
+    record Row(ResidentId resident, OutgoingMessage.Author author, @Nullable StaffId staff, String kind, String text,
+            @Nullable String choices, String notice, String facts, boolean aiMade, @Nullable Long media, @Nullable Long ticket,
+            @Nullable Integer version, @Nullable Long replyTo, boolean important, int reserve, boolean urgent, Instant at, Instant due) {}
+
+    private record Release(ResidentId resident, boolean pushes, Instant at) {}
+
     /**
-     * Adds a message to the transcript and the outbox. Call it in the transaction of the change that it announces.
-     *
-     * @return the message's id; empty if the resident has been erased
+     * Adds a message to the transcript and the outbox, unless the resident has been erased. Call it in the transaction of the change
+     * that it announces.
      */
-    public Mono<Long> put(OutgoingMessage message) {
+    public Mono<Void> put(OutgoingMessage message) {
         OutgoingMessage.Options options = message.options();
-        StaffId staff = message.staff();
         Instant now = Instant.now(clock);
-        return sql.queryFirst(
-                        Long.class,
-                        """
-                        with known as (select id from resident where id = :resident and erased_at is null for key share),
-                        written as (
-                            insert into message (resident_id, direction, author, staff_id, kind, content, choices, notice, facts, ai_made,
-                                media_id, ticket_id, event_id, reply_to, created_at)
-                            select id, 'out', :author, :staff, :kind, :text, :choices, :notice, :facts::jsonb, :aiMade, :media, :ticket,
-                                :event, :replyTo, :now from known
-                            returning id, resident_id)
-                        insert into delivery (message_id, resident_id, status, due_at, important, reserve, urgent)
-                        select id, resident_id, 'pending', :due, :important, :reserve, :urgent from written
-                        returning message_id""",
-                        new SqlParameters()
-                                .with("resident", message.resident())
-                                .with("author", message.author())
-                                .with("staff", staff)
-                                .with("kind", message.kind())
-                                .with("text", message.text())
-                                .with("choices", message.storedChoices())
-                                .with("notice", options.notice())
-                                .with("facts", json.writeValueAsString(options.facts()))
-                                .with("aiMade", options.aiMade())
-                                .with("media", options.media())
-                                .with("ticket", options.ticketId())
-                                .with("event", options.eventId())
-                                .with("replyTo", options.replyTo())
-                                .with("important", options.important())
-                                .with("reserve", message.priority().reserve())
-                                .with("urgent", message.priority() == Priority.URGENT)
-                                .with("now", now)
-                                .with("due", now.plus(message.delay())))
-                .flatMap(id ->
-                        message.delay().isZero() ? wakeRelay(message.priority()).thenReturn(id) : Mono.just(id));
+        Row row = new Row(message.resident(), message.author(), message.staff(), message.kind(), message.text(),
+                message.storedChoices(), options.notice(), json.writeValueAsString(options.facts()), options.aiMade(),
+                options.media(), options.ticketId(), options.version(), options.replyTo(), options.important(),
+                message.priority().reserve(), message.priority() == Priority.URGENT, now, now.plus(message.delay()));
+        return sql.write(PUT, row).then(message.delay().isZero() ? wakeRelay(message.priority()) : Mono.empty());
     }
 
     /**
@@ -190,15 +189,9 @@ public class Outbox {
      * reply, they stay held for the reply to carry them.
      */
     public Mono<Void> releaseHeld(ResidentId resident) {
-        return sql.execute("""
-                        with expired as (
-                            delete from delivery where resident_id = $1 and status = 'held' and expires_at < $2 returning message_id)
-                        update message set kind = 'sealed', question = null, question_until = null
-                        where id in (select message_id from expired)""", resident, clock.instant())
-                .then(
-                        account.onlyReplies()
-                                ? Mono.empty()
-                                : makePending("resident_id = :id and " + HELD, resident.value()));
+        boolean pushes = !account.onlyReplies();
+        return sql.write(RELEASE, new Release(resident, pushes, clock.instant()))
+                .then(pushes ? wakeRelay(Priority.URGENT) : Mono.empty());
     }
 
     /** Releases the held messages of all who can be written to now, after the account has got the right to do so. */
@@ -210,10 +203,10 @@ public class Outbox {
 
     /** Resends a failed, unconfirmed or held message at the request of staff. */
     public Mono<Void> sendAgain(ResidentId resident, long messageId) {
-        return makePending(
-                "message_id = :id and resident_id = %d and status in ('failed', 'unconfirmed', 'held')"
-                        .formatted(resident.value()),
-                messageId);
+        return sql.execute("""
+                update delivery set status = 'pending', due_at = $3, attempts = 0, template_id = null, template_since = null
+                where message_id = $2 and resident_id = $1 and status in ('failed', 'unconfirmed', 'held')""", resident, messageId, clock.instant())
+                .then(wakeRelay(Priority.URGENT));
     }
 
     /** Makes all scheduled retries due now, after an outage has ended. */
@@ -224,26 +217,10 @@ public class Outbox {
                 .then(wakeRelay(Priority.URGENT));
     }
 
-    private Mono<Void> makePending(String which, long id) {
-        return sql.update(
-                        "update delivery set status = 'pending', due_at = :now, attempts = 0, template_id = null, template_since = null where "
-                                + which,
-                        new SqlParameters().with("now", clock.instant()).with("id", id))
-                .filter(rows -> rows > 0)
-                .flatMap(rows -> wakeRelay(Priority.URGENT));
-    }
 
     /** Wakes the relay after the commit, or at once if there is no transaction. */
     private Mono<Void> wakeRelay(Priority priority) {
-        return TransactionSynchronizationManager.forCurrentTransaction()
-                .doOnNext(transaction -> transaction.registerSynchronization(new TransactionSynchronization() {
-                    @Override
-                    public Mono<Void> afterCommit() {
-                        return Mono.fromRunnable(() -> wake(priority));
-                    }
-                }))
-                .then()
-                .onErrorResume(NoTransactionException.class, none -> Mono.fromRunnable(() -> wake(priority)));
+        return UnitOfWork.afterCommit(() -> wake(priority));
     }
 
     /** Makes the relay look for due messages of this priority and below. */

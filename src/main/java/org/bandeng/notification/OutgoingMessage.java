@@ -65,7 +65,7 @@ public record OutgoingMessage(
      * @param choices the captions of tappable answers by id, in display order
      * @param media our id of the picture to send
      * @param ticketId the related ticket
-     * @param eventId the ticket event that it announces; each event is announced once
+     * @param version the version of the ticket event that it announces; each event is announced once
      * @param replyTo the inbound message that it answers
      * @param important whether a home visit is needed if it cannot be delivered
      * @param aiMade whether the text is AI-generated
@@ -76,7 +76,7 @@ public record OutgoingMessage(
             Map<String, String> choices,
             @Nullable Long media,
             @Nullable Long ticketId,
-            @Nullable Long eventId,
+            @Nullable Integer version,
             @Nullable Long replyTo,
             boolean important,
             boolean aiMade) {}
@@ -106,16 +106,16 @@ public record OutgoingMessage(
             String text,
             Map<String, String> choices,
             long ticketId,
-            long eventId,
+            int version,
             boolean important) {
-        Options options = new Options(notice, facts, choices, null, ticketId, eventId, null, important, false);
+        Options options = new Options(notice, facts, choices, null, ticketId, version, null, important, false);
         return new OutgoingMessage(resident, Author.SYSTEM, null, text, options, Duration.ZERO, Priority.NORMAL);
     }
 
     /** Creates a picture message that accompanies the notification about a ticket event. */
     public static OutgoingMessage pictureOfEvent(
-            ResidentId resident, String notice, long picture, long ticketId, long eventId) {
-        Options options = new Options(notice, Map.of(), Map.of(), picture, ticketId, eventId, null, false, false);
+            ResidentId resident, String notice, long picture, long ticketId, int version) {
+        Options options = new Options(notice, Map.of(), Map.of(), picture, ticketId, version, null, false, false);
         return new OutgoingMessage(resident, Author.SYSTEM, null, "", options, Duration.ZERO, Priority.NORMAL);
     }
 

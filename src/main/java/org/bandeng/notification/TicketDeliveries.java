@@ -1,9 +1,12 @@
 package org.bandeng.notification;
 
 import java.util.List;
+import java.util.Objects;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.data.Sql;
+import org.bandeng.data.UnitOfWork;
+import org.bandeng.data.Write;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
@@ -13,6 +16,11 @@ import reactor.core.publisher.Mono;
 @Repository
 @RequiredArgsConstructor
 public class TicketDeliveries {
+
+    private static final Write<Outdated> CANCEL = Write.change(Outdated.class, """
+            update delivery d set status = 'failed', problem = 'it was outdated before it could be sent'
+            from given join message m on m.ticket_id = ticket and m.notice = any(notices)
+            where d.message_id = m.id and d.status = any(statuses)""");
 
     private final Sql sql;
 
@@ -45,6 +53,16 @@ public class TicketDeliveries {
                 where m.ticket_id = any($1::bigint[]) and m.notice = any($2::text[])""", tickets, notices);
     }
 
+    /** Like {@link #find}, for a ticket that the caller has just opened. Its notifications may not be stored yet. */
+    public Flux<Entry> findOfNew(long ticket, List<String> notices) {
+        return UnitOfWork.waiting(Outbox.PUT)
+                .map(rows -> Flux.fromIterable(rows)
+                        .filter(row -> Objects.equals(row.ticket(), ticket) && notices.contains(row.notice()))
+                        .map(row -> new Entry(ticket, null, row.resident(), row.notice(), Progress.QUEUED)))
+                .defaultIfEmpty(find(List.of(ticket), notices))
+                .flatMapMany(entries -> entries);
+    }
+
     /** Like {@link #cancel}, for notifications that wait for their recipient's next contact. */
     public Mono<Void> cancelHeld(long ticket, List<String> notices) {
         return cancel(ticket, notices, List.of("held"));
@@ -56,9 +74,8 @@ public class TicketDeliveries {
     }
 
     private Mono<Void> cancel(long ticket, List<String> notices, List<String> statuses) {
-        return sql.execute("""
-                update delivery d set status = 'failed', problem = 'it was outdated before it could be sent'
-                from message m where m.id = d.message_id and m.ticket_id = $1 and m.notice = any($2::text[])
-                    and d.status = any($3::text[])""", ticket, notices, statuses);
+        return sql.write(CANCEL, new Outdated(ticket, notices, statuses));
     }
+
+    private record Outdated(long ticket, List<String> notices, List<String> statuses) {}
 }

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An entry in a ticket's history, with a snapshot of the resulting state. The last event always matches the current ticket.
  *
+ * @param id 0 unless it was read from the history
  * @param id 0 if not stored yet
  * @param ticket the ticket after the event
  * @param cause null if no reason is needed

@@ -2,13 +2,16 @@ package org.bandeng.ticket;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
+import org.bandeng.data.Read;
 import org.bandeng.data.Sql;
 import org.bandeng.data.StatusCount;
 import org.jspecify.annotations.Nullable;
@@ -37,14 +40,33 @@ public class TicketRepository {
     /** Older reports do not count towards a recurrence. */
     private static final Duration RECURRENCE_WINDOW = Duration.ofDays(92);
 
+    private static final Read<TicketNumber, StoredTicket> BY_NUMBER =
+            new Read<>(TicketNumber.class, StoredTicket.class, StoredTicket.SELECT + "where number = given.value");
+
+    private static final Set<TicketStatus> TAKEN = EnumSet.of(
+            TicketStatus.ACCEPTED, TicketStatus.IN_PROGRESS, TicketStatus.WAITING, TicketStatus.RESOLVED, TicketStatus.CLOSED);
+
     private final Sql sql;
 
     public Mono<Ticket> byNumber(TicketNumber number) {
-        return sql.queryFirst(Ticket.class, "select " + COLUMNS + "from ticket where number = $1", number);
+        return load(number).map(StoredTicket::ticket);
+    }
+
+    Mono<StoredTicket> load(TicketNumber number) {
+        return loaded(ticket -> ticket.number().equals(number))
+                .switchIfEmpty(sql.read(BY_NUMBER, number)
+                        .next()
+                        .flatMap(read -> LoadedTickets.current().map(all -> all.add(read)).defaultIfEmpty(read)));
+    }
+
+    private static Mono<StoredTicket> loaded(Predicate<Ticket> wanted) {
+        return LoadedTickets.current().flatMap(all -> Mono.justOrEmpty(all.find(wanted)));
     }
 
     public Mono<Ticket> find(TicketId id) {
-        return sql.queryFirst(Ticket.class, "select " + COLUMNS + "from ticket where id = $1", id);
+        return loaded(ticket -> ticket.id().equals(id))
+                .map(StoredTicket::ticket)
+                .switchIfEmpty(sql.queryFirst(Ticket.class, "select " + COLUMNS + "from ticket where id = $1", id));
     }
 
     /**
@@ -76,10 +98,15 @@ public class TicketRepository {
 
     /** The tickets that the resident reported or follows, latest first. */
     public Flux<Ticket> reportedOrFollowedBy(ResidentId resident, int limit) {
-        return sql.query(Ticket.class, "select " + COLUMNS + """
-                        from ticket where resident_id = $1
-                          or id in (select ticket_id from ticket_follower where resident_id = $1)
-                        order by id desc limit $2""", resident, limit);
+        return LoadedTickets.current()
+                .flatMap(all -> Mono.justOrEmpty(all.allOf(resident)))
+                .switchIfEmpty(sql.query(Ticket.class, "select " + COLUMNS + """
+                        from ticket where id = any(array(
+                            select id from ticket where resident_id = $1
+                            union select ticket_id from ticket_follower where resident_id = $1 order by 1 desc limit $2))
+                        order by id desc""", resident, limit).collectList())
+                .flatMapIterable(all -> all)
+                .take(limit);
     }
 
     /** Returns the tickets that the resident reported or follows, and those with these ids or numbers. */
@@ -154,10 +181,9 @@ public class TicketRepository {
     public record Standing(boolean late, @Nullable StaffId assignee) {}
 
     public Mono<Standing> standing(TicketNumber number, Instant now) {
-        return sql.queryFirst(Standing.class, """
-                select t.open and first_missed(t, $2) is not null as late,
-                    case when status in ('accepted', 'in_progress', 'waiting', 'resolved', 'closed') then assignee_id end as assignee
-                from ticket t where t.number = $1""", number, now);
+        return load(number).map(stored -> new Standing(
+                stored.ticket().status().isOpen() && stored.firstMissed(now) != null,
+                TAKEN.contains(stored.ticket().status()) ? stored.ticket().assignee() : null));
     }
 
     /** Returns whether the latest words of a resident on the ticket came from a follower. */
@@ -206,10 +232,11 @@ public class TicketRepository {
 
     /** The neighbours who follow a ticket. */
     public Flux<ResidentId> followersOf(TicketId ticket) {
-        return sql.query(
-                ResidentId.class,
-                "select resident_id from ticket_follower where ticket_id = $1 order by joined_at",
-                ticket);
+        return loaded(each -> each.id().equals(ticket))
+                .map(StoredTicket::followers)
+                .switchIfEmpty(sql.query(Long.class, "select resident_id from ticket_follower where ticket_id = $1 order by joined_at", ticket).collectList())
+                .flatMapIterable(ids -> ids)
+                .map(ResidentId::new);
     }
 
     /** Whether a resident reported or follows a ticket. */
@@ -237,7 +264,9 @@ public class TicketRepository {
 
     /** Returns the event before the ticket's last one; empty if there is none. */
     public Mono<TicketEvent> eventBefore(Ticket ticket) {
-        return sql.queryFirst(TicketEvent.class, EVENTS + "and e.version = $2", ticket.id(), ticket.version() - 1);
+        return LoadedTickets.current()
+                .flatMap(all -> Mono.justOrEmpty(all.eventBefore(ticket)))
+                .switchIfEmpty(sql.queryFirst(TicketEvent.class, EVENTS + "and e.version = $2", ticket.id(), ticket.version() - 1));
     }
 
     /** Returns the tickets whose reminder or deadline is due, longest overdue first. */

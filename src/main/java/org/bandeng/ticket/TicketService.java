@@ -187,10 +187,8 @@ public class TicketService {
     public Mono<Ticket> join(TicketNumber number, ResidentId neighbour, String note) {
         return transaction.transactional(lockAndLoad(number)
                 .filter(ticket -> ticket.allows(TicketAction.JOIN))
-                .flatMap(ticket -> store.follow(ticket.id(), neighbour, now())
-                        .flatMap(joined -> joined
-                                ? apply(ticket, TicketCommand.of(TicketAction.JOIN, Actor.NEIGHBOUR, note))
-                                : Mono.just(ticket))));
+                .flatMap(ticket -> tickets.followersOf(ticket.id()).hasElement(neighbour).flatMap(follows -> follows
+ ? Mono.just(ticket) : store.follow(ticket.id(), neighbour, now()).then(apply(ticket, TicketCommand.of(TicketAction.JOIN, Actor.NEIGHBOUR, note))))));
     }
 
     /** Reassigns the tickets that a staff member may no longer handle. Those that cannot be reassigned are escalated at their deadline. */
@@ -244,11 +242,11 @@ public class TicketService {
                         : Mono.error(new TicketChangedException(number))));
     }
 
-    /** Locks the ticket's resident and reloads the ticket. */
+    /** Locks the ticket's resident and reloads the ticket. A unit of work takes that lock when it stores its changes. */
     Mono<Ticket> lockAndLoad(TicketNumber number) {
-        return tickets.byNumber(number)
-                .flatMap(ticket -> residents.lock(ticket.resident()))
-                .then(Mono.defer(() -> tickets.byNumber(number)));
+        return tickets.load(number).flatMap(read -> LoadedTickets.current()
+                .flatMap(collecting -> store.requireUnchanged(read).thenReturn(read.ticket()))
+                .switchIfEmpty(Mono.defer(() -> residents.lock(read.ticket().resident()).then(tickets.byNumber(number)))));
     }
 
     /** Validates and executes a command. Illegal actions are refused before any assignee is looked up. */
@@ -388,27 +386,18 @@ public class TicketService {
     }
 
     private Mono<Ticket> save(Ticket next, TicketCommand ticketCommand) {
-        return store.update(next, ticketCommand.action())
-                .switchIfEmpty(Mono.error(() -> new TicketChangedException(next.number())))
-                .flatMap(written -> recordEvent(written, ticketCommand).thenReturn(written));
+        return store.update(next, ticketCommand.action()).then(recordEvent(next, ticketCommand)).thenReturn(next);
     }
 
     private Lifecycle lifecycle() {
         return new Lifecycle(new Deadlines(rules.routing(), rules.calendar(), clock.getZone()));
     }
 
-    private Mono<Void> recordEvent(Ticket ticket, TicketCommand ticketCommand) {
-        return store.append(new TicketEvent(
-                        0,
-                        ticketCommand.action(),
-                        ticketCommand.actor(),
-                        ticket,
-                        ticketCommand.cause(),
-                        ticketCommand.note(),
-                        ticketCommand.isPrivate()))
-                .flatMap(event -> Flux.fromIterable(listeners)
-                        .concatMap(listener -> listener.onEvent(ticket, event))
-                        .then());
+    private Mono<Void> recordEvent(Ticket ticket, TicketCommand command) {
+        TicketEvent event = new TicketEvent(0, command.action(), command.actor(), ticket, command.cause(), command.note(), command.isPrivate());
+        return store.append(event)
+                .thenMany(Flux.fromIterable(listeners).concatMap(listener -> listener.onEvent(ticket, event)))
+                .then();
     }
 
     /** Returns the time at PostgreSQL's precision, so returned values equal those read back later. */

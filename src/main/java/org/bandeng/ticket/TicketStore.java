@@ -1,18 +1,18 @@
 package org.bandeng.ticket;
 
-import static org.bandeng.ticket.TicketRepository.COLUMNS;
-
 import java.time.Instant;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import lombok.RequiredArgsConstructor;
-import org.bandeng.community.ParkingDetails;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
+import org.bandeng.data.Read;
 import org.bandeng.data.Sql;
-import org.bandeng.data.SqlParameters;
-import org.bandeng.ticket.appointment.Appointment;
-import org.bandeng.ticket.appointment.Proposal;
+import org.bandeng.data.Write;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DuplicateKeyException;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Mono;
 
@@ -26,7 +26,65 @@ class TicketStore {
             "category, title, place_id, place_text, status, level, office, assignee_id, remind_at, due_at, resolve_by, outcome, waiting_for, waiting_since, priority, tags, merged_into,"
                     + " appointment_start, appointment_end, proposal_side, proposal_start, proposal_end, limit_at";
 
+    /** The values of {@link #STATE} in a given {@link Ticket}. */
+    private static final String GIVEN_STATE = """
+            ticket_category, ticket_title, ticket_place, ticket_place_text, ticket_status, assignment_level, assignment_office,
+            assignment_assignee, assignment_remind_at, assignment_due_at, assignment_resolve_by, ticket_outcome, waiting_what,
+            given.waiting_since, labels_priority, labels_tags, ticket_merged_into, given.appointment_start, given.appointment_end,
+            given.proposal_side, given.proposal_start, given.proposal_end, nullif(assignment_limit_at, assignment_resolve_by)""";
+
+    private static final Read<Reservation, Serials> RESERVE = new Read<>(
+            Reservation.class, Serials.class, "select nextval('ticket_id_seq') as id, nextval('ticket_serial') as serial, given.token");
+
+    private static final Write<Version> INSERT = Write.change(Version.class, """
+            insert into ticket (id, number, resident_id, summary, words, urgent, plate, bay, charger, version, opened_at, updated_at, %s)
+            overriding system value
+            select ticket_id, ticket_number, ticket_resident, ticket_summary, ticket_words, ticket_urgent, parking_plate, parking_bay,
+                   parking_charger, ticket_version, ticket_opened_at, ticket_updated_at, %s from given""".formatted(STATE, GIVEN_STATE));
+
+    private static final Write<Version> UPDATE = Write.change(Version.class, """
+            update ticket set (%s) = (%s), late_since = first_missed(ticket, ticket_updated_at),
+                accepted_at = coalesce(accepted_at, case when action = 'accept' then ticket_updated_at end),
+                resolved_at = case when action = 'resolve' then ticket_updated_at else resolved_at end,
+                plate = parking_plate, bay = parking_bay, charger = parking_charger,
+                summary = ticket_summary, urgent = ticket_urgent, version = ticket_version, updated_at = ticket_updated_at
+            from given where id = ticket_id""".formatted(STATE, GIVEN_STATE));
+
+    private static final Write<Event> APPEND = Write.change(Event.class, """
+            insert into ticket_event (ticket_id, version, type, actor, staff_id, cause, note, private, at, %s)
+            select ticket_id, ticket_version, type, actor_kind, actor_staff, cause, note, is_private, ticket_updated_at, %s
+            from given""".formatted(STATE, GIVEN_STATE));
+
+    /** Of the units that change one ticket in one commit, only the first has read what it changes. */
+    private static final Write<Seen> UNCHANGED = Write.check(Seen.class, """
+            select unit from (select *, min(unit) over (partition by ticket) as first from given) seen
+            where unit <> first or not exists (
+                select 1 from resident r join ticket t on t.resident_id = r.id
+                where t.id = seen.ticket and t.xmin::text = seen.row_version for no key update skip locked)""");
+
+    private static final Write<Follower> FOLLOW = Write.change(Follower.class,
+            "insert into ticket_follower (ticket_id, resident_id, joined_at) select ticket, resident, at from given");
+
     private final Sql sql;
+    private final AtomicLong reservations = new AtomicLong();
+
+    /** The token keeps concurrent reservations from sharing one result. */
+    private record Reservation(long token) {}
+
+    private record Serials(TicketId id, long serial) {}
+
+    private record Version(Ticket ticket, TicketAction action) {}
+
+    private record Event(Ticket ticket, String type, Actor actor, @Nullable String cause, String note, boolean isPrivate) {}
+
+    private record Seen(TicketId ticket, String rowVersion) {}
+
+    private record Follower(TicketId ticket, ResidentId resident, Instant at) {}
+
+    /** Makes the caller's unit of work fail if the ticket changes, or its reporter is locked, before the unit is stored. */
+    Mono<Void> requireUnchanged(StoredTicket read) {
+        return read.rowVersion().isEmpty() ? Mono.empty() : sql.write(UNCHANGED, new Seen(read.ticket().id(), read.rowVersion()));
+    }
 
     /** Returns everybody assigned to the ticket since it reached its current level or was reopened. */
     Mono<Set<StaffId>> assigneesAtCurrentLevel(Ticket ticket) {
@@ -51,100 +109,36 @@ class TicketStore {
      * @param dispatched whether it is stored as its second version at once, which saves writing the row and its indexes twice
      */
     Mono<Ticket> insert(NewTicket ticket, Assignment assignment, boolean dispatched, Instant now) {
-        return sql.queryFirst(Long.class, "select nextval('ticket_serial')")
-                .flatMap(serial -> sql.queryFirst(
-                        Ticket.class,
-                        """
-                                insert into ticket (number, resident_id, category, title, summary, words, place_id, place_text, urgent, priority,
-                            plate, bay, charger,
-                                    status, level, office, assignee_id, remind_at, due_at, resolve_by, version, opened_at, updated_at)
-                                values (:number, :resident, :category, :title, :summary, :words, :place, :placeText, :urgent, :priority,
-                            :plate, :bay, :charger, :status,
-                                    :level, :office, :assignee, :remind, :due, :resolve, :version, :now, :now)
-                                returning\s""" + COLUMNS,
-                        with(ticket.parking(), new SqlParameters())
-                                .with("number", TicketNumber.ofSerial(serial))
-                                .with("resident", ticket.resident())
-                                .with("category", ticket.category())
-                                .with("title", ticket.title())
-                                .with("summary", ticket.summary())
-                                .with("words", ticket.words())
-                                .with("place", ticket.place())
-                                .with("placeText", ticket.placeText())
-                                .with("urgent", ticket.urgent())
-                                .with("priority", ticket.today() ? Labels.Priority.TODAY : Labels.Priority.NORMAL)
-                                .with("status", dispatched ? TicketStatus.DISPATCHED : TicketStatus.OPENED)
-                                .with("assignee", dispatched ? assignment.assignee() : null)
-                                .with("version", dispatched ? 2 : 1)
-                                .with("level", assignment.level().code())
-                                .with("office", assignment.office())
-                                .with("remind", assignment.remindAt())
-                                .with("due", assignment.dueAt())
-                                .with("resolve", assignment.resolveBy())
-                                .with("now", now)));
+        return sql.read(RESERVE, new Reservation(reservations.incrementAndGet()))
+                .single()
+                .map(serials -> new Ticket(serials.id, TicketNumber.ofSerial(serials.serial), ticket.resident(), ticket.category(),
+                        ticket.title(), ticket.summary(), ticket.words(), ticket.place(), ticket.placeText(), ticket.parking(),
+                        ticket.urgent(), dispatched ? TicketStatus.DISPATCHED : TicketStatus.OPENED,
+                        dispatched ? assignment : assignment.withAssignee(null), null, null,
+                        new Labels(ticket.today() ? Labels.Priority.TODAY : Labels.Priority.NORMAL, List.of()),
+                        null, null, null, dispatched ? 2 : 1, now, now))
+                .delayUntil(opened -> sql.write(INSERT, new Version(opened, TicketAction.OPEN)));
     }
 
-    /** Adds a follower. Returns false if the resident already follows the ticket. */
-    Mono<Boolean> follow(TicketId ticket, ResidentId resident, Instant now) {
-        return sql.update("""
-                        insert into ticket_follower (ticket_id, resident_id, joined_at) values ($1, $2, $3)
-                        on conflict do nothing""", ticket, resident, now).map(rows -> rows == 1);
+    /** Adds a resident who does not follow the ticket yet. */
+    Mono<Void> follow(TicketId ticket, ResidentId resident, Instant now) {
+        return LoadedTickets.current()
+                .doOnNext(all -> all.addFollower(ticket, resident))
+                .then(sql.write(FOLLOW, new Follower(ticket, resident, now)));
     }
 
-    /** Stores the next version. Returns empty if the ticket was changed concurrently. */
-    Mono<Ticket> update(Ticket next, TicketAction action) {
-        return sql.update(
-                        """
-                                update ticket set late_since = first_missed(ticket, :now), status = :status, level = :level, office = :office, assignee_id = :assignee,
-                                    remind_at = :remind, due_at = :due, resolve_by = :resolve, limit_at = :limit, outcome = :outcome,
-                                    waiting_for = :waitingFor, waiting_since = :waitingSince, category = :category, title = :title,
-                                    place_id = :place, place_text = :placeText, priority = :priority, tags = :tags,
-                                    appointment_start = :appointmentStart, appointment_end = :appointmentEnd, proposal_side = :proposalSide,
-                                    proposal_start = :proposalStart, proposal_end = :proposalEnd,
-                                    accepted_at = coalesce(accepted_at, case when :accepts then :now end),
-                                    resolved_at = case when :resolves then :now else resolved_at end,
-                                    plate = :plate, bay = :bay, charger = :charger,
-                            merged_into = :mergedInto, summary = :summary, urgent = :urgent, version = :version, updated_at = :now
-                                where id = :id and version = :version - 1""",
-                        with(next.parking(), state(next))
-                                .with("accepts", action == TicketAction.ACCEPT)
-                                .with("resolves", action == TicketAction.RESOLVE)
-                                .with("summary", next.summary())
-                                .with("urgent", next.urgent())
-                                .with("version", next.version())
-                                .with("now", next.updatedAt())
-                                .with("id", next.id()))
-                .filter(rows -> rows == 1)
-                .map(rows -> next);
+    /** Stores the next version. The history refuses its event if another change has taken that version. */
+    Mono<Void> update(Ticket next, TicketAction action) {
+        return sql.write(UPDATE, new Version(next, action));
     }
 
-    Mono<TicketEvent> append(TicketEvent event) {
-        Actor actor = event.actor();
-        return sql.queryFirst(
-                        Long.class,
-                        "insert into ticket_event (ticket_id, version, type, actor, staff_id, cause, note, private, at,"
-                                + STATE + ")" + """
-                                 values (:ticket, :version, :type, :actor, :staff, :cause, :note, :private, :at, :category, :title, :place,
-                                    :placeText, :status, :level, :office, :assignee, :remind, :due, :resolve, :outcome, :waitingFor,
-                                    :waitingSince, :priority, :tags, :mergedInto, :appointmentStart, :appointmentEnd, :proposalSide,
-                                    :proposalStart, :proposalEnd, :limit)
-                                returning id""",
-                        state(event.ticket())
-                                .with("ticket", event.ticket().id())
-                                .with("version", event.version())
-                                .with("type", event.action().code())
-                                .with("actor", actor.kind().code())
-                                .with("staff", actor.staff())
-                                .with(
-                                        "cause",
-                                        event.cause() == null
-                                                ? null
-                                                : event.cause().code())
-                                .with("note", event.note())
-                                .with("private", event.isPrivate())
-                                .with("at", event.at()))
-                .map(id -> new TicketEvent(
-                        id, event.action(), actor, event.ticket(), event.cause(), event.note(), event.isPrivate()));
+    Mono<Void> append(TicketEvent event) {
+        String cause = event.cause() == null ? null : event.cause().code();
+        Event row = new Event(event.ticket(), event.action().code(), event.actor(), cause, event.note(), event.isPrivate());
+        return LoadedTickets.current()
+                .doOnNext(all -> all.apply(event))
+                .then(sql.write(APPEND, row))
+                .onErrorMap(DuplicateKeyException.class, taken -> new TicketChangedException(event.ticket().number()));
     }
 
     /** Adds the merged ticket's reporter and followers as followers of the target. */
@@ -191,39 +185,5 @@ class TicketStore {
                 Instant.class, "select planned_for from ticket where id = $1 and planned_for is not null", ticket);
     }
 
-    private static SqlParameters with(ParkingDetails parking, SqlParameters others) {
-        return others.with("plate", parking.plate()).with("bay", parking.bay()).with("charger", parking.charger());
-    }
 
-    private static SqlParameters state(Ticket ticket) {
-        OnHold onHold = ticket.waiting();
-        Appointment agreed = ticket.appointment();
-        Proposal proposal = ticket.proposal();
-        return new SqlParameters()
-                .with("category", ticket.category())
-                .with("title", ticket.title())
-                .with("place", ticket.place())
-                .with("placeText", ticket.placeText())
-                .with("status", ticket.status())
-                .with("level", ticket.level())
-                .with("office", ticket.office())
-                .with("assignee", ticket.assignee())
-                .with("remind", ticket.assignment().remindAt())
-                .with("due", ticket.dueAt())
-                .with("resolve", ticket.assignment().resolveBy())
-                .with(
-                        "limit",
-                        ticket.assignment().isExtended() ? ticket.assignment().limitAt() : null)
-                .with("outcome", ticket.outcome())
-                .with("waitingFor", onHold == null ? null : onHold.what())
-                .with("waitingSince", onHold == null ? null : onHold.since())
-                .with("priority", ticket.labels().priority())
-                .with("tags", ticket.labels().tags())
-                .with("mergedInto", ticket.mergedInto())
-                .with("appointmentStart", agreed == null ? null : agreed.start())
-                .with("appointmentEnd", agreed == null ? null : agreed.end())
-                .with("proposalSide", proposal == null ? null : proposal.side())
-                .with("proposalStart", proposal == null ? null : proposal.start())
-                .with("proposalEnd", proposal == null ? null : proposal.end());
-    }
 }

@@ -10,13 +10,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
+import org.bandeng.data.DueJob;
 import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
 import org.springframework.data.redis.core.script.DefaultRedisScript;
 import org.springframework.data.redis.core.script.RedisScript;
 import org.springframework.stereotype.Component;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
@@ -49,6 +53,9 @@ public class ApiCircuitBreaker {
     private final WeChatAccount account;
     private final Clock clock;
 
+    /** The APIs that had no block at the last look. It spares a report for today a round trip before its reply. */
+    private final Set<List<String>> open = ConcurrentHashMap.newKeySet();
+
     /**
      * Makes a call unless the API is blocked.
      *
@@ -73,9 +80,27 @@ public class ApiCircuitBreaker {
 
     /** Returns whether an API or its part is blocked. An emergency's reply waits for this, so a slow Redis counts as no. */
     Mono<Boolean> isBlocked(String path, String part) {
+        List<String> keys = List.of(blockKey("all"), blockKey(path), blockKey(path + part));
+        return Mono.defer(() -> open.contains(keys) ? Mono.just(false) : lookUp(keys));
+    }
+
+    /** Learns of the blocks that other instances have set. */
+    @DueJob
+    Mono<Void> refresh() {
+        return Flux.fromIterable(open).concatMap(this::lookUp).then();
+    }
+
+    private Mono<Boolean> lookUp(List<String> keys) {
         return redis.opsForValue()
-                .multiGet(List.of(blockKey("all"), blockKey(path), blockKey(path + part)))
+                .multiGet(keys)
                 .map(reasons -> reasons.stream().anyMatch(Objects::nonNull))
+                .doOnNext(blocked -> {
+                    if (blocked) {
+                        open.remove(keys);
+                    } else {
+                        open.add(keys);
+                    }
+                })
                 .timeout(LOOKUP_TIMEOUT)
                 .onErrorReturn(false);
     }
@@ -137,6 +162,7 @@ public class ApiCircuitBreaker {
         log.error("WeChat is closed for {} for {}", what, how, problem);
         return redis.opsForValue()
                 .set(blockKey(what), String.valueOf(problem.getMessage()), how)
+.doOnNext(stored -> open.clear())
                 .then(recordProblem(what, problem));
     }
 

@@ -11,10 +11,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.OpenId;
-import org.bandeng.conversation.ConversationService;
 import org.bandeng.conversation.DeferredProcessing;
 import org.bandeng.conversation.InboundMessage;
 import org.bandeng.conversation.Reply;
+import org.bandeng.conversation.UnhandledMessages;
 import org.bandeng.conversation.inbound.InboundService;
 import org.bandeng.data.DueJob;
 import org.bandeng.notification.MessagingWindow;
@@ -38,7 +38,7 @@ class WebhookMessageHandler {
     private final Map<String, Integer> failures = new ConcurrentHashMap<>();
 
     private final InboundService inbound;
-    private final ConversationService conversationService;
+    private final UnhandledMessages unhandled;
     private final AccountEventRepository accountEvents;
     private final DeferredMessages deferredMessages;
     private final WeChatMessageParser parser;
@@ -47,13 +47,13 @@ class WebhookMessageHandler {
 
     WebhookMessageHandler(
             InboundService inbound,
-            ConversationService conversationService,
+            UnhandledMessages unhandled,
             AccountEventRepository accountEvents,
             DeferredMessages late,
             WeChatProperties properties,
             Clock clock) {
         this.inbound = inbound;
-        this.conversationService = conversationService;
+        this.unhandled = unhandled;
         this.accountEvents = accountEvents;
         this.deferredMessages = late;
         this.parser = new WeChatMessageParser(clock);
@@ -103,7 +103,7 @@ class WebhookMessageHandler {
     private Mono<Answered> unreadable(String body, Optional<OpenId> openId) {
         Optional<OpenId> sender = openId.or(() -> WeChatMessageParser.probableSender(body));
         if (sender.isEmpty()) {
-            return conversationService.storeUnreadable(body).then(Mono.empty());
+            return unhandled.storeUnreadable(body).then(Mono.empty());
         }
         InboundMessage message = new InboundMessage(
                 sender.get(),
@@ -156,7 +156,7 @@ class WebhookMessageHandler {
         return Mono.fromCallable(() -> parser.parse(call.body(), call.call()))
                 .flatMap(parsed -> Mono.justOrEmpty(InboundMessageMapper.toInboundMessage(parsed)))
                 .map(message -> new Kept(call.key(), message, inbound.isEmergency(message)))
-                .onErrorResume(MessageXml.UnreadableException.class, unreadable -> conversationService
+                .onErrorResume(MessageXml.UnreadableException.class, unreadable -> unhandled
                         .storeUnreadable(call.body())
                         .then(deferredMessages.delete(call.key()))
                         .then(Mono.empty()));

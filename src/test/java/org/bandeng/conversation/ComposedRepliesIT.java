@@ -26,6 +26,7 @@ import org.bandeng.interpreter.Interpretation;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.MessageReader;
 import org.bandeng.interpreter.Situation;
+import org.bandeng.notification.MessagingWindow;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
@@ -189,10 +190,7 @@ class ComposedRepliesIT extends TownStories {
     }
 
     private MessageContext context(String text) {
-        InboundMessageWriter.Arrival arrival = program.bean(TurnRepository.class)
-                .lookUp(new OpenId(resident.openId()))
-                .block()
-                .arrival();
+        Arrival arrival = program.bean(ArrivalSource.class).lookUp(new InboundMessage(new OpenId(resident.openId()), "", "unsent", clock.instant(), MessagingWindow.MESSAGE, new InboundMessage.Content.Text(text, ""))).block();
         DialogRelease release = program.bean(PublishedDialogs.class).release();
         MessageReader reader = new MessageReader(
                 release.understanding(),
@@ -203,7 +201,7 @@ class ComposedRepliesIT extends TownStories {
                         program.rows("select max(id) as id from message").get(0).get("id"))
                 .longValue();
         return new MessageContext(
-                arrival.resident(),
+                arrival.sender(),
                 StoredConversation.EMPTY,
                 new InboundMessage.Content.Text(text, ""),
                 lastMessage,

@@ -177,15 +177,15 @@ class DeliveryPromiseIT {
                     null,
                     chance.nextBoolean(),
                     false);
-            return outbox.put(new OutgoingMessage(
+            outbox.put(new OutgoingMessage(
                             resident,
                             OutgoingMessage.Author.SYSTEM,
                             null,
                             "words",
                             options,
                             Duration.ZERO,
-                            Priority.NORMAL))
-                    .block();
+                            Priority.NORMAL)).block();
+            return (Long) program.value("select max(id) from message where resident_id = " + resident.value());
         }
 
         private void everythingWorksAgain() {

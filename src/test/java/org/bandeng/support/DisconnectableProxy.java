@@ -9,6 +9,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A TCP proxy that can simulate a network outage. */
 public final class DisconnectableProxy implements AutoCloseable {
@@ -21,6 +23,7 @@ public final class DisconnectableProxy implements AutoCloseable {
         thread.setDaemon(true);
         return thread;
     });
+    private final AtomicInteger requests = new AtomicInteger();
     private volatile boolean out;
 
     /** Starts a proxy for the application. */
@@ -55,6 +58,11 @@ public final class DisconnectableProxy implements AutoCloseable {
         sockets.clear();
     }
 
+    /** Counts how often a client has begun to send after an answer. */
+    public int roundTrips() {
+        return requests.get();
+    }
+
     public void putIn() {
         out = false;
     }
@@ -81,13 +89,18 @@ public final class DisconnectableProxy implements AutoCloseable {
             pullOut();
             return;
         }
-        threads.execute(() -> carry(browser, program));
-        threads.execute(() -> carry(program, browser));
+        AtomicBoolean asking = new AtomicBoolean();
+        threads.execute(() -> carry(browser, program, () -> requests.addAndGet(asking.getAndSet(true) ? 0 : 1)));
+        threads.execute(() -> carry(program, browser, () -> asking.set(false)));
     }
 
-    private static void carry(Socket from, Socket to) {
+    private static void carry(Socket from, Socket to, Runnable onData) {
         try {
-            from.getInputStream().transferTo(to.getOutputStream());
+            byte[] buffer = new byte[65_536];
+            for (int read = from.getInputStream().read(buffer); read >= 0; read = from.getInputStream().read(buffer)) {
+                onData.run();
+                to.getOutputStream().write(buffer, 0, read);
+            }
         } catch (IOException e) {
             // One side closed the connection.
         } finally {

@@ -69,7 +69,7 @@ public final class TestProgram implements AutoCloseable {
     }
 
     /** Holds the scheduled jobs back until the program is used again. The outbox goes on sending. */
-    synchronized void pauseJobs() {
+    public synchronized void pauseJobs() {
         context.getBean(ThreadPoolTaskScheduler.class).stop();
         paused = true;
     }

@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bandeng.ticket.TicketNumber;
+import org.bandeng.wechat.MessageCrypto;
 import org.bandeng.wechat.MessageSignature;
 import org.bandeng.wechat.MessageXml;
 
@@ -123,6 +124,18 @@ public final class TestResident {
             Thread.currentThread().interrupt();
             throw new IllegalStateException(e);
         }
+    }
+
+    /** Posts a body as WeChat does in safe mode, and returns the answer's text. */
+    public String postsEncrypted(String body, MessageCrypto key) throws IOException, InterruptedException {
+        String timestamp = String.valueOf(clock.instant().getEpochSecond());
+        String encrypted = key.encrypt(body);
+        URI call = URI.create("%s/wechat?signature=%s&timestamp=%s&nonce=1&encrypt_type=aes&msg_signature=%s".formatted(
+                address, MessageSignature.of(TOKEN, timestamp, "1"), timestamp, MessageSignature.of(TOKEN, timestamp, "1", encrypted)));
+        HttpRequest request = HttpRequest.newBuilder(call)
+                .POST(HttpRequest.BodyPublishers.ofString("<xml>" + MessageXml.element("Encrypt", encrypted) + "</xml>"))
+                .build();
+        return textOf(key.decrypt(MessageXml.read(HTTP.send(request, HttpResponse.BodyHandlers.ofString()).body()).get("Encrypt")));
     }
 
     public CompletableFuture<HttpResponse<String>> postsSoon(String body) {

@@ -2,13 +2,18 @@ package org.bandeng.api.webhook;
 
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.data.Sql;
+import org.bandeng.data.Write;
 import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketEvent;
+import org.bandeng.ticket.TicketId;
 import org.bandeng.ticket.TicketListener;
+import org.bandeng.ticket.TicketNumber;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
@@ -24,6 +29,10 @@ public class WebhookOutbox implements TicketListener {
 
     private static final Duration KEPT = Duration.ofDays(30);
 
+    private static final Write<Event> PUT = Write.change(Event.class, """
+            insert into webhook_delivery (webhook_id, ticket_id, number, version, action, created_at, due_at)
+            select w.id, ticket, number, version, action, at, at from given, webhook w for key share of w""");
+
     private final Sql sql;
     private final WebhookRepository webhooks;
     private final Clock clock;
@@ -33,10 +42,10 @@ public class WebhookOutbox implements TicketListener {
     public Mono<Void> onEvent(Ticket ticket, TicketEvent event) {
         return webhooks.isEmpty()
                 ? Mono.empty()
-                : sql.execute("""
-                insert into webhook_delivery (webhook_id, ticket_id, number, version, action, created_at, due_at)
-                select id, $1, $2, $3, $4, $5, $5 from webhook for key share""", ticket.id(), ticket.number(), event.version(), event.action(), event.at());
+                : sql.write(PUT, new Event(ticket.id(), ticket.number(), event.version(), event.action(), event.at()));
     }
+
+    private record Event(TicketId ticket, TicketNumber number, int version, TicketAction action, Instant at) {}
 
     /** Takes a webhook's next due delivery; empty if there is none. An event waits for the earlier ones of its ticket. */
     Mono<WebhookDelivery> claim(Webhook webhook) {

@@ -35,14 +35,6 @@ public class CommandExecutor {
         this.confirmations = new ConfirmationQuestions(actions);
     }
 
-    /** Returns whether the plan may change anything outside the conversation. */
-    public boolean writes(Plan plan, MessageContext context) {
-        Decision first = plan.decisions().get(0);
-        return !(first instanceof Decision.Execute)
-                || first.commands().size() != 1
-                || handlerOf(first.commands().get(0))
-                        .wouldWrite(first.commands().get(0), context);
-    }
 
     /** Carries out the plan. Any text ends an open confirmation. */
     public Mono<TurnResult> execute(Plan plan, MessageContext given) {

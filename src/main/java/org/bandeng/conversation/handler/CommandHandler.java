@@ -1,7 +1,6 @@
 package org.bandeng.conversation.handler;
 
 import java.util.function.BiFunction;
-import java.util.function.BiPredicate;
 import org.bandeng.conversation.DialogRunner;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.TurnResult;
@@ -12,16 +11,15 @@ import reactor.core.publisher.Mono;
 /**
  * Carries out one type of command.
  *
- * @param writes whether it changes anything outside the conversation, so that the turn needs a transaction
  * @param action returns empty if the command turns out not to apply
  */
 public record CommandHandler<C extends Command>(
-        Class<C> type, BiPredicate<C, MessageContext> writes, BiFunction<C, MessageContext, Mono<TurnResult>> action) {
+        Class<C> type, BiFunction<C, MessageContext, Mono<TurnResult>> action) {
 
-    /** Creates a handler that runs in the turn's transaction. */
+    /** Creates a handler. */
     public static <C extends Command> CommandHandler<C> of(
             Class<C> type, BiFunction<C, MessageContext, Mono<TurnResult>> action) {
-        return new CommandHandler<>(type, (command, context) -> true, action);
+        return new CommandHandler<>(type, action);
     }
 
     /** Creates a handler that only gives the dialog engine an input. */
@@ -29,13 +27,9 @@ public record CommandHandler<C extends Command>(
             Class<C> type, DialogRunner dialogs, BiFunction<C, MessageContext, Input> input) {
         return new CommandHandler<>(
                 type,
-                (command, context) -> dialogs.wouldWrite(context, input.apply(command, context)),
-                (command, context) -> dialogs.runTurn(context, input.apply(command, context)));
+                                (command, context) -> dialogs.runTurn(context, input.apply(command, context)));
     }
 
-    boolean wouldWrite(Command command, MessageContext context) {
-        return writes.test(type.cast(command), context);
-    }
 
     Mono<TurnResult> handle(Command command, MessageContext context) {
         return action.apply(type.cast(command), context);

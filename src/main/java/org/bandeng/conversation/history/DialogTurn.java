@@ -1,6 +1,5 @@
 package org.bandeng.conversation.history;
 
-import com.fasterxml.jackson.annotation.JsonRawValue;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bandeng.conversation.MessageContext;
@@ -13,17 +12,14 @@ import org.bandeng.dialog.Step;
 import org.bandeng.dialog.Variables;
 import org.bandeng.dialog.json.DialogJson;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.PropertyNamingStrategies;
-import tools.jackson.databind.annotation.JsonNaming;
 
 /**
  * The engine's input and result for one turn, used for replay, dialog diagrams and script authors. It is a row of {@code
  * dialog_turn}, whose schema documents each column.
  */
-@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
 public record DialogTurn(
         boolean first,
-        @JsonRawValue String inputs,
+        String inputs,
         String dialog,
         String revision,
         String step,
@@ -31,8 +27,8 @@ public record DialogTurn(
         String stepBefore,
         String ending,
         List<String> actions,
-        @JsonRawValue String trace,
-        @JsonRawValue String state) {
+        String trace,
+        String state) {
 
     /**
      * One run of the engine.

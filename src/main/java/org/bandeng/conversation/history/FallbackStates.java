@@ -16,8 +16,7 @@ import tools.jackson.databind.json.JsonMapper;
 @RequiredArgsConstructor
 public class FallbackStates {
 
-    /** The SQL condition that the resident {@code sender} has such a state. */
-    public static final String EXISTS = "exists (select 1 from conversation_fallback where resident_id = sender.id)";
+    
 
     private final Sql sql;
     private final JsonMapper json;
@@ -44,18 +43,22 @@ public class FallbackStates {
     }
 
     /**
-     * Removes and returns the saved state, which is newer than the one in Redis.
+     * Returns the saved state, which is newer than the one in Redis.
      *
      * @param inRedis the result if none was saved; it may know an emergency from before the failure
      */
-    public Mono<StoredConversation> take(ResidentId resident, StoredConversation inRedis) {
+    public Mono<StoredConversation> newerThan(ResidentId resident, StoredConversation inRedis) {
         return sql.queryFirst(
                         String.class,
-                        "delete from conversation_fallback where resident_id = $1 returning state",
+                        "select state from conversation_fallback where resident_id = $1",
                         resident)
                 .map(this::read)
                 .map(saved -> saved.emergency() == null ? saved.withEmergency(inRedis.emergency()) : saved)
                 .defaultIfEmpty(inRedis);
+    }
+
+    public Mono<Void> delete(ResidentId resident) {
+        return sql.execute("delete from conversation_fallback where resident_id = $1", resident);
     }
 
     private StoredConversation read(String state) {

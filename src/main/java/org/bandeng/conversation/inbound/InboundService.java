@@ -7,7 +7,9 @@ import lombok.extern.slf4j.Slf4j;
 import org.bandeng.conversation.ConversationService;
 import org.bandeng.conversation.DeferredProcessing;
 import org.bandeng.conversation.InboundMessage;
+import org.bandeng.conversation.MessageMetrics;
 import org.bandeng.conversation.Reply;
+import org.bandeng.conversation.UnhandledMessages;
 import org.bandeng.conversation.emergency.OutageAlarm;
 import org.bandeng.conversation.held.HeldUpdates;
 import org.bandeng.notification.MessagingWindow;
@@ -15,6 +17,7 @@ import org.bandeng.notification.Outbox;
 import org.bandeng.notification.OutboxRelay;
 import org.springframework.stereotype.Service;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Timed;
 
 /** Answers a webhook call before WeChat's time is over. A message that is not done by then, or fails, is kept for later. */
 @Service
@@ -26,6 +29,8 @@ public class InboundService {
     private static final Duration STORE_TIMEOUT = Duration.ofMillis(300);
 
     private final ConversationService conversation;
+    private final UnhandledMessages unhandled;
+    private final MessageMetrics metrics;
     private final TurnAdmission admission;
     private final OutageAlarm outageAlarm;
     private final Outbox outbox;
@@ -45,7 +50,7 @@ public class InboundService {
         // Whichever comes first answers the call: the result or the timeout.
         AtomicBoolean answered = new AtomicBoolean();
         Mono<Reply> work = admission
-                .counted(conversation.process(message))
+                .counted(process(message))
                 .flatMap(reply -> answered.compareAndSet(false, true)
                         ? Mono.just(reply)
                         : push(reply, message).then(later.markProcessed()).thenReturn(reply))
@@ -64,10 +69,17 @@ public class InboundService {
 
     /** Processes a message that was kept, and pushes the reply. Fails if the message must be kept longer. */
     public Mono<Void> resume(InboundMessage message) {
-        return conversation
-                .process(message)
+        return process(message)
                 .flatMap(reply -> push(reply, message))
                 .doOnSuccess(done -> admission.caughtUp(message));
+    }
+
+    private Mono<Reply> process(InboundMessage message) {
+        return conversation.process(message)
+                .timed()
+                .doOnNext(reply -> metrics.recordSuccess(reply.elapsedSinceSubscription()))
+                .doOnError(problem -> metrics.recordFailure())
+                .map(Timed::get);
     }
 
     /** Returns whether a kept message must not wait for others. */
@@ -77,8 +89,7 @@ public class InboundService {
 
     /** Hands a kept message to staff, because the bot fails on it although the stores work. */
     public Mono<Void> giveUp(InboundMessage message) {
-        return conversation
-                .giveToStaff(message)
+        return unhandled.giveToStaff(message)
                 .flatMap(reply -> push(reply, message))
                 .doOnSuccess(done -> admission.caughtUp(message));
     }

@@ -68,13 +68,13 @@ class AppointmentNotifications implements JobHandler {
             Ticket ticket,
             String words,
             boolean withDeadline,
-            @Nullable Long event) {}
+            @Nullable Integer event) {}
 
     Mono<Void> send(VisitChange visit) {
         TicketEvent event = visit.change().event();
         Ticket ticket = event.ticket();
         boolean isStep = event.action() == TicketAction.SCHEDULE;
-        Function<String, Details> details = words -> new Details(ticket, words, visit.movesDeadline(), event.id());
+        Function<String, Details> details = words -> new Details(ticket, words, visit.movesDeadline(), event.version());
         return (visit.movesVisit() ? planReminder(ticket) : Mono.<Void>empty())
                 .then(Mono.justOrEmpty(visit.toReporter()))
                 // Staff record a time that they have agreed on the telephone, so nobody needs to ring again.

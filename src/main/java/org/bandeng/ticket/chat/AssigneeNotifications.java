@@ -13,6 +13,7 @@ import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.Transcript;
+import org.bandeng.notification.MessageQuota;
 import org.bandeng.notification.Outbox;
 import org.bandeng.notification.OutboxRelay;
 import org.bandeng.notification.OutgoingMessage;
@@ -38,6 +39,7 @@ class AssigneeNotifications {
     /** The pushes that ask for a step which has been taken once the status changes. */
     private static final List<String> OUTDATED_BY_PROGRESS = List.of(OFFERED, "work-reminder", "work-overdue");
 
+    private final MessageQuota quota;
     private final Outbox outbox;
     private final OutboxRelay relay;
     private final StaffMessages staffMessages;
@@ -88,7 +90,7 @@ class AssigneeNotifications {
         return Flux.fromIterable(notices)
                 .concatMap(notice -> notifyStaff(ticket.assignee(), notice, event))
                 .then(
-                        notices.contains(OFFERED) && !isActor(ticket.assignee(), event)
+                        notices.contains(OFFERED) && !TicketChange.opensTicket(event) && !isActor(ticket.assignee(), event)
                                 ? sendLatestPhoto(ticket, event)
                                 : Mono.empty());
     }
@@ -164,6 +166,7 @@ class AssigneeNotifications {
         return staff.findOfficeStaffWithPushes()
                 .filter(member -> !isActor(member.id(), event))
                 .collectList()
+                .delayUntil(all -> quota.prefetch(all.stream().map(member -> Objects.requireNonNull(member.recipient())).toList()))
                 .flatMapIterable(all -> all)
                 .concatMap(member -> viewers.visibilityOf(member)
                         .zipWhen(
@@ -203,7 +206,7 @@ class AssigneeNotifications {
                                         "work-picture",
                                         picture,
                                         ticket.id().value(),
-                                        event.id())
+                                        event.version())
                                 .keepingReserve())))
                 .then();
     }

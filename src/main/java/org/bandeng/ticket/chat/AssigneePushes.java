@@ -116,7 +116,7 @@ class AssigneePushes {
                 text(push, facts),
                 choices(push),
                 ticket.id().value(),
-                push.event.id(),
+                push.event.version(),
                 false);
         if (!ticket.countsElapsedTime()
                 || !ticket.status().isOpen()

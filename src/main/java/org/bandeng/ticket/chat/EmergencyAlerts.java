@@ -54,12 +54,19 @@ class EmergencyAlerts {
     Mono<Boolean> reachesStaff(Ticket ticket) {
         return !ticket.allows(TicketAction.ACCEPT)
                 ? Mono.just(true)
-                : deliveries
-                        .find(List.of(ticket.id().value()), ALERTS)
-                        .concatMap(alert -> alert.progress() == Progress.QUEUED
-                                ? notifications.canSendNow(alert.residentId(), alert.notice())
-                                : Mono.just(alert.progress() == Progress.SENT))
-                        .hasElement(true);
+                : anyArrives(deliveries.find(List.of(ticket.id().value()), ALERTS));
+    }
+
+    /** Like {@link #reachesStaff}, for a ticket that the caller has just opened. */
+    Mono<Boolean> willReachStaff(Ticket opened) {
+        return anyArrives(deliveries.findOfNew(opened.id().value(), ALERTS));
+    }
+
+    private Mono<Boolean> anyArrives(Flux<Entry> alerts) {
+        return alerts.concatMap(alert -> alert.progress() == Progress.QUEUED
+                        ? notifications.canSendNow(alert.residentId(), alert.notice())
+                        : Mono.just(alert.progress() == Progress.SENT))
+                .hasElement(true);
     }
 
     @DueJob

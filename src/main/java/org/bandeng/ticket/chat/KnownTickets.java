@@ -6,19 +6,26 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Objects;
 import lombok.RequiredArgsConstructor;
-import org.bandeng.community.PlaceDirectory;
-import org.bandeng.community.PlaceId;
+import org.bandeng.community.PhoneContacts;
+import org.bandeng.conversation.Arrival;
+import org.bandeng.conversation.ArrivalSource;
+import org.bandeng.conversation.InboundMessage;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.TicketSource;
+import org.bandeng.data.Read;
 import org.bandeng.data.Sql;
+import org.bandeng.data.UnitOfWork;
 import org.bandeng.interpreter.Command;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.KnownTicket.Visit.Stage;
 import org.bandeng.nlu.Helpline;
 import org.bandeng.ticket.Helplines;
-import org.bandeng.ticket.TicketNumber;
-import org.bandeng.ticket.TicketStatus;
+import org.bandeng.ticket.Labels;
+import org.bandeng.ticket.LoadedTickets;
+import org.bandeng.ticket.StoredTicket;
+import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.appointment.Appointment;
 import org.bandeng.ticket.appointment.Proposal;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +36,7 @@ import reactor.core.publisher.Mono;
 /** Loads the tickets that a message may be about, with one statement unless one of them is an open emergency. */
 @Repository
 @RequiredArgsConstructor
-class KnownTickets implements TicketSource {
+class KnownTickets implements TicketSource, ArrivalSource {
 
     private static final int MAX_TICKETS = 12;
 
@@ -39,59 +46,84 @@ class KnownTickets implements TicketSource {
     /** As long as {@code SurveyService} lets a rating be corrected. */
     private static final Duration CORRECTION_WINDOW = Duration.ofHours(1);
 
+    /** Selects the tickets of {@code who}. The offsets keep each part a lookup by index. */
+    private static final String KNOWN = """
+            select t.*, k.assigned,
+                   greatest(t.opened_at, (select max(m.created_at) from message m
+                                          where m.resident_id = who.sender_id and m.ticket_id = t.id and m.kind <> 'report'),
+                            (select max(e.at) from ticket_event e
+                             where k.assigned and e.ticket_id = t.id and e.staff_id = t.assignee_id)) as told_at, surveys.*,
+                   t.proposal_side is not null and coalesce((
+                       select m.ticket_id = t.id and m.notice like '%%appointment-proposed'
+                       from message m left join delivery d on d.message_id = m.id
+                       where m.resident_id = who.sender_id and m.direction = 'out' and m.media_id is null
+                         and coalesce(d.status, 'sent') in ('sending', 'sent', 'unconfirmed')
+                       order by coalesce(d.sent_at, m.created_at) desc, m.id desc limit 1), false) as just_proposed
+            from ((select id, false as assigned from ticket where resident_id = who.sender_id
+                   union select ticket_id, false from ticket_follower where resident_id = who.sender_id order by 1 desc limit %1$d)
+                  union all
+                  (select t.id, true from ticket t join staff s on s.id = t.assignee_id
+                   where who.staff and s.resident_id = who.sender_id and t.open order by t.updated_at desc limit %1$d)) k,
+            lateral (%2$s where t.id = k.id offset 0) t,
+            lateral (select max(asked_at) filter (where score is null) as survey_at, max(answered_at) as rated_at
+                     from survey where ticket_id = t.id and resident_id = who.sender_id) surveys
+            where who.tickets or who.staff order by t.id desc offset 0""".formatted(MAX_TICKETS, StoredTicket.SELECT);
+
+    private static final Read<Arrival.Key, Found> SITUATION = new Read<>(Arrival.Key.class, Found.class,
+            "select * from (%s offset 0) who left join lateral (%s) known on true".formatted(Arrival.SELECT, KNOWN));
+
+    private static final String OF_RESIDENT =
+            "select known.* from (select $1::bigint as sender_id, $2::boolean as staff, true as tickets) who, lateral (" + KNOWN + ") known";
+
     private final Sql sql;
     private final WorkHandlers work;
     private final Helplines helplines;
     private final Clock clock;
 
     @Override
+    public Mono<Arrival> lookUp(InboundMessage message) {
+        return sql.read(SITUATION, Arrival.Key.of(message, clock.instant())).collectList().flatMap(found -> {
+            Arrival arrival = found.get(0).arrival;
+            List<Row> rows = found.stream().map(Found::known).filter(Objects::nonNull).toList();
+            return LoadedTickets.current()
+                    .doOnNext(loaded -> {
+                        rows.forEach(row -> loaded.add(row.stored));
+                        if (rows.size() < MAX_TICKETS) {
+                            loaded.markCompleteFor(arrival.sender().id());
+                        }
+                    })
+                    .then(UnitOfWork.remember(new Remembered(rows)))
+                    .then(UnitOfWork.remember(arrival))
+                    .then(PhoneContacts.remember(arrival.sender().id(), arrival.contact()))
+                    .thenReturn(arrival);
+        });
+    }
+
+    private record Found(Arrival arrival, @Nullable Row known) {}
+
+    private record Remembered(List<Row> rows) {}
+
+    @Override
     public Mono<List<KnownTicket>> ticketsOf(MessageContext context) {
         if (!context.subjects().tickets() && !context.subjects().staff()) {
             return Mono.just(List.of());
         }
-        return sql.query(
-                        Row.class,
-                        """
-                        with known as (
-                            (select id, false as assigned from ticket
-                             where resident_id = $1 or id in (select ticket_id from ticket_follower where resident_id = $1)
-                             order by id desc limit $2)
-                            union all
-                            (select t.id, true from ticket t join staff s on s.id = t.assignee_id
-                             where $3 and s.resident_id = $1 and t.open order by t.updated_at desc limit $2))
-                        select t.number, t.urgent, t.priority = 'today' as today, t.category, t.title, t.status, t.place_id, t.resident_id = $1 as own, k.assigned, t.words,
-                            t.place_text, t.updated_at as changed_at,
-                            greatest(t.opened_at, (select max(m.created_at) from message m
-                                where m.resident_id = $1 and m.ticket_id = t.id and m.kind <> 'report'),
-                                (select max(e.at) from ticket_event e
-                                where k.assigned and e.ticket_id = t.id and e.staff_id = t.assignee_id)) as told_at,
-                            (select max(s.asked_at) from survey s
-                                where s.ticket_id = t.id and s.resident_id = $1 and s.score is null) as survey_at,
-                            (select max(s.answered_at) from survey s where s.ticket_id = t.id and s.resident_id = $1) as rated_at,
-                            t.appointment_start, t.appointment_end, t.proposal_side, t.proposal_start, t.proposal_end,
-                            t.proposal_side is not null and coalesce((
-                                select m.ticket_id = t.id and m.notice like '%appointment-proposed'
-                                from message m left join delivery d on d.message_id = m.id
-                                where m.resident_id = $1 and m.direction = 'out' and m.media_id is null
-                                    and coalesce(d.status, 'sent') in ('sending', 'sent', 'unconfirmed')
-                                order by coalesce(d.sent_at, m.created_at) desc, m.id desc limit 1), false) as just_proposed
-                        from known k join ticket t on t.id = k.id order by t.id desc""",
-                        context.sender(),
-                        MAX_TICKETS,
-                        context.subjects().staff())
-                .collectList()
+        return LoadedTickets.current()
+                .filter(LoadedTickets::isUnchanged)
+                .flatMap(loaded -> UnitOfWork.recall(Remembered.class))
+                .map(Remembered::rows)
+                .switchIfEmpty(sql.query(Row.class, OF_RESIDENT, context.sender(), context.subjects().staff()).collectList())
                 .flatMap(rows -> {
                     Instant now = clock.instant();
                     return Flux.fromIterable(rows)
-                            .concatMap(
-                                    row -> withHelpline(row, row.toTicket(context.directory(), now, clock.getZone())))
+                            .concatMap(row -> withHelpline(row, row.toTicket(context, now, clock.getZone())))
                             .collectList();
                 });
     }
 
     private Mono<KnownTicket> withHelpline(Row row, KnownTicket ticket) {
         return ticket.urgent() && ticket.isOwn() && ticket.isOpen()
-                ? helplines.of(row.number()).map(ticket::withHelpline)
+                ? helplines.of(row.stored.ticket().number()).map(ticket::withHelpline)
                 : Mono.just(ticket);
     }
 
@@ -102,61 +134,45 @@ class KnownTickets implements TicketSource {
 
     @Override
     public Flux<String> awaitingAnswer(MessageContext context) {
-        return sql.query(
-                        Long.class,
-                        "select number from ticket where resident_id = $1 and waiting_for = 'resident'",
-                        context.sender())
+        return UnitOfWork.withoutFlush(sql.query(Long.class, "select number from ticket where resident_id = $1 and waiting_for = 'resident'", context.sender()).collectList())
+                .flatMapIterable(numbers -> numbers)
                 .map(String::valueOf);
     }
 
-    private record Row(
-            TicketNumber number,
-            String title,
-            String category,
-            String words,
-            String placeText,
-            @Nullable PlaceId place,
-            boolean urgent,
-            boolean today,
-            boolean own,
-            boolean assigned,
-            TicketStatus status,
-            Instant changedAt,
-            Instant toldAt,
-            @Nullable Instant surveyAt,
-            @Nullable Instant ratedAt,
-            @Nullable Appointment appointment,
-            @Nullable Proposal proposal,
-            boolean justProposed) {
+    private record Row(StoredTicket stored, boolean assigned, Instant toldAt, @Nullable Instant surveyAt, @Nullable Instant ratedAt, boolean justProposed) {
 
-        KnownTicket toTicket(PlaceDirectory directory, Instant now, ZoneId zone) {
+        KnownTicket toTicket(MessageContext context, Instant now, ZoneId zone) {
+            Ticket ticket = stored.ticket();
+            boolean own = ticket.resident().equals(context.sender());
             // A neighbour's words may name their door.
             boolean mayRead = own || assigned;
             return new KnownTicket(
-                    number.toString(),
-                    category,
-                    title,
-                    mayRead ? words : "",
-                    mayRead ? placeText : directory.nameOf(place),
-                    place,
+                    ticket.number().toString(),
+                    ticket.category(),
+                    ticket.title(),
+                    mayRead ? ticket.words() : "",
+                    mayRead ? ticket.placeText() : context.directory().nameOf(ticket.place()),
+                    ticket.place(),
                     assigned
                             ? KnownTicket.Relation.ASSIGNED
                             : own ? KnownTicket.Relation.OWN : KnownTicket.Relation.FOLLOWED,
                     progress(),
                     Duration.between(toldAt, now),
-                    Duration.between(changedAt, now),
+                    Duration.between(ticket.updatedAt(), now),
                     surveyAt == null || surveyAt.plus(SURVEY_LIFE).isBefore(now)
                             ? null
                             : Duration.between(surveyAt, now),
                     ratedAt != null && ratedAt.plus(CORRECTION_WINDOW).isAfter(now),
                     0,
-                    mayRead && status.isOpen() ? visit(now, zone) : KnownTicket.Visit.NONE,
-                    urgent,
+                    mayRead && ticket.status().isOpen() ? visit(now, zone) : KnownTicket.Visit.NONE,
+                    ticket.urgent(),
                     Helpline.NONE,
-                    today);
+                    ticket.labels().priority() == Labels.Priority.TODAY);
         }
 
         private KnownTicket.Visit visit(Instant now, ZoneId zone) {
+            Proposal proposal = stored.ticket().proposal();
+            Appointment appointment = stored.ticket().appointment();
             if (proposal != null && !proposal.time().isOver(now)) {
                 boolean mine = assigned == (proposal.side() == Proposal.Side.STAFF);
                 Stage theirs = justProposed ? Stage.ASKED : Stage.PROPOSED;
@@ -169,7 +185,7 @@ class KnownTickets implements TicketSource {
         }
 
         private KnownTicket.Status progress() {
-            return switch (status) {
+            return switch (stored.ticket().status()) {
                 case OPENED, DISPATCHED -> KnownTicket.Status.DISPATCHED;
                 case ACCEPTED, IN_PROGRESS, WAITING -> KnownTicket.Status.ACCEPTED;
                 case RESOLVED -> KnownTicket.Status.RESOLVED;

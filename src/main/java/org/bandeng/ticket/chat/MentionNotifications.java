@@ -88,7 +88,7 @@ class MentionNotifications implements TicketListener {
                 dialogs.notices().render("work-mentioned", facts),
                 Map.of(),
                 ticket.id().value(),
-                event.id(),
+                event.version(),
                 false);
     }
 }

@@ -31,7 +31,8 @@ class PhoneQuestion {
                 .filter(PhoneQuestion::isInsideFlat)
                 .flatMap(ticket -> contacts.contact(ticket.resident()))
                 .filter(contact -> contact.phone().isEmpty())
-                .flatMap(contact -> tickets.reportedBy(opened.resident(), EARLIER_TICKETS)
+                .flatMap(contact -> tickets.reportedOrFollowedBy(opened.resident(), EARLIER_TICKETS)
+.filter(ticket -> ticket.resident().equals(opened.resident()))
                         .all(ticket -> ticket.id().equals(opened.id()) || !isInsideFlat(ticket)))
                 .defaultIfEmpty(false);
     }

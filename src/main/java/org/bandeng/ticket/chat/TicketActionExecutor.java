@@ -17,6 +17,7 @@ import org.bandeng.community.PlaceId;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
+import org.bandeng.conversation.Arrival;
 import org.bandeng.conversation.DialogActionExecutor;
 import org.bandeng.conversation.InboundMessage;
 import org.bandeng.conversation.MessageContext;
@@ -303,7 +304,7 @@ class TicketActionExecutor implements DialogActionExecutor {
                 .flatMap(actor -> ticketService.open(ticket, actor))
                 .flatMap(opened -> attach(opened, context)
                         .then(Mono.defer(
-                                () -> opened.countsElapsedTime() ? alerts.reachesStaff(opened) : Mono.just(false)))
+                                () -> opened.countsElapsedTime() ? alerts.willReachStaff(opened) : Mono.just(false)))
                         .map(told -> with(scriptVariables(opened, context), "ticket.told", String.valueOf(told)))
                         .zipWhen(
                                 values -> phoneQuestion.isDue(opened),
@@ -318,11 +319,13 @@ class TicketActionExecutor implements DialogActionExecutor {
         if (!context.subjects().tickets() || opened.urgent() || opened.words().isEmpty()) {
             return Mono.empty();
         }
-        return tickets.reportedOrFollowedBy(opened.resident(), TICKETS_SHOWN)
+        return Arrival.current().map(Arrival::hasRecentMedia).defaultIfEmpty(true).filter(recent -> recent)
+                .flatMapMany(recent -> tickets.reportedOrFollowedBy(opened.resident(), TICKETS_SHOWN))
                 .filter(earlier -> !earlier.id().equals(opened.id()))
                 .map(earlier -> earlier.id().value())
                 .collectList()
-                .flatMap(earlier -> transcript.movePicturesToReport(
+                .filter(earlier -> !earlier.isEmpty())
+.flatMap(earlier -> transcript.movePicturesToReport(
                         opened.resident(), earlier, opened.words(), opened.id().value()))
                 .filter(moved -> moved > 0);
     }

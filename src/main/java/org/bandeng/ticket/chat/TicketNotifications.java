@@ -214,7 +214,7 @@ class TicketNotifications {
                 text(wording(notice, event), facts, asks),
                 asks ? ratingChoices(ticket) : Map.of(),
                 ticket.id().value(),
-                event.id(),
+                event.version(),
                 resident.openId().isCaller());
     }
 

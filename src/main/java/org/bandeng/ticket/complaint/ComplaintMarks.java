@@ -4,6 +4,7 @@ import java.time.Clock;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.data.Sql;
+import org.bandeng.data.Write;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketEvent;
@@ -17,6 +18,9 @@ import reactor.core.publisher.Mono;
 @Repository
 @RequiredArgsConstructor
 public class ComplaintMarks implements TicketListener {
+
+    private static final Write<TicketId> CLEAR = Write.change(
+            TicketId.class, "update ticket set complained_at = null from given where id = value and complained_at is not null");
 
     private final Sql sql;
     private final Clock clock;
@@ -49,7 +53,6 @@ public class ComplaintMarks implements TicketListener {
     }
 
     private Mono<Void> clear(TicketId ticket) {
-        return sql.execute(
-                "update ticket set complained_at = null where id = $1 and complained_at is not null", ticket);
+        return sql.write(CLEAR, ticket);
     }
 }

@@ -12,11 +12,13 @@ import org.bandeng.community.PlaceRepository;
 import org.bandeng.data.DueJob;
 import org.bandeng.data.Sql;
 import org.bandeng.data.SqlParameters;
+import org.bandeng.data.Write;
 import org.bandeng.nlu.IncrementalClustering;
 import org.bandeng.nlu.TextVector;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketEvent;
+import org.bandeng.ticket.TicketId;
 import org.bandeng.ticket.TicketListener;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -49,6 +51,9 @@ class DuplicateFinder implements TicketListener {
               and not t.words_forgotten and t.opened_at between :since and :until and %s
             order by t.opened_at desc limit :limit""";
 
+    private static final Write<TicketId> UNCLUSTER =
+            Write.change(TicketId.class, "update ticket set issue_id = null from given where id = value and issue_id is not null");
+
     private final Sql sql;
     private final PlaceRepository places;
     private final Comparison comparison;
@@ -64,7 +69,7 @@ class DuplicateFinder implements TicketListener {
     @Override
     public Mono<Void> onEvent(Ticket ticket, TicketEvent event) {
         boolean other = event.action() == TicketAction.RECATEGORIZE || event.action() == TicketAction.RELOCATE;
-        return other ? sql.execute("update ticket set issue_id = null where id = $1", ticket.id()) : Mono.empty();
+        return other ? sql.write(UNCLUSTER, ticket.id()) : Mono.empty();
     }
 
     @DueJob

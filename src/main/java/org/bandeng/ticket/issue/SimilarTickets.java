@@ -2,6 +2,7 @@ package org.bandeng.ticket.issue;
 
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -10,10 +11,11 @@ import java.util.regex.Pattern;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
+import org.bandeng.community.PlaceId;
 import org.bandeng.community.ResidentId;
 import org.bandeng.conversation.release.PublishedDialogs;
+import org.bandeng.data.Read;
 import org.bandeng.data.Sql;
-import org.bandeng.data.SqlParameters;
 import org.bandeng.dialog.Subjects;
 import org.bandeng.nlu.PersonalData;
 import org.bandeng.nlu.TextVector;
@@ -49,6 +51,12 @@ public class SimilarTickets {
     private static final Pattern INDOORS =
             Pattern.compile("我家(?![门楼这那])|家里|屋里|马桶|厨房|卫生间|卧室|客厅|单元[0-9]{3,4}+(?!室?(?:门|的?楼道))");
 
+    private static final Read<Report, Open> NEARBY = new Read<>(Report.class, Open.class, """
+            select t.number, t.words, t.summary, t.place_id = given.place as here from ticket t
+            where t.category = given.category and t.place_id = any(given.places::bigint[]) and t.resident_id <> given.resident
+              and t.open and t.opened_at > given.since
+            order by here desc, t.id desc limit\s""" + MAX_CANDIDATES);
+
     private final Sql sql;
     private final TicketRepository tickets;
     private final Comparison comparison;
@@ -58,6 +66,8 @@ public class SimilarTickets {
 
     /** @param here whether the ticket is at exactly the same place */
     private record Open(TicketNumber number, boolean here, ComparedWords words) {}
+
+    private record Report(ResidentId resident, String category, PlaceId place, List<Long> places, Instant since) {}
 
     private record Near(TicketNumber number, double similarity) {}
 
@@ -70,21 +80,8 @@ public class SimilarTickets {
             ResidentId resident, String category, Place place, PlaceDirectory directory, String words) {
         boolean spreads = comparison.affectsCompound(category, words);
         Set<String> subjects = comparison.subjects(category, words);
-        Long[] places = NearbyPlaces.of(place, directory, spreads).toArray(Long[]::new);
-        return sql.query(
-                        Open.class,
-                        """
-                        select t.number, t.words, t.summary, t.place_id = :place as here from ticket t
-                        where t.category = :category and t.place_id = any(:places) and t.resident_id <> :resident
-                          and t.open and t.opened_at > :since
-                        order by t.place_id = :place desc, t.id desc limit :limit""",
-                        new SqlParameters()
-                                .with("category", category)
-                                .with("places", places)
-                                .with("place", place.id())
-                                .with("resident", resident)
-                                .with("since", clock.instant().minus(RECENT))
-                                .with("limit", MAX_CANDIDATES))
+        List<Long> places = List.copyOf(NearbyPlaces.of(place, directory, spreads));
+        return sql.read(NEARBY, new Report(resident, category, place.id(), places, clock.instant().minus(RECENT)))
                 .filter(open ->
                         spreads || !areDifferentFlats(words, open.words().words()))
                 .filter(open -> !Subjects.differ(

@@ -8,12 +8,16 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.community.StaffId;
+import org.bandeng.data.Read;
 import org.bandeng.data.Sql;
+import org.bandeng.data.UnitOfWork;
+import org.bandeng.data.Write;
 import org.bandeng.poll.Tally;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.IllegalTicketActionException;
@@ -47,6 +51,13 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
     private static final String SELECT = """
             select s.id, t.number as ticket, s.asked_at, s.score, s.comment
             from survey s join ticket t on t.id = s.ticket_id\s""";
+
+    private static final Read<TicketId, Answer> LATEST = new Read<>(TicketId.class, Answer.class, """
+            select id, resident_id, score from survey
+            where ticket_id = given.value and asked_at = (select max(asked_at) from survey where ticket_id = given.value)""");
+
+    private static final Write<Rating> RATE = Write.change(Rating.class,
+            "update survey s set score = given.score, answered_at = at from given where s.id = survey and s.score is null");
 
     private final Sql sql;
     private final TicketRepository tickets;
@@ -95,11 +106,25 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
 
     @Override
     public Mono<Tally> tally(Ticket ticket) {
-        return sql.queryFirst(Tally.class, """
-                        select count(*) as asked, count(*) filter (where score > $1) as fixed,
-                            count(*) filter (where score <= $1) as not_fixed
-                        from survey where ticket_id = $2
-                          and asked_at = (select max(asked_at) from survey where ticket_id = $2)""", low(ticket), ticket.id());
+        return latestAnswers(ticket).collectList().map(all -> {
+            List<Integer> scores = all.stream().map(Answer::score).filter(Objects::nonNull).toList();
+            int fixed = (int) scores.stream().filter(score -> score > low(ticket)).count();
+            return new Tally(all.size(), fixed, scores.size() - fixed);
+        });
+    }
+
+    private record Answer(long id, ResidentId resident, @Nullable Integer score) {}
+
+    private record Rating(long survey, int score, Instant at) {}
+
+    /** Returns a row for everybody who was asked last, with the ratings that the caller has not stored yet. */
+    private Flux<Answer> latestAnswers(Ticket ticket) {
+        return UnitOfWork.waiting(RATE).defaultIfEmpty(List.of()).flatMapMany(ratings -> sql.read(LATEST, ticket.id())
+                .map(stored -> ratings.stream()
+                        .filter(rating -> rating.survey == stored.id)
+                        .map(rating -> new Answer(stored.id, stored.resident, rating.score))
+                        .findAny()
+                        .orElse(stored)));
     }
 
     /** Finds the resident's unanswered survey for a ticket. */
@@ -169,12 +194,12 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
      * @return the result; empty if the resident has no open survey for the ticket
      */
     public Mono<RatingResult> rate(ResidentId resident, TicketNumber ticket, int score) {
-        return sql.update("""
-                        update survey s set score = $1, answered_at = $2 from ticket t
-                        where t.id = s.ticket_id and t.number = $3 and s.resident_id = $4 and s.score is null
-                          and s.asked_at = (select max(asked_at) from survey where ticket_id = t.id)""", score, clock.instant(), ticket, resident)
-                .filter(rows -> rows > 0)
-                .flatMap(rows -> tickets.byNumber(ticket))
+        return tickets.byNumber(ticket)
+                .filterWhen(found -> latestAnswers(found)
+                        .filter(answer -> answer.resident.equals(resident) && answer.score == null)
+                        .delayUntil(open -> sql.write(RATE, new Rating(open.id, score, clock.instant())))
+                        .count()
+                        .map(rated -> rated > 0))
                 .flatMap(rated -> rated.status().isOpen()
                         ? correctRating(rated, actor(rated, resident), score)
                         : applyRating(rated, actor(rated, resident), score));

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.Excerpt;
@@ -48,7 +49,7 @@ import org.bandeng.ticket.survey.SurveyService;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/** Executes dialog actions. Actions that write data run in the turn's transaction. */
+/** Executes dialog actions. Their changes are stored with the turn. */
 @Component
 @RequiredArgsConstructor
 class TicketActionExecutor implements DialogActionExecutor {
@@ -73,25 +74,63 @@ class TicketActionExecutor implements DialogActionExecutor {
     private final PhoneContacts contacts;
     private final PhoneQuestion phoneQuestion;
     private final Clock clock;
+    private final Map<Class<?>, DialogActionExecutor> executors = executors();
 
     @Override
-    public Mono<Input.Outcome> execute(DialogAction dialogAction, MessageContext context) {
-        return Mono.defer(() -> outcome(dialogAction, context));
+    public Mono<Input.Outcome> execute(DialogAction action, MessageContext context) {
+        return Mono.defer(() -> Objects.requireNonNull(executors.get(action.getClass()), () -> "Nobody carries out " + action.getClass())
+                .execute(action, context));
     }
 
-    private Mono<Input.Outcome> outcome(DialogAction dialogAction, MessageContext context) {
-        if (dialogAction instanceof DialogAction.FindTickets) {
-            return find(context);
-        }
-        if (dialogAction instanceof DialogAction.Work work) {
-            return assigneeCommands.execute(work, context);
-        }
-
-        if (dialogAction instanceof DialogAction.OpenTicket open) {
-            return open(open, context).map(Input.Outcome::of);
-        }
-        return values(dialogAction, context).flatMap(this::withStanding).map(Input.Outcome::of);
+    private Map<Class<?>, DialogActionExecutor> executors() {
+        return Map.ofEntries(
+                on(DialogAction.FindTickets.class, (all, context) -> find(context)),
+                on(DialogAction.Work.class, (work, context) -> assigneeCommands.execute(work, context)),
+                on(DialogAction.OpenTicket.class, (open, context) -> open(open, context).map(Input.Outcome::of)),
+                values(DialogAction.FindTicket.class, this::findOne),
+                values(DialogAction.FindSimilar.class, this::similar),
+                values(DialogAction.Join.class, this::join),
+                values(DialogAction.AddToTicket.class, (add, context) -> applyWithNote(add.ticket(), TicketAction.ADD, add.note(), context)),
+                values(DialogAction.Urge.class, (urge, context) -> applyWithNote(urge.ticket(), TicketAction.URGE, urge.note(), context)),
+                values(DialogAction.Reopen.class, (again, context) -> applyWithNote(again.ticket(), TicketAction.REOPEN, again.note(), context)),
+                values(DialogAction.LocateTicket.class, this::locate),
+                values(DialogAction.Withdraw.class, this::withdraw),
+                values(DialogAction.Rate.class, this::rate),
+                values(DialogAction.Prioritize.class, this::prioritize),
+                values(DialogAction.RaiseAlarm.class, this::raiseAlarm),
+                values(DialogAction.LowerAlarm.class, this::lowerAlarm),
+                values(DialogAction.Recategorize.class, (action, context) -> attempt(action.ticket(), "changed", context, ticket -> recategorize(ticket, action, context))),
+                values(DialogAction.NoteParking.class, this::noteParking),
+                values(DialogAction.RetractRating.class, this::retractRating),
+                values(DialogAction.Merge.class, this::merge),
+                values(DialogAction.Complain.class, this::complain),
+                values(DialogAction.Restore.class, this::restore),
+                silent(DialogAction.Remark.class, this::remark),
+                silent(DialogAction.HandOver.class, (action, context) -> residents.handOver(context.sender())),
+                silent(DialogAction.HandBack.class, (action, context) -> residents.handBack(context.sender())),
+                silent(DialogAction.BindHome.class, this::bindHome),
+                silent(DialogAction.SaveContact.class, this::saveContact));
     }
+
+    private static <A> Map.Entry<Class<?>, DialogActionExecutor> on(Class<A> type, BiFunction<A, MessageContext, Mono<Input.Outcome>> executor) {
+        return Map.entry(type, (action, context) -> executor.apply(type.cast(action), context));
+    }
+
+    private <A> Map.Entry<Class<?>, DialogActionExecutor> values(Class<A> type, BiFunction<A, MessageContext, Mono<Map<String, String>>> executor) {
+        return on(type, (action, context) -> executor.apply(action, context).flatMap(this::withStanding).map(Input.Outcome::of));
+    }
+
+    private static <A> Map.Entry<Class<?>, DialogActionExecutor> silent(Class<A> type, BiFunction<A, MessageContext, Mono<?>> executor) {
+        return on(type, (action, context) -> executor.apply(action, context).thenReturn(Input.Outcome.of(Map.of())));
+    }
+
+    private Mono<Map<String, String>> findOne(DialogAction.FindTicket one, MessageContext context) {
+        return findReportedOrFollowed(one.ticket(), context)
+                .flatMap(ticket -> (ticket.urgent() ? alerts.reachesStaff(ticket) : Mono.just(false))
+                        .map(told -> with(scriptVariables(ticket, context), "ticket.told", String.valueOf(told))))
+                .defaultIfEmpty(Map.of());
+    }
+
 
     /** Completes a ticket's script variables with those that need a query. Other values pass unchanged. */
     Mono<Map<String, String>> withStanding(Map<String, String> values) {
@@ -105,94 +144,7 @@ class TicketActionExecutor implements DialogActionExecutor {
                 .defaultIfEmpty(values);
     }
 
-    private Mono<Map<String, String>> values(DialogAction dialogAction, MessageContext context) {
-        if (dialogAction instanceof DialogAction.FindTicket one) {
-            return findReportedOrFollowed(one.ticket(), context)
-                    .flatMap(ticket -> (ticket.urgent() ? alerts.reachesStaff(ticket) : Mono.just(false))
-                            .map(told -> with(scriptVariables(ticket, context), "ticket.told", String.valueOf(told))))
-                    .defaultIfEmpty(Map.of());
-        }
-        if (dialogAction instanceof DialogAction.FindSimilar similar) {
-            return similar(similar, context);
-        }
-        if (dialogAction instanceof DialogAction.Join join) {
-            return join(join, context);
-        }
-        if (dialogAction instanceof DialogAction.AddToTicket add) {
-            return applyWithNote(add.ticket(), TicketAction.ADD, add.note(), context);
-        }
-        if (dialogAction instanceof DialogAction.LocateTicket locate) {
-            return locate(locate, context);
-        }
-        if (dialogAction instanceof DialogAction.Urge urge) {
-            return applyWithNote(urge.ticket(), TicketAction.URGE, urge.note(), context);
-        }
-        if (dialogAction instanceof DialogAction.Withdraw withdraw) {
-            return withdraw(withdraw, context);
-        }
-        if (dialogAction instanceof DialogAction.Reopen reopen) {
-            return applyWithNote(reopen.ticket(), TicketAction.REOPEN, reopen.note(), context);
-        }
-        if (dialogAction instanceof DialogAction.Rate rate) {
-            return rate(rate, context);
-        }
-        if (dialogAction instanceof DialogAction.Remark remark) {
-            return remark(remark, context).thenReturn(Map.of());
-        }
-        return correction(dialogAction, context);
-    }
 
-    private Mono<Map<String, String>> correction(DialogAction dialogAction, MessageContext context) {
-        if (dialogAction instanceof DialogAction.Prioritize action) {
-            return attempt(action.ticket(), "changed", context, ticket -> prioritize(ticket, action.note(), context));
-        }
-        if (dialogAction instanceof DialogAction.RaiseAlarm action) {
-            return attempt(
-                    action.ticket(),
-                    "changed",
-                    context,
-                    ticket -> priorities.raiseAlarm(ticket.number(), action.note()));
-        }
-        if (dialogAction instanceof DialogAction.LowerAlarm action) {
-            return attempt(
-                    action.ticket(),
-                    "changed",
-                    context,
-                    ticket -> isReporter(ticket, context)
-                            ? priorities.lowerAlarm(ticket.number(), action.note())
-                            : Mono.empty());
-        }
-        if (dialogAction instanceof DialogAction.Recategorize action) {
-            return attempt(action.ticket(), "changed", context, ticket -> recategorize(ticket, action, context));
-        }
-        if (dialogAction instanceof DialogAction.NoteParking action) {
-            ParkingDetails said = new ParkingDetails(action.plate(), action.bay(), action.charger());
-            return attempt(
-                    action.ticket(),
-                    "changed",
-                    context,
-                    ticket -> ticketCorrections.noteParking(ticket.number(), said, action.adds(), action.note()));
-        }
-        if (dialogAction instanceof DialogAction.RetractRating action) {
-            return attempt(
-                    action.ticket(),
-                    "retracted",
-                    context,
-                    ticket -> surveys.retract(context.resident().id(), ticket.id(), action.note()));
-        }
-        if (dialogAction instanceof DialogAction.Merge action) {
-            return attempt(action.ticket(), "changed", context, ticket -> Mono.justOrEmpty(
-                            TicketNumber.parse(action.duplicate()))
-                    .flatMap(duplicate -> relations.mergeByReporter(duplicate, ticket.number(), context.sender())));
-        }
-        if (dialogAction instanceof DialogAction.Complain action) {
-            return complain(action, context);
-        }
-        if (dialogAction instanceof DialogAction.Restore action) {
-            return restore(action, context);
-        }
-        return forResident(dialogAction, context).thenReturn(Map.of());
-    }
 
     /** Tries a change, which is empty if it does not apply. The flag in the outcome says whether it did. */
     private Mono<Map<String, String>> attempt(
@@ -207,8 +159,29 @@ class TicketActionExecutor implements DialogActionExecutor {
     }
 
     /** If the priority stays, the words are still added to the ticket. */
-    private Mono<Ticket> prioritize(Ticket ticket, String words, MessageContext context) {
-        return priorities.makeForToday(ticket.number(), actor(ticket, context), words);
+    private Mono<Map<String, String>> prioritize(DialogAction.Prioritize action, MessageContext context) {
+        return attempt(action.ticket(), "changed", context, ticket -> priorities.makeForToday(ticket.number(), actor(ticket, context), action.note()));
+    }
+
+    private Mono<Map<String, String>> raiseAlarm(DialogAction.RaiseAlarm action, MessageContext context) {
+        return attempt(action.ticket(), "changed", context, ticket -> priorities.raiseAlarm(ticket.number(), action.note()));
+    }
+
+    private Mono<Map<String, String>> lowerAlarm(DialogAction.LowerAlarm action, MessageContext context) {
+        return attempt(action.ticket(), "changed", context, ticket -> isReporter(ticket, context) ? priorities.lowerAlarm(ticket.number(), action.note()) : Mono.empty());
+    }
+
+    private Mono<Map<String, String>> noteParking(DialogAction.NoteParking action, MessageContext context) {
+        ParkingDetails said = new ParkingDetails(action.plate(), action.bay(), action.charger());
+return attempt(action.ticket(), "changed", context, ticket -> ticketCorrections.noteParking(ticket.number(), said, action.adds(), action.note()));
+    }
+
+    private Mono<Map<String, String>> retractRating(DialogAction.RetractRating action, MessageContext context) {
+        return attempt(action.ticket(), "retracted", context, ticket -> surveys.retract(context.sender(), ticket.id(), action.note()));
+    }
+
+    private Mono<Map<String, String>> merge(DialogAction.Merge action, MessageContext context) {
+        return attempt(action.ticket(), "changed", context, ticket -> Mono.justOrEmpty(TicketNumber.parse(action.duplicate())).flatMap(duplicate -> relations.mergeByReporter(duplicate, ticket.number(), context.sender())));
     }
 
     private Mono<Ticket> addWords(Ticket ticket, String words, MessageContext context) {
@@ -270,21 +243,6 @@ class TicketActionExecutor implements DialogActionExecutor {
                         phone.isEmpty() ? known.phone() : phone));
     }
 
-    private Mono<Void> forResident(DialogAction dialogAction, MessageContext context) {
-        if (dialogAction instanceof DialogAction.HandOver) {
-            return residents.handOver(context.resident().id()).then();
-        }
-        if (dialogAction instanceof DialogAction.HandBack) {
-            return residents.handBack(context.resident().id()).then();
-        }
-        if (dialogAction instanceof DialogAction.BindHome bind) {
-            return bindHome(bind, context);
-        }
-        if (dialogAction instanceof DialogAction.SaveContact contact) {
-            return saveContact(contact, context);
-        }
-        return Mono.error(new IllegalStateException("Nobody carries out " + dialogAction));
-    }
 
     private Mono<Map<String, String>> open(DialogAction.OpenTicket open, MessageContext context) {
         Optional<Place> place = place(open.place(), context)

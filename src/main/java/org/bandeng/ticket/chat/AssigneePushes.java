@@ -170,11 +170,10 @@ class AssigneePushes {
                 : push.notice;
     }
 
-    private static Map<String, String> choices(Push push) {
+    private Map<String, String> choices(Push push) {
         Map<String, String> choices = new LinkedHashMap<>();
         for (String action : actions(push)) {
-            String[] parts = action.split(" ", 2);
-            choices.put("work:%s:%s".formatted(parts[0], push.ticket.number()), parts[1]);
+            choices.put("work:" + action + ":" + push.ticket.number(), dialogs.notices().render("work-tap-" + action, Map.of()));
         }
         return choices;
     }
@@ -182,18 +181,18 @@ class AssigneePushes {
     private static List<String> actions(Push push) {
         if (!push.visibility.mayWorkOn(push.ticket)) {
             return push.notice.equals(UNASSIGNED) && push.visibility.role().isAtLeast(StaffMember.Role.HANDLER)
-                    ? List.of("accept 接单")
+                    ? List.of("accept")
                     : List.of();
         }
         return switch (push.notice) {
-            case UNASSIGNED, ALERTED -> List.of("accept 接单", "hand-over 转给别人");
-            case OFFERED -> List.of("accept 接单", "decline 退回", "hand-over 转给别人");
+            case UNASSIGNED, ALERTED -> List.of("accept", "hand-over");
+            case OFFERED -> List.of("accept", "decline", "hand-over");
             case "work-relocated" ->
-                push.ticket.allows(TicketAction.ACCEPT) ? List.of("accept 接单", "decline 退回") : List.of();
+                push.ticket.allows(TicketAction.ACCEPT) ? List.of("accept", "decline") : List.of();
             case TODAY, NO_DANGER, "work-reminder", "work-overdue", "work-urged", "work-resumed" ->
                 push.ticket.status() == TicketStatus.DISPATCHED
-                        ? List.of("accept 接单", "decline 退回")
-                        : List.of("resolve 办好了", "explain 办不了", "hand-over 转给别人");
+                        ? List.of("accept", "decline")
+                        : List.of("resolve", "explain", "hand-over");
             default -> List.of();
         };
     }

@@ -1,4 +1,4 @@
--- Five years of tickets with their events, ratings and messages. The temporary tables "numbered" and "unit" give the numbers and places.
+-- Five years of tickets with their events, ratings and messages. The temporary tables "numbered" and "spot" give the numbers and places.
 -- The newest 1% are open. Nothing here is random, so every run makes the same tickets.
 
 -- Indexes and foreign keys cost less when they are made once, at the end.
@@ -11,11 +11,8 @@ create temporary table later as
     from pg_constraint where conrelid::regclass::text in ('ticket', 'ticket_event', 'message', 'survey') and contype = 'f';
 do $$ declare command text; begin for command in select before from later loop execute command; end loop; end $$;
 
--- Computing the search terms of each ticket would take minutes, so they are joined from those of its parts.
-alter table ticket alter column search drop expression;
-create temporary table spot as select *, search_terms(name) as terms from unit;
 create temporary table problem as
-    select position - 1 as position, words, search_terms(words) as terms from unnest(array[
+    select position - 1 as position, words from unnest(array[
         '楼道灯坏了好几天了，晚上什么都看不见', '电梯又停了，老人上不了楼', '下水道堵了，污水流到门口', '垃圾没人清运，味道很大',
         '楼上半夜装修，孩子睡不着', '消防通道被车堵住了', '单元门禁刷不开，请来看看', '屋顶漏水，墙皮都掉了', '暖气不热，家里只有十五度',
         '有人遛狗不牵绳', '电动车在楼道里充电', '井盖松了，踩上去会响', '树枝挡住了窗户，能不能修剪',
@@ -38,15 +35,13 @@ create temporary table planned as
 analyze planned, spot, problem, person;
 
 insert into ticket (number, resident_id, category, title, summary, words, place_id, place_text, status, outcome, level, office,
-    assignee_id, remind_at, due_at, resolve_by, late_since, version, opened_at, updated_at, issue_id, accepted_at, resolved_at, search)
+    assignee_id, remind_at, due_at, resolve_by, late_since, version, opened_at, updated_at, issue_id, accepted_at, resolved_at)
 select number, (select max(id) from resident) - mix % 20000, 'category-' || p.position, '类别' || p.position, words, words, s.id, s.name,
     case when open then 'accepted' else 'closed' end, case when not open then 'fixed' end, 'compound', s.office, person.id,
     case when open then at + interval '1 year' end, case when open then at + interval '1 year' end,
     case when open then at + interval '1 year' end, case when not open and mix % 11 = 0 then at + interval '4 hours' end,
     case when open then 2 else 4 end, at, case when open then at else at + interval '7 days' end, i,
-    at + interval '5 hours' * (1 + i % 97) / 97, case when not open then at + interval '4 days' * (1 + i % 97) / 97 end,
-    array_to_tsvector(string_to_array(number::text, null) || array[substr(number::text, 1, 2), substr(number::text, 2, 2),
-        substr(number::text, 3, 2), substr(number::text, 4, 2), substr(number::text, 5, 2), substr(number::text, 6, 2)]) || s.terms || p.terms
+    at + interval '5 hours' * (1 + i % 97) / 97, case when not open then at + interval '4 days' * (1 + i % 97) / 97 end
 from (select * from planned order by i offset 0) planned join problem p on p.position = problem
     join spot s on s.position = mix % (select count(*) from spot) join person on person.position = s.position % 100;
 

@@ -10,6 +10,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -53,7 +54,9 @@ public final class ScaleBenchmark {
         int tickets = Integer.parseInt(arguments[0]);
         try (TestProgram program = start(Path.of("target", "bench", "scale-" + tickets))) {
             if (program.rows("select 1 from ticket limit 1").isEmpty()) {
-                GeneratedTickets.fill(program, tickets);
+                try (Connection database = program.openDatabase()) {
+                    GeneratedTickets.fill(database, tickets);
+                }
             }
             new ScaleBenchmark(program).run(List.of(arguments));
         }

@@ -1,157 +1,180 @@
 package org.bandeng.bench;
 
-import io.micrometer.core.instrument.MeterRegistry;
-import io.netty.buffer.Unpooled;
-import java.io.IOException;
-import java.lang.management.ManagementFactory;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.Statement;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.Arrays;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.BiFunction;
-import java.util.function.Function;
-import org.bandeng.support.TestProgram;
-import org.bandeng.support.TestResident;
-import org.springframework.r2dbc.core.DatabaseClient;
-import reactor.core.publisher.Flux;
-import reactor.core.publisher.Mono;
-import reactor.netty.DisposableServer;
-import reactor.netty.http.client.HttpClient;
-import reactor.netty.http.server.HttpServer;
-import reactor.netty.resources.ConnectionProvider;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/**
- * How many messages a second the webhook answers, beside a minimal program that only stores them, one statement each, in the same
- * PostgreSQL. Whoever writes them is in the same process and has its share of the cores. {@code bin/bench webhook}
- */
-public final class WebhookBenchmark {
+/** Measures the webhook of an earlier release and of today's build in turn. This process plays the residents and WeChat. */
+@Command(name = "bin/bench webhook", mixinStandardHelpOptions = true, showDefaultValues = true)
+public final class WebhookBenchmark implements Callable<Integer> {
 
-    private static final int AT_ONCE = 64;
+    private static final int MAX_SETTLING_SECONDS = 20;
 
-    /** On two busy cores the compiler needs about two minutes; an office's program runs for weeks. */
-    private static final Duration WARM_UP = Duration.ofSeconds(Integer.getInteger("warm-up", 160));
-
-    private static final Duration MEASURED = Duration.ofSeconds(20);
-
-    private WebhookBenchmark() {}
-
-    /** What one sender does next, given a way to post a resident's words. */
-    private interface Load extends Function<BiFunction<TestResident, String, Mono<String>>, Mono<?>> {}
-
-    public static void main(String[] arguments) throws IOException {
-        try (TestProgram program = BenchmarkProgram.start("webhook")) {
-            DatabaseClient database = program.bean(DatabaseClient.class);
-            database.sql("create table minimal (id bigserial primary key, body text not null)")
-                    .then()
-                    .block();
-            DisposableServer minimal = minimal(database);
-            TestResident anybody = TestResident.of(program);
-            double stored = measure(
-                    "minimal program",
-                    "http://localhost:" + minimal.port(),
-                    MEASURED,
-                    send -> send.apply(anybody, "3号楼2单元楼道灯坏了"));
-            minimal.disposeNow();
-
-            ReplayedResidents residents = new ReplayedResidents(program);
-            double conversations = measure("conversations", program.address(), WARM_UP, residents::conversation);
-            System.out.println(residents.checkTickets());
-            double first = measure("first reports", program.address(), WARM_UP.dividedBy(8), residents::firstReport);
-            System.out.println(residents.checkTickets());
-            requireAllAnswered(program);
-            System.out.printf(
-                    "Ratios to the minimal program: conversations %.3f, first reports %.3f%n",
-                    conversations / stored, first / stored);
-        }
-        System.exit(0);
+    enum Part {
+        BURST,
+        FIRST,
+        CONVERSATIONS,
+        /** Repeats the burst and the first reports, if chosen, on today's build with old tickets. Alone, it means the burst. */
+        OLD
     }
 
-    /** An apology has the status 200, too, and must not count. */
-    private static void requireAllAnswered(TestProgram program) {
-        double failed = program.bean(MeterRegistry.class)
-                .get("bandeng.messages.failed")
-                .counter()
-                .count();
-        if (failed > 0) {
-            throw new IllegalStateException("%.0f messages were not stored".formatted(failed));
-        }
+    @Parameters(description = "burst, first, conversations; old repeats the first two with old tickets")
+    List<Part> parts = List.of(Part.values());
+
+    @Option(names = "--release", description = "A built checkout to compare with")
+    Path release = Path.of("target/bench/release");
+
+    @Option(names = "--alone", description = "Leaves the release out")
+    boolean alone;
+
+    @Option(names = "--jar", description = "Today's jar")
+    Path jar = Path.of("target/bandeng.jar");
+
+    @Option(names = "--start", description = "Today's start script")
+    Path script = Path.of("bin/start");
+
+    @Option(names = "--flags", description = "JVM flags for today's build, which override the script's")
+    String flags = "";
+
+    @Option(names = "--idle", description = "Seconds between the start and the burst")
+    int idleSeconds = 60;
+
+    @Option(names = "--burst", description = "Reports in the burst, 100 a second")
+    int burstSize = 1_000;
+
+    @Option(names = "--warm-up", description = "Seconds of load before a rate is measured")
+    int warmUpSeconds = 10;
+
+    @Option(names = "--seconds", description = "Seconds for which a rate is measured")
+    int seconds = 20;
+
+    @Option(names = "--old-tickets", description = "Tickets of the part 'old'")
+    int oldTickets = 100_000;
+
+    private final WeChatStub weChat = new WeChatStub();
+
+    private record Result(double rate, double slowestMillis, double processorMillis) {}
+
+    public static void main(String[] arguments) {
+        System.exit(new CommandLine(new WebhookBenchmark())
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .execute(arguments));
     }
 
-    private static DisposableServer minimal(DatabaseClient database) {
-        return HttpServer.create()
-                .port(0)
-                .handle((request, response) -> request.receive()
-                        .aggregate()
-                        .asString(StandardCharsets.UTF_8)
-                        .flatMap(body -> database.sql("insert into minimal (body) values (:body)")
-                                .bind("body", body)
-                                .then())
-                        .then(response.sendString(Mono.just("success")).then()))
-                .bindNow();
+    @Override
+    public Integer call() throws Exception {
+        List<Part> chosen = parts.equals(List.of(Part.OLD))
+                ? List.of(Part.BURST)
+                : parts.stream().filter(part -> part != Part.OLD).sorted().toList();
+        Build earlier = new Build("release", release.resolve("bin/start"), release.resolve("target/bandeng.jar"));
+        Map<Part, Result> before = alone ? Map.of() : run(earlier, 0, "", chosen);
+        Map<Part, Result> today = run(new Build("today", script, jar), 0, flags, chosen);
+        compare("today / release", today, before);
+        if (parts.contains(Part.OLD)) {
+            List<Part> repeated =
+                    chosen.stream().filter(part -> part != Part.CONVERSATIONS).toList();
+            compare("old tickets / none", run(new Build("old-tickets", script, jar), oldTickets, flags, repeated), today);
+        }
+        return 0;
     }
 
-    /** Messages a second. */
-    private static double measure(String name, String address, Duration warmUp, Load load) {
-        HttpClient client = HttpClient.create(ConnectionProvider.create(name, AT_ONCE))
-                .baseUrl(address)
-                .headers(headers -> headers.set("Content-Type", "text/xml"));
-        System.out.printf("%s warms up, messages/s:", name);
-        for (long round = 0; round < warmUp.dividedBy(MEASURED); round++) {
-            System.out.printf(" %d", run(client, load).length / MEASURED.toSeconds());
+    private Map<Part, Result> run(Build build, int tickets, String moreFlags, List<Part> chosen) throws Exception {
+        Map<Part, Result> results = new EnumMap<>(Part.class);
+        try (RunningBuild program = build.start(weChat, tickets, moreFlags)) {
+            ReplayedResidents residents = new ReplayedResidents(names(program, GeneratedTickets.UNITS));
+            WebhookLoad load = new WebhookLoad(program.port());
+            for (Part part : chosen) {
+                WebhookLoad.Scenario scenario =
+                        part == Part.CONVERSATIONS ? residents::conversation : residents::firstReport;
+                String name = build.name() + " " + part;
+                if (part == Part.BURST) {
+                    TimeUnit.SECONDS.sleep(idleSeconds);
+                    results.put(part, measure(name, program, () -> load.burst(scenario, burstSize)));
+                } else {
+                    load.saturate(scenario, Duration.ofSeconds(warmUpSeconds));
+                    settle();
+                    results.put(part, measure(name, program, () -> load.saturate(scenario, Duration.ofSeconds(seconds))));
+                }
+            }
         }
-        System.out.println();
-        long before = cpuTime();
-        long[] took = run(client, load);
-        long used = cpuTime() - before;
-        Arrays.sort(took);
-        double rate = took.length / (double) MEASURED.toSeconds();
+        return results;
+    }
+
+    /** The processor time includes the pushes that follow the last reply. */
+    private Result measure(String name, RunningBuild program, Callable<Replies> load) throws Exception {
+        long pushes = weChat.pushes();
+        ProcessorTime before = program.processorTime();
+        long start = System.nanoTime();
+        Replies replies = load.call();
+        double rate = replies.real() * 1e9 / (System.nanoTime() - start);
+        long pushesInTime = weChat.pushes();
+        boolean settled = settle();
+        ProcessorTime used = program.processorTime().since(before);
+        if (!Set.copyOf(names(program, "select number as name from ticket")).containsAll(replies.ticketNumbers())) {
+            throw new IllegalStateException("Residents were told numbers that have no ticket");
+        }
         System.out.printf(
-                "%-16s %6.0f messages/s, median %.0f ms, p99 %.0f ms, %.1f ms of processor time in Java for each%n",
-                name, rate, took[took.length / 2] / 1e6, took[took.length * 99 / 100] / 1e6, used / 1e6 / took.length);
-        return rate;
+                "%s: %.0f replies/s, %d of %d answered, median %.0f ms, slowest %.0f ms%n",
+                name, rate, replies.real(), replies.sent(), replies.millisAt(50), replies.millisAt(100));
+        System.out.printf(
+                "  %s%n  %d tickets, all stored; %d pushes meanwhile and %d afterwards%s%n",
+                used.forEachOf(replies.sent()),
+                replies.ticketNumbers().size(),
+                pushesInTime - pushes,
+                weChat.pushes() - pushesInTime,
+                settled ? "" : ", and more are waiting");
+        return new Result(rate, replies.millisAt(100), used.ofProgram() / (double) replies.sent());
     }
 
-    /** Of this process, in nanoseconds. */
-    private static long cpuTime() {
-        return ((com.sun.management.OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean())
-                .getProcessCpuTime();
+    /** Waits for a second without pushes. Returns whether one came. */
+    private boolean settle() throws InterruptedException {
+        for (int second = 0; second < MAX_SETTLING_SECONDS; second++) {
+            long before = weChat.pushes();
+            TimeUnit.SECONDS.sleep(1);
+            if (weChat.pushes() == before) {
+                return true;
+            }
+        }
+        return false;
     }
 
-    /** Returns how long each message took, in nanoseconds. */
-    private static long[] run(HttpClient client, Load load) {
-        Instant end = Instant.now().plus(MEASURED);
-        Queue<Long> took = new ConcurrentLinkedQueue<>();
-        BiFunction<TestResident, String, Mono<String>> send =
-                (resident, words) -> Mono.defer(() -> post(client, resident, words))
-                        .timed()
-                        .doOnNext(reply -> {
-                            if (Instant.now().isBefore(end)) {
-                                took.add(reply.elapsedSinceSubscription().toNanos());
-                            }
-                        })
-                        .map(reply -> reply.get().startsWith("<xml>") ? TestResident.textOf(reply.get()) : "");
-        Flux.range(0, AT_ONCE)
-                .flatMap(
-                        sender -> Mono.defer(() -> load.apply(send))
-                                .repeat(() -> Instant.now().isBefore(end)),
-                        AT_ONCE)
-                .blockLast();
-        return took.stream().mapToLong(Long::longValue).toArray();
+    private static void compare(String name, Map<Part, Result> results, Map<Part, Result> bases) {
+        results.forEach((part, result) -> {
+            Result base = bases.get(part);
+            if (base != null) {
+                System.out.printf(
+                        "%s, %s: rate %.2f, slowest answer %.2f, processor time %.2f%n",
+                        name,
+                        part,
+                        result.rate / base.rate,
+                        result.slowestMillis / base.slowestMillis,
+                        result.processorMillis / base.processorMillis);
+            }
+        });
     }
 
-    private static Mono<String> post(HttpClient client, TestResident resident, String words) {
-        String message = resident.text(words, TestResident.nextMsgId());
-        return client.post()
-                .uri(resident.path())
-                .send(Mono.fromSupplier(() -> Unpooled.copiedBuffer(message, StandardCharsets.UTF_8)))
-                .responseSingle((response, body) -> body.asString(StandardCharsets.UTF_8)
-                        .defaultIfEmpty("")
-                        .doOnNext(answer -> {
-                            if (response.status().code() != 200) {
-                                throw new IllegalStateException(response.status() + " " + answer);
-                            }
-                        }));
+    private static List<String> names(RunningBuild program, String query) throws Exception {
+        try (Connection database = program.openDatabase();
+                Statement statement = database.createStatement();
+                ResultSet rows = statement.executeQuery(query)) {
+            List<String> names = new ArrayList<>();
+            while (rows.next()) {
+                names.add(rows.getString("name"));
+            }
+            return names;
+        }
     }
 }

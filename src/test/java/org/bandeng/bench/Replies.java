@@ -1,0 +1,50 @@
+package org.bandeng.bench;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.bandeng.support.TestResident;
+
+/** What the senders got back in one part of a benchmark. A bare acknowledgement or an apology for a fault is no reply. */
+final class Replies {
+
+    private static final Pattern NUMBER = Pattern.compile("编号 [0-9]");
+
+    private final List<Long> nanos = new ArrayList<>();
+    private final Set<String> numbers = new HashSet<>();
+    private int real;
+
+    static boolean isReceipt(String reply) {
+        return NUMBER.matcher(reply).find() && !reply.contains("一起关注");
+    }
+
+    /** Notes the reply to a call that began at this {@link System#nanoTime}, and returns it. */
+    synchronized String add(long began, String reply) {
+        nanos.add(System.nanoTime() - began);
+        if (!reply.isEmpty() && !reply.contains("系统现在有故障")) {
+            real++;
+        }
+        if (isReceipt(reply)) {
+            numbers.add(TestResident.numberIn(reply).toString());
+        }
+        return reply;
+    }
+
+    synchronized int sent() {
+        return nanos.size();
+    }
+
+    synchronized int real() {
+        return real;
+    }
+
+    synchronized Set<String> ticketNumbers() {
+        return Set.copyOf(numbers);
+    }
+
+    synchronized double millisAt(int percentile) {
+        return nanos.stream().sorted().toList().get((nanos.size() - 1) * percentile / 100) / 1e6;
+    }
+}

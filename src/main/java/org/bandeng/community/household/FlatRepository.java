@@ -10,6 +10,7 @@ import org.bandeng.community.ResidentId;
 import org.bandeng.community.Scope;
 import org.bandeng.data.PersonalDataStore;
 import org.bandeng.data.Sql;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -18,6 +19,12 @@ import reactor.core.publisher.Mono;
 @Repository
 @RequiredArgsConstructor
 public class FlatRepository implements PersonalDataStore, PlaceListener {
+
+    private static final String CLAIMS = """
+            select id, name, home_id, home_room, followed, coalesce(phone_hash, '') as phone_hash, flat_id as confirmed_flat,
+                coalesce(name_hash, '') as name_hash
+            from resident left join flat_confirmation on resident_id = id
+            where home_id is not null and ($1 or home_id = any($2))""";
 
     private final Sql sql;
 
@@ -89,16 +96,38 @@ public class FlatRepository implements PersonalDataStore, PlaceListener {
 
     /** Returns the residents who say that they live in a scope. */
     Flux<HomeClaim> claimsWithin(Scope scope) {
-        return sql.query(HomeClaim.class, """
-                select id, name, home_id, home_room, followed, coalesce(phone_hash, '') as phone_hash, flat_id as confirmed_flat
-                from resident left join flat_confirmation on resident_id = id
-                where home_id is not null and ($1 or home_id = any($2)) order by id""", scope.isEverywhere(), scope.ids());
+        return sql.query(HomeClaim.class, CLAIMS + " order by id", scope.isEverywhere(), scope.ids());
     }
 
-    public Mono<Void> confirm(ResidentId resident, Flat flat) {
+    /**
+     * Returns the claims that a telephone number or staff may have verified.
+     *
+     * @param residents whose; null for everybody's
+     */
+    Flux<HomeClaim> verifiableClaims(@Nullable List<ResidentId> residents, Scope scope) {
+        String all = CLAIMS + " and (phone_hash is not null or flat_id is not null)";
+        return residents == null
+                ? sql.query(HomeClaim.class, all, scope.isEverywhere(), scope.ids())
+                : sql.query(
+                        HomeClaim.class,
+                        all + " and id = any($3::bigint[])",
+                        scope.isEverywhere(),
+                        scope.ids(),
+                        residents);
+    }
+
+    Flux<Flat> at(List<FlatAddress> addresses) {
+        return sql.query(
+                Flat.class,
+                "select * from flat where (door_id, room) in (select * from unnest($1::bigint[], $2::text[]))",
+                addresses.stream().map(FlatAddress::door).toList(),
+                addresses.stream().map(FlatAddress::room).toList());
+    }
+
+    Mono<Void> confirm(ResidentId resident, Flat flat, String nameHash) {
         return sql.execute("""
-                insert into flat_confirmation select id, $2 from resident where id = $1 and erased_at is null for share
-                on conflict (resident_id) do update set flat_id = excluded.flat_id""", resident, flat.id());
+                insert into flat_confirmation select id, $2, $3 from resident where id = $1 and erased_at is null for share
+                on conflict (resident_id) do update set flat_id = excluded.flat_id, name_hash = excluded.name_hash""", resident, flat.id(), nameHash);
     }
 
     public Mono<Void> withdrawConfirmation(ResidentId resident) {

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param homeRoom as they wrote it; may be empty
  * @param phoneHash empty if they gave no number
  * @param confirmedFlat the flat in which staff confirmed them, perhaps before they moved
+ * @param nameHash which of its people staff took them for; empty if none
  */
 public record HomeClaim(
         ResidentId id,
@@ -19,7 +20,8 @@ public record HomeClaim(
         String homeRoom,
         boolean followed,
         String phoneHash,
-        @Nullable Long confirmedFlat) {
+        @Nullable Long confirmedFlat,
+        String nameHash) {
 
     FlatAddress address() {
         return new FlatAddress(home, homeRoom);

@@ -2,7 +2,9 @@ package org.bandeng.community.household;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.bandeng.community.ResidentId;
 
 /** A flat with its people in the register and the residents who say that they live there. */
 public record Household(Flat flat, List<OccupantRepository.Entry> entries, List<Link> links) {
@@ -18,11 +20,17 @@ public record Household(Flat flat, List<OccupantRepository.Entry> entries, List<
     /**
      * A resident in a flat.
      *
-     * @param name the name on their contact card, else that of the one occupant with their number; may be empty
+     * @param registeredName the occupant whom staff took them for, else the only one with their number; may be empty
      */
-    public record Link(HomeClaim claim, Evidence evidence, String name) {}
+    public record Link(HomeClaim claim, Evidence evidence, String registeredName) {
 
-    /** @param hash turns a telephone number into what {@link HomeClaim#phoneHash} holds */
+        /** Returns the name on their contact card, else the registered one. */
+        public String name() {
+            return claim.name().isEmpty() ? registeredName : claim.name();
+        }
+    }
+
+    /** @param hash turns a telephone number or a name into what a {@link HomeClaim} holds */
     static Household of(
             Flat flat, List<OccupantRepository.Entry> entries, List<HomeClaim> claims, UnaryOperator<String> hash) {
         return new Household(
@@ -40,10 +48,34 @@ public record Household(Flat flat, List<OccupantRepository.Entry> entries, List<
                 .map(Occupant::name)
                 .toList();
         Evidence withoutStaff = owners.isEmpty() ? Evidence.OWN_WORD : Evidence.PHONE;
-        return new Link(
-                claim,
-                Objects.equals(claim.confirmedFlat(), flat.id()) ? Evidence.STAFF : withoutStaff,
-                claim.name().isEmpty() && owners.size() == 1 ? owners.get(0) : claim.name());
+        boolean confirmed = Objects.equals(claim.confirmedFlat(), flat.id());
+        String name = entries.stream()
+                .map(entry -> entry.occupant().name())
+                .filter(each -> confirmed && !each.isEmpty() && hash.apply(each).equals(claim.nameHash()))
+                .findFirst()
+                .orElse(owners.size() == 1 ? owners.get(0) : "");
+        return new Link(claim, confirmed ? Evidence.STAFF : withoutStaff, name);
+    }
+
+    public Optional<Link> linkOf(ResidentId resident) {
+        return links.stream().filter(link -> link.claim.id().equals(resident)).findFirst();
+    }
+
+    /** Returns the name to offer when staff confirm a resident; empty if it could be several people. */
+    public String likelyName(Link link) {
+        return names().size() == 1 ? names().get(0) : link.registeredName;
+    }
+
+    /**
+     * Returns the followers who are verified as an occupant. An entry without a name is about the flat, so it stands
+     * for all verified followers.
+     */
+    public List<ResidentId> followersWhoAre(Occupant occupant) {
+        return links.stream()
+                .filter(link -> link.claim.followed() && link.evidence != Evidence.OWN_WORD)
+                .filter(link -> occupant.name().isEmpty() || occupant.name().equals(link.registeredName))
+                .map(link -> link.claim.id())
+                .toList();
     }
 
     public List<Occupant> occupants() {

@@ -6,7 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.chinese.PhoneNumber;
 import org.bandeng.community.PhoneContacts;
@@ -17,7 +19,7 @@ import org.bandeng.community.PhoneContacts;
  * @param name empty if only a telephone number or a tag of the flat is known
  * @param phones one number each, as {@link PhoneNumber} writes it
  */
-public record Occupant(String name, List<String> phones, List<String> tags) {
+public record Occupant(String name, List<String> phones, List<String> tags, Vehicles vehicles) {
 
     private static final int MAX_NAME_LENGTH = 30;
     private static final int MAX_TAG_LENGTH = 12;
@@ -43,7 +45,22 @@ public record Occupant(String name, List<String> phones, List<String> tags) {
         List<String> numbers = parts(phones).stream()
                 .flatMap(part -> phonesIn(part).orElse(List.of(part)).stream())
                 .toList();
-        return new Occupant(name, numbers, words(tags));
+        return new Occupant(name, numbers, words(tags), Vehicles.NONE);
+    }
+
+    public Occupant with(Vehicles own) {
+        return new Occupant(name, phones, tags, own);
+    }
+
+    /** Returns the values by which the occupant is found. */
+    public Set<SearchKey> keys() {
+        return Stream.of(
+                        Stream.of(name).filter(each -> !each.isEmpty()).map(SearchKey::name),
+                        phones.stream().flatMap(each -> PhoneNumber.allIn(each).stream()).map(SearchKey::phone),
+                        vehicles.plates().stream().map(SearchKey::plate),
+                        vehicles.bays().stream().map(SearchKey::bay))
+                .flatMap(keys -> keys)
+                .collect(Collectors.toSet());
     }
 
     public static boolean isName(String text) {
@@ -89,7 +106,7 @@ public record Occupant(String name, List<String> phones, List<String> tags) {
     }
 
     public boolean isEmpty() {
-        return name.isEmpty() && phones.isEmpty() && tags.isEmpty();
+        return name.isEmpty() && phones.isEmpty() && tags.isEmpty() && vehicles.isEmpty();
     }
 
     /** Returns the numbers as 138****5678. */
@@ -106,18 +123,24 @@ public record Occupant(String name, List<String> phones, List<String> tags) {
                 each.name,
                 each,
                 (one, other) ->
-                        new Occupant(one.name, concat(one.phones, other.phones), concat(one.tags, other.tags))));
+                        new Occupant(one.name, concat(one.phones, other.phones), concat(one.tags, other.tags), one.vehicles.plus(other.vehicles))));
         return List.copyOf(byName.values());
     }
 
-    /** Adds newer facts to the people of a flat. Tags add up, and a person's newer numbers replace the older ones. */
+    /** Adds newer facts to the people of a flat. Tags add up, and a person's newer numbers, plates and bays replace the older ones. */
     public static List<Occupant> update(List<Occupant> stored, List<Occupant> newer) {
-        List<Occupant> kept = stored.stream()
-                .map(old -> newer.stream().anyMatch(each -> each.name.equals(old.name) && !each.phones.isEmpty())
-                        ? new Occupant(old.name, List.of(), old.tags)
-                        : old)
-                .toList();
-        return joinByName(concat(kept, newer));
+        Map<String, Occupant> byName = new LinkedHashMap<>();
+        concat(joinByName(stored), joinByName(newer))
+                .forEach(each -> byName.merge(each.name, each, Occupant::updatedBy));
+        return List.copyOf(byName.values());
+    }
+
+    private Occupant updatedBy(Occupant newer) {
+        return new Occupant(
+                name,
+                newer.phones.isEmpty() ? phones : newer.phones,
+                concat(tags, newer.tags),
+                vehicles.replacedBy(newer.vehicles));
     }
 
     private static <T> List<T> concat(List<T> first, List<T> second) {
@@ -126,12 +149,16 @@ public record Occupant(String name, List<String> phones, List<String> tags) {
 
     /** Returns the stored form. No part has a control character, so tabs and unit separators are safe. */
     public String toLine() {
-        return String.join("\t", name, String.join("\037", phones), String.join("\037", tags));
+        return Stream.of(List.of(name), phones, tags, vehicles.plates(), vehicles.bays())
+                .map(values -> String.join("\037", values))
+                .collect(Collectors.joining("\t"));
     }
 
     public static Occupant fromLine(String line) {
         String[] parts = line.split("\t", -1);
-        return new Occupant(parts[0], listOf(parts[1]), listOf(parts[2]));
+        // Earlier releases stored no vehicles.
+        Vehicles vehicles = parts.length > 3 ? new Vehicles(listOf(parts[3]), listOf(parts[4])) : Vehicles.NONE;
+        return new Occupant(parts[0], listOf(parts[1]), listOf(parts[2]), vehicles);
     }
 
     private static List<String> listOf(String stored) {

@@ -6,6 +6,7 @@ import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bandeng.community.household.Occupant;
+import org.bandeng.community.household.Vehicles;
 import org.bandeng.community.register.Findings.Kind;
 import org.bandeng.community.spreadsheet.CellText;
 import org.bandeng.community.spreadsheet.Sheet;
@@ -47,6 +48,7 @@ final class OccupantReader {
     private static final class Person {
         String name = "";
         boolean gone;
+        Vehicles vehicles = Vehicles.NONE;
         final List<String> phones = new ArrayList<>();
         final List<String> tags = new ArrayList<>();
     }
@@ -72,7 +74,7 @@ final class OccupantReader {
         reader.readStatus(row);
         return reader.people.stream()
                 .filter(person -> !person.gone)
-                .map(person -> new Occupant(person.name, person.phones, person.tags))
+                .map(person -> new Occupant(person.name, person.phones, person.tags, person.vehicles))
                 .filter(occupant -> !occupant.isEmpty())
                 .toList();
     }

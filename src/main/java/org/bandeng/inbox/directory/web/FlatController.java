@@ -13,6 +13,7 @@ import org.bandeng.community.household.Household;
 import org.bandeng.community.household.HouseholdService;
 import org.bandeng.community.household.Occupant;
 import org.bandeng.community.household.OccupantRepository;
+import org.bandeng.community.household.Vehicles;
 import org.bandeng.data.ValidationException;
 import org.bandeng.ui.Form;
 import org.springframework.http.HttpStatus;
@@ -53,7 +54,11 @@ class FlatController {
 
     @PostMapping("/confirm")
     Mono<String> confirm(@PathVariable long id, Form form, ServerWebExchange exchange) {
-        return change(id, form, exchange, household -> flats.confirm(claimant(form, household), household.flat()));
+        return change(id, form, exchange, household -> {
+            String name = form.value("name");
+            ValidationException.require(name.isEmpty() || household.names().contains(name), "changed", "");
+            return households.confirm(claimant(form, household), household.flat(), name);
+        });
     }
 
     @PostMapping("/unconfirm")
@@ -76,7 +81,8 @@ class FlatController {
             Occupant occupant = Occupant.of(
                     form.value("name"),
                     form.optional("phone", MAX_FIELD_LENGTH),
-                    form.optional("tags", MAX_FIELD_LENGTH));
+                    form.optional("tags", MAX_FIELD_LENGTH))
+                    .with(Vehicles.of(form.optional("plates", MAX_FIELD_LENGTH), form.optional("bays", MAX_FIELD_LENGTH)));
             ValidationException.require(!occupant.isEmpty(), "required", "name");
             if (!form.has("item")) {
                 return occupants.add(List.of(new OccupantRepository.Entry(0, id, occupant)));

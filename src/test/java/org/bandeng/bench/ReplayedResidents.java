@@ -39,7 +39,7 @@ final class ReplayedResidents {
     /** The dearest kind of message: a new resident reports something with its place. */
     void firstReport(Webhook webhook) throws IOException {
         int i = begun.getAndIncrement();
-        webhook.post(TestResident.at(""), pick(places, i) + report(i));
+        webhook.post(TestResident.at(""), pick(places, i) + " " + report(i));
     }
 
     /** Of four conversations, one begins with a greeting, one gives its place when asked, and two go on after the receipt. */
@@ -49,7 +49,7 @@ final class ReplayedResidents {
         if (i % 4 == 0) {
             webhook.post(resident, pick(GREETINGS, i));
         }
-        String reply = webhook.post(resident, (i % 4 == 1 ? "" : pick(places, i)) + report(i));
+        String reply = webhook.post(resident, (i % 4 == 1 ? "" : pick(places, i) + " ") + report(i));
         for (int answers = 0; answers < MAX_ANSWERS && !Replies.isReceipt(reply); answers++) {
             reply = webhook.post(resident, reply.contains("一起关注") ? "不是" : reply.contains("\n1") ? "1" : pick(places, i));
         }

@@ -12,6 +12,9 @@ final class Replies {
 
     private static final Pattern NUMBER = Pattern.compile("编号 [0-9]");
 
+    /** The notices busy, kept, danger-kept, system-slow and not-saved. */
+    private static final Pattern FAULT = Pattern.compile("系统现在|现在系统|刚才没有记下来");
+
     private final List<Long> nanos = new ArrayList<>();
     private final Set<String> numbers = new HashSet<>();
     private int real;
@@ -23,7 +26,7 @@ final class Replies {
     /** Notes the reply to a call that began at this {@link System#nanoTime}, and returns it. */
     synchronized String add(long began, String reply) {
         nanos.add(System.nanoTime() - began);
-        if (!reply.isEmpty() && !reply.contains("系统现在有故障")) {
+        if (!reply.isEmpty() && !FAULT.matcher(reply).find()) {
             real++;
         }
         if (isReceipt(reply)) {

@@ -81,8 +81,7 @@ final class RunningBuild implements AutoCloseable {
         return new ProcessorTime(
                 ProcessorTime.of(Stream.of(process.toHandle())),
                 ProcessorTime.of(Stream.concat(Stream.of(server), server.children())),
-                ProcessorTime.of(process.descendants()
-                        .filter(child -> child.info().command().orElse("").matches(".*(redis|valkey)[^/]*"))),
+                ProcessorTime.of(ProcessHandle.of(Long.parseLong(Files.readString(postgreSql.resolveSibling("redis/redis.pid")).strip())).stream()),
                 ProcessorTime.of(Stream.of(ProcessHandle.current())));
     }
 

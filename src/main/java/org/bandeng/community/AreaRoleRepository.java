@@ -1,33 +1,34 @@
 package org.bandeng.community;
 
 import java.nio.ByteBuffer;
-import java.time.Duration;
-import lombok.RequiredArgsConstructor;
+import java.util.List;
+import org.bandeng.community.DirectoryCache.Part;
 import org.bandeng.community.importer.PeopleFile;
-import org.bandeng.data.ReadThroughCache;
 import org.bandeng.data.Sql;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Stores area roles and reads them through a short-lived cache. */
+/** Stores area roles and reads them from memory. */
 @Repository
-@RequiredArgsConstructor
 public class AreaRoleRepository {
-
-    /** The longest time until a change on another instance becomes visible here. */
-    private static final Duration MAX_AGE = Duration.ofSeconds(10);
-
-    private static final String ALL = "all";
 
     private final Sql sql;
     private final StaffContacts contacts;
-    private final ReadThroughCache<String, RoleAssignments> cache = new ReadThroughCache<>(MAX_AGE, key -> load());
+    private final DirectoryCache cache;
+    private final Mono<RoleAssignments> current;
 
-    /** Returns the area roles of all active staff. The result is at most ten seconds old. */
+    AreaRoleRepository(Sql sql, StaffContacts contacts, DirectoryCache cache, Workload workload) {
+        this.sql = sql;
+        this.contacts = contacts;
+        this.cache = cache;
+        this.current = cache.cached(Part.STAFF, () -> load().map(posts -> new RoleAssignments(posts, workload)));
+    }
+
+    /** Returns the area roles of all active staff. */
     public Mono<RoleAssignments> assignments() {
-        return cache.get(ALL);
+        return current;
     }
 
     /** Invalidates the cache on subscription. */
@@ -37,7 +38,7 @@ public class AreaRoleRepository {
 
     /** Invalidates the cache. */
     public void invalidateCache() {
-        cache.invalidate(ALL);
+        cache.invalidate(Part.STAFF);
     }
 
     /** Returns the area roles of active staff as rows of a people file. */
@@ -69,12 +70,12 @@ public class AreaRoleRepository {
             String duty,
             @Nullable ByteBuffer phone) {}
 
-    private Mono<RoleAssignments> load() {
+    private Mono<List<AreaRole>> load() {
         return sql.query(Row.class, """
                         select s.id, coalesce(s.username, '') as username, s.name, s.role, r.id as we_chat,
                             case when s.wecom_user is not null then s.stand_in_id end as we_com, p.role as post, p.place_id, p.grid_id, p.rank, p.duty
                         from post p join staff s on s.id = p.staff_id left join resident r on r.id = s.resident_id and r.followed
-                        where s.left_at is null order by p.id""").map(Row::toRole).collectList().map(RoleAssignments::new);
+                        where s.left_at is null order by p.id""").map(Row::toRole).collectList();
     }
 
     private record Row(

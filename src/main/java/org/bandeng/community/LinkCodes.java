@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Locale;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.community.DirectoryCache.Part;
 import org.bandeng.data.RandomCodes;
 import org.bandeng.data.Sql;
 import org.springframework.stereotype.Repository;
@@ -27,7 +28,7 @@ public class LinkCodes {
     private static final int LENGTH = 8;
 
     private final Sql sql;
-    private final AreaRoleRepository areaRoles;
+    private final DirectoryCache cache;
     private final Clock clock;
 
     /** Issues a code such as K7FM-9Q2T and invalidates the staff member's previous code. */
@@ -54,7 +55,7 @@ public class LinkCodes {
                         where invitation = $2 and invited_until > $3 and left_at is null
                           and not exists (select 1 from staff other where other.resident_id = $1 and other.id <> staff.id)
                         returning""" + StaffRepository.COLUMNS, resident, hash(code), clock.instant())
-                .doOnNext(bound -> areaRoles.invalidateCache());
+                .delayUntil(bound -> cache.changed(Part.STAFF));
     }
 
     private static String hash(String code) {

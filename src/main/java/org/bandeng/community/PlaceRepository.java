@@ -1,6 +1,5 @@
 package org.bandeng.community;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -8,31 +7,31 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import lombok.RequiredArgsConstructor;
+import org.bandeng.community.DirectoryCache.Part;
 import org.bandeng.community.importer.DirectoryFile;
-import org.bandeng.data.ReadThroughCache;
 import org.bandeng.data.Sql;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Stores the community's places and reads them through a short-lived cache. */
+/** Stores the community's places and reads them from memory. */
 @Repository
-@RequiredArgsConstructor
 public class PlaceRepository {
 
-    /** The longest time until an import on another instance becomes visible here. */
-    private static final Duration MAX_AGE = Duration.ofMinutes(1);
-
-    private static final String ALL = "all";
-
     private final Sql sql;
-    private final ReadThroughCache<String, PlaceDirectory> cache = new ReadThroughCache<>(MAX_AGE, key -> load());
+    private final DirectoryCache cache;
+    private final Mono<PlaceDirectory> current;
 
-    /** Returns all places. The result is at most a minute old. */
+    PlaceRepository(Sql sql, DirectoryCache cache) {
+        this.sql = sql;
+        this.cache = cache;
+        this.current = cache.cached(Part.PLACES, this::load);
+    }
+
+    /** Returns all places. */
     public Mono<PlaceDirectory> directory() {
-        return cache.get(ALL);
+        return current;
     }
 
     /** Loads all places, bypassing the cache. */
@@ -42,7 +41,7 @@ public class PlaceRepository {
 
     /** Invalidates the cache. */
     public void invalidateCache() {
-        cache.invalidate(ALL);
+        cache.invalidate(Part.PLACES);
     }
 
     /** All places, and the same as file rows, without values inherited from enclosing places. */

@@ -30,20 +30,28 @@ public final class RoleAssignments {
             Grid.Kind.BRANCH);
 
     private final Map<String, List<AreaRole>> byRole = new HashMap<>();
+    private final Workload workload;
 
     public RoleAssignments(Collection<AreaRole> posts) {
+        this(posts, new Workload());
+    }
+
+    public RoleAssignments(Collection<AreaRole> posts, Workload workload) {
+        this.workload = workload;
         posts.forEach(areaRole -> byRole.computeIfAbsent(areaRole.role(), role -> new ArrayList<>())
                 .add(areaRole));
     }
 
     /**
-     * Returns the on-duty holders of a role for a place, ordered by smallest area, then by rank. Omits staff who have neither a
+     * Returns the on-duty holders of a role for a place, ordered by smallest area, rank and least work. Omits staff who have neither a
      * linked WeChat nor an account, because they cannot be notified.
      *
      * @param place null if unknown; only community-wide roles match then
      */
     public List<StaffMember> onDutyFor(
             String role, @Nullable Place place, PlaceDirectory directory, LocalDateTime now) {
+        // The counts must not change during the sort.
+        Map<StaffId, Integer> jobs = new HashMap<>();
         return roles(role)
                 .filter(areaRole ->
                         areaRole.holder().isReachable() && areaRole.duty().isOpen(now))
@@ -51,6 +59,7 @@ public final class RoleAssignments {
                 .flatMap(Optional::stream)
                 .sorted(Comparator.comparing(Map.Entry<Integer, AreaRole>::getKey)
                         .thenComparing(each -> each.getValue().rank())
+                        .thenComparing(each -> jobs.computeIfAbsent(each.getValue().holder().id(), workload::of))
                         .thenComparing(each -> each.getValue().holder().id().value()))
                 .map(each -> each.getValue().holder())
                 .distinct()

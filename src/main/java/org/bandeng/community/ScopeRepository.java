@@ -1,6 +1,5 @@
 package org.bandeng.community;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -9,8 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import lombok.RequiredArgsConstructor;
-import org.bandeng.data.ReadThroughCache;
+import org.bandeng.community.DirectoryCache.Part;
 import org.bandeng.data.Sql;
 import org.springframework.stereotype.Repository;
 import org.springframework.transaction.reactive.TransactionalOperator;
@@ -19,43 +17,52 @@ import reactor.core.publisher.Mono;
 
 /** Stores which places each staff member may see. */
 @Repository
-@RequiredArgsConstructor
 public class ScopeRepository {
-
-    /** The longest time until a change on another instance becomes visible here. */
-    private static final Duration MAX_AGE = Duration.ofSeconds(5);
 
     private final Sql sql;
     private final PlaceRepository places;
     private final TransactionalOperator transaction;
-    private final ReadThroughCache<StaffId, Scope> cache = new ReadThroughCache<>(MAX_AGE, this::load);
+    private final DirectoryCache cache;
+    private final Mono<Map<StaffId, Scope>> current;
 
-    /** Returns a staff member's scope. The result is at most five seconds old. */
+    ScopeRepository(Sql sql, PlaceRepository places, TransactionalOperator transaction, DirectoryCache cache) {
+        this.sql = sql;
+        this.places = places;
+        this.transaction = transaction;
+        this.cache = cache;
+        this.current = cache.cached(Part.STAFF, this::load);
+    }
+
+    /** Returns a staff member's scope, from memory. An account that another instance has just made is looked up. */
     public Mono<Scope> of(StaffId staff) {
-        return cache.get(staff);
+        return current
+                .filter(all -> all.containsKey(staff))
+                .switchIfEmpty(Mono.defer(this::load))
+                .map(all -> all.getOrDefault(staff, Scope.EVERYWHERE));
     }
 
-    private Mono<Scope> load(StaffId staff) {
-        return loadAreas(staff)
-                .collectList()
-                .zipWith(
-                        places.directory(),
-                        (areas, directory) -> areas.isEmpty() ? Scope.EVERYWHERE : scope(areas, directory));
+    private Mono<Map<StaffId, Scope>> load() {
+        return loadAreas()
+                .collect(Collectors.groupingBy(StaffPart::staff, Collectors.mapping(StaffPart::part, Collectors.toList())))
+                .zipWith(places.directory(), (areas, directory) -> areas.entrySet().stream()
+                        .collect(Collectors.toMap(Map.Entry::getKey, each -> scope(each.getValue(), directory))));
     }
 
-    /** A place id or a grid id; the other is 0. */
+    /** A place id or a grid id; the other is 0. Both are 0 for the whole community. */
     private record Area(long place, long grid) {}
 
     private record StaffPart(StaffId staff, Area part) {}
 
-    private Flux<Area> loadAreas(StaffId staff) {
-        return sql.query(
-                Area.class,
-                "select coalesce(place_id, 0) as place, coalesce(grid_id, 0) as grid from staff_scope where staff_id = $1",
-                staff);
+    private Flux<StaffPart> loadAreas() {
+        return sql.query(StaffPart.class, """
+                select s.id as staff_id, coalesce(a.place_id, 0) as place, coalesce(a.grid_id, 0) as grid
+                from staff s left join staff_scope a on a.staff_id = s.id""");
     }
 
     private static Scope scope(List<Area> parts, PlaceDirectory directory) {
+        if (parts.contains(new Area(0, 0))) {
+            return Scope.EVERYWHERE;
+        }
         List<Place> outer = parts.stream()
                 .flatMap(part -> directory.place(new PlaceId(part.place)).stream())
                 .toList();
@@ -128,6 +135,6 @@ public class ScopeRepository {
                                         insert into staff_scope (staff_id, place_id, grid_id)
                                         values ($1, nullif($2, 0), nullif($3, 0)) on conflict do nothing""", staff, part.place, part.grid)))
                         .then())
-                .doFinally(end -> cache.invalidate(staff));
+                .then(cache.changed(Part.STAFF));
     }
 }

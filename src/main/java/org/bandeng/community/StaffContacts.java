@@ -2,10 +2,12 @@ package org.bandeng.community;
 
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bandeng.chinese.PhoneNumber;
+import org.bandeng.community.DirectoryCache.Part;
 import org.bandeng.data.Sql;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DuplicateKeyException;
@@ -19,10 +21,16 @@ public class StaffContacts {
 
     private final Sql sql;
     private final Encryption encryption;
+    private final DirectoryCache cache;
+    private final Mono<Map<StaffId, Row>> active;
 
-    StaffContacts(Sql sql, Secrets secrets) {
+    StaffContacts(Sql sql, Secrets secrets, DirectoryCache cache) {
         this.sql = sql;
         this.encryption = new Encryption(secrets, "staff-phone");
+        this.cache = cache;
+        this.active = cache.cached(Part.STAFF, () -> sql.query(Row.class, """
+                        select id, name, phone, coalesce(wecom_user, '') as wecom_user from staff where left_at is null order by id""")
+                .collectMap(Row::id, row -> row, LinkedHashMap::new));
     }
 
     /** A colleague's details. A value that is not known is empty. */
@@ -44,31 +52,25 @@ public class StaffContacts {
 
     /** Returns the details of those who have not left, in the given order. */
     public Flux<Contact> of(List<StaffId> staff) {
-        return find("id = any($1::bigint[]) order by array_position($1::bigint[], id)", staff);
+        return active.flatMapMany(all -> Flux.fromIterable(staff).distinct().mapNotNull(all::get)).map(this::toContact);
     }
 
     /** Returns everybody who has a user in 企业微信. */
     public Flux<Contact> withWeCom() {
-        return find("wecom_user is not null order by id");
+        return active.flatMapIterable(Map::values).filter(row -> !row.wecomUser.isEmpty()).map(this::toContact);
     }
 
-    private Flux<Contact> find(String condition, Object... parameters) {
-        return sql.query(
-                        Row.class,
-                        "select id, name, phone, coalesce(wecom_user, '') as wecom_user from staff where left_at is null and "
-                                + condition,
-                        parameters)
-                .map(row -> new Contact(row.id, row.name, decrypt(row.phone), row.wecomUser));
+    private Contact toContact(Row row) {
+        return new Contact(row.id, row.name, decrypt(row.phone), row.wecomUser);
     }
 
     /** Returns a member's user id in 企业微信; empty if they have none. */
     public Mono<String> weComUser(StaffId id) {
-        return sql.queryFirst(
-                String.class, "select wecom_user from staff where id = $1 and wecom_user is not null", id);
+        return active.mapNotNull(all -> all.get(id)).map(Row::wecomUser).filter(user -> !user.isEmpty());
     }
 
     String decrypt(@Nullable ByteBuffer phone) {
-        return phone == null ? "" : encryption.decrypt(phone);
+        return phone == null ? "" : encryption.decrypt(phone.duplicate());
     }
 
     /** Stores numbers in one statement. An empty one is removed. */
@@ -80,7 +82,8 @@ public class StaffContacts {
                 .toList();
         return sql.execute("""
                 update staff set phone = decode(nullif(given.phone, ''), 'hex')
-                from unnest($1::text[]::bigint[], $2::text[]) given (id, phone) where staff.id = given.id and left_at is null""", phones.keySet(), encrypted);
+                from unnest($1::text[]::bigint[], $2::text[]) given (id, phone) where staff.id = given.id and left_at is null""", phones.keySet(), encrypted)
+                .then(cache.changed(Part.STAFF));
     }
 
     /**
@@ -94,13 +97,15 @@ public class StaffContacts {
                     select $3 || gen_random_uuid(), '', false from staff where id = $1 and stand_in_id is null and $2 <> '' returning id)
                 update staff set wecom_user = nullif($2, ''), stand_in_id = coalesce(stand_in_id, (select id from made)),
                     link_version = link_version + case when wecom_user <> $2 then 1 else 0 end
-                where id = $1 and left_at is null""", id, user, OpenId.STAND_IN);
+                where id = $1 and left_at is null""", id, user, OpenId.STAND_IN)
+                .then(cache.changed(Part.STAFF));
     }
 
     /** Removes the users whose id begins with a prefix; all of them for an empty one. */
     public Mono<Void> removeWeComUsers(String prefix) {
         return sql.execute(
                 "update staff set wecom_user = null, link_version = link_version + 1 where starts_with(wecom_user, $1)",
-                prefix);
+                prefix)
+                .then(cache.changed(Part.STAFF));
     }
 }

@@ -3,10 +3,17 @@ package org.bandeng.community;
 import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bandeng.community.DirectoryCache.Part;
+import org.bandeng.data.PersonalDataStore;
 import org.bandeng.data.Sql;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DuplicateKeyException;
@@ -14,9 +21,10 @@ import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Stores staff members and their accounts. It handles passwords only as hashes and encrypts TOTP keys. */
+/** Stores staff members and their accounts. It handles passwords only as hashes and encrypts TOTP keys.
+ * Names and recipients come from memory. Whatever admits somebody to a page is read from the database. */
 @Repository
-public class StaffRepository {
+public class StaffRepository implements PersonalDataStore {
 
     static final String COLUMNS =
             " id, coalesce(username, '') as username, name, role, password_hash, resident_id as we_chat, case when wecom_user is not null then stand_in_id end as we_com, credentials_version as credentials, totp_key is not null as second_factor ";
@@ -27,11 +35,35 @@ public class StaffRepository {
     private final Sql sql;
     private final Encryption totpKeys;
     private final Clock clock;
+    private final DirectoryCache cache;
+    private final Mono<Roster> roster;
 
-    StaffRepository(Sql sql, Secrets secrets, Clock clock) {
+    StaffRepository(Sql sql, Secrets secrets, Clock clock, DirectoryCache cache) {
         this.sql = sql;
         this.totpKeys = new Encryption(secrets, "totp");
         this.clock = clock;
+        this.cache = cache;
+        this.roster = cache.cached(Part.STAFF, () -> sql.query(
+                        Row.class, "select" + COLUMNS + ", left_at is null as active, stand_in_id from staff order by id")
+                .collectList()
+                .map(Roster::of));
+    }
+
+    private record Row(StaffMember member, boolean active, @Nullable ResidentId standIn) {}
+
+    private record Roster(Map<StaffId, StaffMember> all, List<StaffMember> active, Map<ResidentId, StaffMember> byResident) {
+        static Roster of(List<Row> rows) {
+            Roster roster = new Roster(new LinkedHashMap<>(), new ArrayList<>(), new HashMap<>());
+            for (Row row : rows) {
+                roster.all.put(row.member.id(), row.member);
+                if (row.active) {
+                    roster.active.add(row.member);
+                    Stream.concat(Stream.ofNullable(row.member.weChat()), Stream.ofNullable(row.standIn))
+                            .forEach(resident -> roster.byResident.put(resident, row.member));
+                }
+            }
+            return roster;
+        }
     }
 
     /**
@@ -76,17 +108,18 @@ public class StaffRepository {
     }
 
     public Mono<StaffMember> find(StaffId id) {
-        return sql.queryFirst(StaffMember.class, "select" + COLUMNS + "from staff where id = $1", id);
+        return roster.mapNotNull(known -> known.all.get(id))
+                .switchIfEmpty(sql.queryFirst(StaffMember.class, "select" + COLUMNS + "from staff where id = $1", id));
     }
 
     /** Returns all staff, including former members, who still appear in the history. */
     public Flux<StaffMember> all() {
-        return sql.query(StaffMember.class, "select" + COLUMNS + "from staff order by id");
+        return roster.flatMapIterable(known -> known.all.values());
     }
 
     /** Returns all active staff. */
     public Flux<StaffMember> findActive() {
-        return sql.query(StaffMember.class, "select" + COLUMNS + "from staff where left_at is null order by id");
+        return roster.flatMapIterable(Roster::active);
     }
 
     /** Deactivates a staff member, who can then neither log in nor receive assignments. */
@@ -94,7 +127,8 @@ public class StaffRepository {
         return sql.execute("""
                         update staff set left_at = $1, resident_id = null, invitation = null, invited_until = null,
                     phone = null, wecom_user = null, link_version = link_version + 1
-                        where id = $2 and left_at is null""", clock.instant(), id);
+                        where id = $2 and left_at is null""", clock.instant(), id)
+                .then(cache.changed(Part.STAFF));
     }
 
     /** Returns the staff who have left since the given time, most recent first. */
@@ -107,7 +141,8 @@ public class StaffRepository {
     public Mono<Void> reactivate(StaffId id) {
         return sql.execute("""
                         update staff set left_at = null, credentials_version = credentials_version + 1
-                        where id = $1 and left_at is not null""", id);
+                        where id = $1 and left_at is not null""", id)
+                .then(cache.changed(Part.STAFF));
     }
 
     /** Returns whether the staff member exists and has not left. */
@@ -162,21 +197,17 @@ public class StaffRepository {
 
     /** Returns the active staff who have an account. */
     public Flux<StaffMember> withAccounts() {
-        return sql.query(
-                StaffMember.class,
-                "select" + COLUMNS + "from staff where username is not null and left_at is null order by id");
+        return findActive().filter(member -> !member.username().isEmpty());
     }
 
     /** Returns the active staff, except stewards, who have linked their WeChat. */
     public Flux<StaffMember> findOfficeStaffWithWeChat() {
-        return sql.query(StaffMember.class, "select" + COLUMNS + """
-                        from staff where role <> 'steward' and resident_id is not null and left_at is null order by id""");
+        return findOfficeStaffWithPushes().filter(member -> member.weChat() != null);
     }
 
     /** Returns the active staff, except stewards, who get pushes in WeChat or 企业微信. */
     public Flux<StaffMember> findOfficeStaffWithPushes() {
-        return sql.query(StaffMember.class, "select" + COLUMNS + """
-                from staff where role <> 'steward' and (resident_id is not null or wecom_user is not null) and left_at is null order by id""");
+        return findActive().filter(member -> member.role() != StaffMember.Role.STEWARD && member.recipient() != null);
     }
 
     /** Finds active staff with this name who can be notified. */
@@ -188,24 +219,23 @@ public class StaffRepository {
 
     /** Finds the active staff member linked to a resident's WeChat, or with this stand-in; empty if there is none. */
     public Mono<StaffMember> findByResident(ResidentId resident) {
-        return sql.queryFirst(
-                StaffMember.class,
-                "select" + COLUMNS + "from staff where (resident_id = $1 or stand_in_id = $1) and left_at is null",
-                resident);
+        return roster.mapNotNull(known -> known.byResident.get(resident));
     }
 
     /** Adds an account; {@link DuplicateKeyException} if the username is taken. */
     public Mono<StaffMember> add(String username, String name, StaffMember.Role role, String passwordHash) {
         return sql.queryFirst(StaffMember.class, """
                         insert into staff (username, name, role, password_hash)
-                        values ($1, $2, $3, $4) returning""" + COLUMNS, username, name, role, passwordHash);
+                        values ($1, $2, $3, $4) returning""" + COLUMNS, username, name, role, passwordHash)
+                .delayUntil(added -> cache.changed(Part.STAFF));
     }
 
     /** Changes an account's role and invalidates its sessions. */
     public Mono<Void> changeRole(StaffId id, StaffMember.Role role) {
         return sql.execute("""
                         update staff set role = $1, credentials_version = credentials_version + 1
-                        where id = $2 and username is not null and role <> $1""", role.code(), id);
+                        where id = $2 and username is not null and role <> $1""", role.code(), id)
+                .then(cache.changed(Part.STAFF));
     }
 
     /** Changes an account's password and invalidates its sessions. */
@@ -224,6 +254,13 @@ public class StaffRepository {
     public Mono<Void> unlinkWeChat(String openIdPrefix) {
         return sql.execute(
                 "update staff set resident_id = null where resident_id in (select id from resident where starts_with(open_id, $1))",
-                openIdPrefix);
+                openIdPrefix)
+                .then(cache.changed(Part.STAFF));
+    }
+
+    /** {@link ResidentRepository#anonymize} unlinks the resident's WeChat in the same transaction. */
+    @Override
+    public Mono<Void> erase(long residentId) {
+        return findByResident(new ResidentId(residentId)).flatMap(linked -> cache.changed(Part.STAFF));
     }
 }

@@ -24,6 +24,7 @@ import org.bandeng.support.PreparedData;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
+import org.bandeng.ticket.routing.WorkloadListener;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
@@ -145,6 +146,7 @@ final class SimulatedProgram implements AutoCloseable {
         firstMorning.restore();
         program.bean(PlaceRepository.class).invalidateCache();
         program.bean(AreaRoleRepository.class).invalidateCache();
+        program.bean(WorkloadListener.class).reload().block();
     }
 
     void runJobs() {

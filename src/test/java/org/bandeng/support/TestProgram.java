@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.bandeng.BandengApplication;
 import org.bandeng.account.FirstLogin;
+import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.community.settings.StoredSettings;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -135,8 +136,12 @@ public final class TestProgram implements AutoCloseable {
 
     /** Rows of a query, each a map of its columns. */
     public List<Map<String, Object>> rows(String sql) {
-        return List.copyOf(
+        List<Map<String, Object>> rows = List.copyOf(
                 bean(DatabaseClient.class).sql(sql).fetch().all().collectList().block());
+        if (sql.startsWith("update staff ") || sql.startsWith("insert into staff ")) {
+            bean(AreaRoleRepository.class).invalidateCache();
+        }
+        return rows;
     }
 
     /** The only value of a query. */

@@ -2,6 +2,8 @@ package org.bandeng.community.editor;
 
 import java.util.List;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.community.DirectoryCache;
+import org.bandeng.community.DirectoryCache.Part;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.PlaceListener.Moves;
@@ -17,10 +19,11 @@ import reactor.core.publisher.Mono;
 class PlaceStore {
 
     private final Sql sql;
+    private final DirectoryCache cache;
 
     /** Keeps other changes of the directory out until the transaction ends. Readers and new tickets do not wait. */
     Mono<Void> lock() {
-        return sql.execute("lock table place in share row exclusive mode");
+        return sql.execute("lock table place in share row exclusive mode").then(cache.changed(Part.PLACES));
     }
 
     /** Adds a place to each parent, which is 0 for a compound. Fails if a place of another kind has one of the names. */

@@ -118,7 +118,6 @@ public class DirectoryImportService {
         return transaction
                 .transactional(changes)
                 .doOnNext(all -> log.info("Directory: {} rows of {} files changed", all.size(), files.size()))
-                .doFinally(end -> invalidateCaches())
                 .then();
     }
 
@@ -198,7 +197,7 @@ public class DirectoryImportService {
                                     .thenReturn(new DirectoryPreview(preview.reading(), preview.changes(), true))
                             : Mono.just(preview);
                 }));
-        return transaction.transactional(outcome).doOnTerminate(this::invalidateCaches);
+        return transaction.transactional(outcome);
     }
 
     private static DirectoryPreview previewOf(Stored stored, DirectoryReader.Result result) {
@@ -230,12 +229,6 @@ public class DirectoryImportService {
                 .zipWith(
                         areaRoles.exportRows().collectList(),
                         (all, people) -> new Stored(all.directory(), new DirectoryRows(all.rows(), people)));
-    }
-
-    /** Invalidates the caches, which may hold data that was uncommitted or rolled back. */
-    private void invalidateCaches() {
-        places.invalidateCache();
-        areaRoles.invalidateCache();
     }
 
     /**

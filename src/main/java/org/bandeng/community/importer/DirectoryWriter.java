@@ -11,6 +11,8 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.community.DirectoryCache;
+import org.bandeng.community.DirectoryCache.Part;
 import org.bandeng.community.Grid;
 import org.bandeng.community.StaffContacts;
 import org.bandeng.community.StaffId;
@@ -30,6 +32,7 @@ class DirectoryWriter {
     private static final List<Grid.Kind> GRID_KINDS = List.of(Grid.Kind.BRANCH, Grid.Kind.GRID, Grid.Kind.MICRO_GRID);
 
     private final Sql sql;
+    private final DirectoryCache cache;
     private final StaffContacts contacts;
 
     private record Stored(long id, long parent, String name) {}
@@ -41,7 +44,7 @@ class DirectoryWriter {
 
     /** Keeps other changes of the directory out until the transaction ends. Readers and new tickets do not wait. */
     Mono<Void> lock() {
-        return sql.execute("lock table place in share row exclusive mode");
+        return sql.execute("lock table place in share row exclusive mode").then(cache.changed(Part.PLACES));
     }
 
     /** Inserts or updates the places in the rows, and inserts those around them. Other places remain unchanged. */

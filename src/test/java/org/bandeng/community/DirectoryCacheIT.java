@@ -1,0 +1,51 @@
+package org.bandeng.community;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.bandeng.data.Sql;
+import org.bandeng.support.TestEnvironment;
+import org.bandeng.support.TestProgram;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.transaction.reactive.TransactionalOperator;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.util.context.Context;
+
+class DirectoryCacheIT {
+
+    private final TestProgram program = TestEnvironment.program();
+    private final StaffRepository staff = program.bean(StaffRepository.class);
+    private final TransactionalOperator transaction = program.bean(TransactionalOperator.class);
+    private final StaffId wu = staff.add("wu" + System.nanoTime(), "吴敏", StaffMember.Role.VIEWER, "{noop}x").block().id();
+    private final Mono<StaffMember.Role> role = staff.find(wu).map(StaffMember::role);
+
+    @AfterEach
+    void leave() {
+        staff.deactivate(wu).block();
+    }
+
+    @Test
+    void othersSeeAChangeWithItsCommit() {
+        Mono<StaffMember.Role> outside = role.contextWrite(inside -> Context.empty());
+
+        assertThat(transaction.transactional(staff.changeRole(wu, StaffMember.Role.HANDLER).thenMany(Flux.concat(role, outside, role))).collectList().block())
+                .containsExactly(StaffMember.Role.HANDLER, StaffMember.Role.VIEWER, StaffMember.Role.HANDLER);
+        assertThat(role.block()).isEqualTo(StaffMember.Role.HANDLER);
+    }
+
+    @Test
+    void nobodySeesARolledBackChange() {
+        transaction.execute(open -> staff.changeRole(wu, StaffMember.Role.HANDLER).then(role).doOnNext(seen -> open.setRollbackOnly())).blockLast();
+
+        assertThat(role.block()).isEqualTo(StaffMember.Role.VIEWER);
+    }
+
+    @Test
+    void pollNoticesAnotherInstancesChange() {
+        program.bean(DirectoryCache.class).poll().then(role).block();
+        program.bean(Sql.class).execute("update staff set role = 'handler' where id = $1", wu).block();
+
+        assertThat(program.bean(DirectoryCache.class).poll().then(role).block()).isEqualTo(StaffMember.Role.HANDLER);
+    }
+}

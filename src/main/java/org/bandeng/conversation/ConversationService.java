@@ -46,10 +46,10 @@ public class ConversationService {
         InboundMessage message = taken.message();
         ConversationLock.Acquired turn = conversation.turn();
         return arrivals.lookUp(message)
-                // Answering takes longer than reading, so free the connection's thread for other work.
-                .publishOn(Schedulers.parallel())
                 .flatMap(arrival -> conversation.load(arrival)
                         .flatMap(state -> contexts.of(message, arrival, state))
+                // Answering takes longer than reading, so free the connection's thread for other work.
+                .publishOn(Schedulers.parallel())
                         .flatMap(context -> arrival.duplicate()
                                 ? repeat(message, context)
                                 : decide(taken, context, mayAskOutside, messages.write(message, arrival, turn.fence()))

@@ -3,23 +3,30 @@ package org.bandeng.data;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import reactor.core.publisher.Mono;
+import reactor.util.context.Context;
 
 /**
  * Caches database values for a short time.
  *
- * <p>On a miss, each caller loads the value itself, in its own transaction if it has one. Waiting for another caller's load
+ * <p>On a miss, a caller outside a unit of work loads the value itself, in its own transaction if it has one. Waiting for another caller's load
  * could deadlock when the waiting transactions hold all connections. After half the maximum age, the first caller reloads the
  * value while the others still get the old one.
  */
 public final class ReadThroughCache<K, V> {
 
+    /** A hung connection must not hold up later callers. */
+    private static final Duration SHARED_LOAD_TIMEOUT = Duration.ofSeconds(15);
+
     private final Duration fresh;
     private final Function<K, Mono<V>> loader;
     private final Cache<K, CachedValue<V>> copies;
+    private final Map<K, Mono<V>> sharedLoads = new ConcurrentHashMap<>();
     private final AtomicLong invalidations = new AtomicLong();
 
     /**
@@ -50,14 +57,27 @@ public final class ReadThroughCache<K, V> {
 
     /** Returns the cached or newly loaded value; empty if there is none. */
     public Mono<V> get(K key) {
-        return Mono.defer(() -> {
+        return Mono.deferContextual(context -> {
             CachedValue<V> copy = copies.getIfPresent(key);
             if (copy != null && copy.serves(fresh)) {
                 return Mono.just(copy.value);
             }
-            long before = invalidations.get();
-            return UnitOfWork.withoutFlush(loader.apply(key)).doOnNext(loaded -> putUnlessInvalidated(key, loaded, before));
+            return UnitOfWork.collecting(context).isPresent() ? sharedLoads.computeIfAbsent(key, this::sharedLoad) : load(key);
         });
+    }
+
+    /** Units of work hold no connection while they collect. In a burst, each would otherwise load and index a copy of its own. */
+    private Mono<V> sharedLoad(K key) {
+        return Mono.defer(() -> load(key))
+                .timeout(SHARED_LOAD_TIMEOUT)
+                .doOnTerminate(() -> sharedLoads.remove(key))
+                .contextWrite(caller -> Context.empty())
+                .cache();
+    }
+
+    private Mono<V> load(K key) {
+        long before = invalidations.get();
+        return loader.apply(key).doOnNext(loaded -> putUnlessInvalidated(key, loaded, before));
     }
 
     /** Caches a value unless an invalidation happened while it was loading. */
@@ -71,5 +91,6 @@ public final class ReadThroughCache<K, V> {
     public synchronized void invalidate(K key) {
         invalidations.incrementAndGet();
         copies.invalidate(key);
+        sharedLoads.remove(key);
     }
 }

@@ -3,8 +3,11 @@ package org.bandeng.data;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
@@ -55,5 +58,21 @@ class ReadThroughCacheTest {
         hanging.get("all").subscribe();
 
         assertThat(hanging.get("all").block(Duration.ofSeconds(5))).isEqualTo(1);
+    }
+
+    @Test
+    void unitsOfWorkShareOneLoad() {
+        AtomicInteger started = new AtomicInteger();
+        Sinks.One<Integer> answer = Sinks.one();
+        ReadThroughCache<String, Integer> slow = new ReadThroughCache<>(Duration.ofMinutes(1), key -> answer.asMono().doOnSubscribe(any -> started.incrementAndGet()));
+        CompletableFuture<List<Integer>> values = Flux.range(0, 3)
+                .flatMap(i -> slow.get("places").contextWrite(context -> context.put(UnitOfWork.class, new UnitOfWork(unit -> Mono.empty()))))
+                .collectList()
+                .toFuture();
+
+        answer.tryEmitValue(7);
+
+        assertThat(values).isCompletedWithValue(List.of(7, 7, 7));
+        assertThat(started).hasValue(1);
     }
 }

@@ -52,18 +52,11 @@ public class DeliveryAttemptRepository {
      * @return the attempt's id; empty if the quota is used up
      */
     Mono<Long> begin(PendingMessage message, DeliveryRoute route) {
-        return transaction.transactional(messageQuota
-                .consume(message.resident(), route)
-                .filter(taken -> taken)
-                .flatMap(taken -> queue.recordRoute(message, route).then(insert(message, route))));
+        Mono<Long> attempt = messageQuota.consume(message.resident(), route).filter(taken -> taken).flatMap(taken -> queue.beginAttempt(message, route));
+        boolean hasQuota = route.channel() == Channel.SERVICE || route.channel() == Channel.SUBSCRIBE;
+        return hasQuota ? transaction.transactional(attempt) : attempt;
     }
 
-    private Mono<Long> insert(PendingMessage message, DeliveryRoute route) {
-        return sql.queryFirst(
-                Long.class, """
-                        insert into delivery_attempt (message_id, channel, template_id, started_at)
-                        values ($1, $2, $3, $4) returning id""", message.messageId(), route.channel().code(), route.templateId(), clock.instant());
-    }
 
     Mono<Void> end(long attempt, Delivery.Outcome outcome) {
         String platformId = outcome instanceof Delivery.Outcome.Sent sent

@@ -105,7 +105,7 @@ public class OutboxRelay implements SmartLifecycle {
     }
 
     private Flux<PendingMessage> claimAllUrgent() {
-        return recoverAnd(queue.claimUrgent(BATCH_SIZE))
+        return recover().then(batchOf(queue.claimUrgent(BATCH_SIZE)))
                 .repeat()
                 .takeUntil(batch -> batch.size() < BATCH_SIZE)
                 .concatMapIterable(batch -> batch, 1);
@@ -115,18 +115,22 @@ public class OutboxRelay implements SmartLifecycle {
     Mono<Void> drain() {
         // Avoid recursion: under steady load there is always more to send, and each call would keep the previous one in
         // memory.
-        return recoverAnd(queue.claimOrdinary(BATCH_SIZE))
+        return recover().thenMany(batchOf(queue.claimOrdinary(BATCH_SIZE))
                 .delayUntil(batch -> Flux.fromIterable(batch).flatMap(sender::send))
                 .repeat()
-                .takeUntil(List::isEmpty)
+                .takeUntil(List::isEmpty))
                 .then();
     }
 
-    private Mono<List<PendingMessage>> recoverAnd(Flux<PendingMessage> claim) {
+    private static Mono<List<PendingMessage>> batchOf(Flux<PendingMessage> claim) {
+        return claim.collectList().timeout(MessageSender.STORE_TIMEOUT);
+    }
+
+    private Mono<Void> recover() {
         return queue.recoverExpiredClaims()
                 .filter(lapsed -> lapsed > 0)
                 .doOnNext(lapsed -> log.warn("Sending {} messages was interrupted; staff can send them again", lapsed))
-                .then(claim.collectList())
+                .then()
                 .timeout(MessageSender.STORE_TIMEOUT);
     }
 

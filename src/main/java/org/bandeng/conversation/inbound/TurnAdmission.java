@@ -61,6 +61,11 @@ public class TurnAdmission {
         return false;
     }
 
+    /** Returns whether turns wait for the processor, so that work which can wait should. */
+    public boolean isBusy() {
+        return turns.get() > MAX_TURNS / 8;
+    }
+
     void caughtUp(InboundMessage message) {
         postponed.asMap().remove(message.openId(), message.key());
     }

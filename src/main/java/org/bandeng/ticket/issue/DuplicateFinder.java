@@ -9,6 +9,7 @@ import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.PlaceRepository;
+import org.bandeng.conversation.inbound.TurnAdmission;
 import org.bandeng.data.DueJob;
 import org.bandeng.data.Sql;
 import org.bandeng.data.SqlParameters;
@@ -58,6 +59,7 @@ class DuplicateFinder implements TicketListener {
     private final PlaceRepository places;
     private final Comparison comparison;
     private final TicketVectors vectors;
+    private final TurnAdmission turns;
     private final TransactionalOperator transaction;
 
     private record UnclusteredTicket(
@@ -74,7 +76,7 @@ class DuplicateFinder implements TicketListener {
 
     @DueJob
     Mono<Void> find() {
-        return clusterBatch().repeat().takeUntil(found -> found < BATCH_SIZE).then();
+        return clusterBatch().repeat().takeUntil(found -> found < BATCH_SIZE || turns.isBusy()).then();
     }
 
     /** Clusters one batch and returns the number of tickets processed. The latest come first, because they matter most. */

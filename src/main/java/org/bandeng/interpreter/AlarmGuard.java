@@ -14,7 +14,7 @@ record AlarmGuard(Situation situation, Message message, boolean exact) {
 
     Decision applyTo(Decision decision) {
         return situation
-                .guardedAlarm(message.text())
+                .guardedAlarm(message.text(), message.analyses())
                 .map(ticket -> new SupportRules(situation, message, ticket, exact).applyTo(decision))
                 .or(() -> askBeforeLowering(decision))
                 .or(() -> askAfterDenial(decision))
@@ -49,7 +49,7 @@ record AlarmGuard(Situation situation, Message message, boolean exact) {
                 && situation.confirmation(Confirmation.Kind.STILL_DANGER).isEmpty()
                 && message.alarmProbability() < CommandPolicy.CLEAR_ALARM
                 && decision.commands().stream().noneMatch(EmergencyCommand.RaiseAlarm.class::isInstance)
-                && AlarmDenial.isIn(message.text());
+                && AlarmDenial.isIn(message.text(), message.analyses());
         return Optional.ofNullable(open)
                 .filter(any -> denies)
                 .map(emergency -> new Decision.Confirm(
@@ -68,7 +68,7 @@ record AlarmGuard(Situation situation, Message message, boolean exact) {
 
     /** An emergency whose place is ambiguous has no ticket until the question is answered or skipped. */
     private Optional<Decision> registerInsteadOfCancelling(Decision decision) {
-        boolean mayCancel = exact && situation.askedHelpline() == Helpline.NONE;
+        boolean mayCancel = exact && situation.askedHelpline(message.analyses()) == Helpline.NONE;
         return !mayCancel && decision.commands().stream().anyMatch(this::cancelsAlarm)
                 ? Optional.of(Decision.Execute.of(new DialogCommand.Skip(message.words())))
                 : Optional.empty();

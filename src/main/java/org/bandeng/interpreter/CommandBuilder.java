@@ -329,7 +329,7 @@ public final class CommandBuilder {
                 .extractMentioned(words)
                 .map(Answer::value)
                 .orElse("");
-        String name = PersonalData.find(words.text()).stream()
+        String name = message.analyses().personalData(words.text()).stream()
                 .filter(found -> found.kind() == PersonalData.Kind.NAME)
                 // 我是王芳的女儿 names another person.
                 .filter(found -> !words.text().startsWith("的", found.to()))

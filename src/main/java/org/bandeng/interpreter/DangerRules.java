@@ -78,7 +78,7 @@ record DangerRules(Situation situation, Message message, Readings readings) {
 
     /** Returns the question for a message that may speak of danger, but has raised no alarm. */
     Optional<Confirmation> question(Decision ordinary) {
-        Optional<DangerSigns.Sign> sign = DangerSigns.in(message.text()).filter(any -> !isEnquiryAfterHearsay());
+        Optional<DangerSigns.Sign> sign = message.analyses().dangerSign(message.text()).filter(any -> !isEnquiryAfterHearsay());
         boolean settled =
                 (situation.emergency() != null && !situation.emergency().calledOff())
                         || ordinary.commands().stream()
@@ -98,12 +98,12 @@ record DangerRules(Situation situation, Message message, Readings readings) {
 
     private boolean isEnquiryAfterHearsay() {
         return DangerSigns.isHearsay(message.text())
-                && Helpline.of(message.text()) == Helpline.NONE
+                && Helpline.of(message.text(), message.analyses()) == Helpline.NONE
                 && readings.labelled(label -> label.verb() == Verb.ASK).total() >= CommandPolicy.TO_CHANGE;
     }
 
     private String numberToCall(Optional<DangerSigns.Sign> sign) {
-        return Helpline.of(message.text()).isCrisis()
+        return Helpline.of(message.text(), message.analyses()).isCrisis()
                 ? situation.texts().render("crisis-number", Map.of())
                 : sign.map(DangerSigns.Sign::call).orElse("");
     }

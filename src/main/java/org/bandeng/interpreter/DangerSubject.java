@@ -9,6 +9,7 @@ import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.dialog.Script;
 import org.bandeng.nlu.DeadlineProtest;
 import org.bandeng.nlu.Helpline;
+import org.bandeng.nlu.TextAnalyses;
 
 /**
  * Finds the report that a danger belongs to: 电梯坏了, then 里面有人. An unrelated danger belongs to none, or the repair would end
@@ -16,7 +17,7 @@ import org.bandeng.nlu.Helpline;
  *
  * @param kind the kind of danger
  */
-record DangerSubject(Situation situation, String kind, Input.Words words) {
+record DangerSubject(Situation situation, String kind, Input.Words words, TextAnalyses analyses) {
 
     private static final String UTILITIES = "water-power-gas-heating";
 
@@ -88,7 +89,7 @@ record DangerSubject(Situation situation, String kind, Input.Words words) {
     private boolean isUrgingFor(KnownTicket ticket) {
         return isBareCry()
                 && ticket.isToldWithin(CommandPolicy.ONE_TALK)
-                && (ticket.today() || DeadlineProtest.in(words.text()) != DeadlineProtest.NONE);
+                && (ticket.today() || DeadlineProtest.in(words.text(), analyses) != DeadlineProtest.NONE);
     }
 
     private boolean isBareCry() {
@@ -96,6 +97,6 @@ record DangerSubject(Situation situation, String kind, Input.Words words) {
     }
 
     private boolean isPersonal() {
-        return PERSONAL.contains(kind) || Helpline.of(words.text()) != Helpline.NONE;
+        return PERSONAL.contains(kind) || Helpline.of(words.text(), analyses) != Helpline.NONE;
     }
 }

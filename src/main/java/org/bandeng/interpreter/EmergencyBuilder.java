@@ -30,7 +30,7 @@ record EmergencyBuilder(Situation situation, Message message) {
     Command alarm(String kind, String text) {
         Input.Words words = message.words(text);
         String known = kind.isEmpty() ? UNSPECIFIC : kind;
-        DangerSubject subject = new DangerSubject(situation, known, words);
+        DangerSubject subject = new DangerSubject(situation, known, words, message.analyses());
         Optional<String> opening = subject.opening();
         Optional<KnownTicket> raised = subject.ticket().filter(any -> opening.isEmpty());
         Input.Words located = raised.map(ticket -> isFiner(words, ticket) ? words : ticket.locate(words))
@@ -110,7 +110,7 @@ record EmergencyBuilder(Situation situation, Message message) {
     /** 没事了 only leads to a question, so 又不行了 finds the emergency not yet called off. */
     private boolean takesBackDenial() {
         return situation.confirmation(Confirmation.Kind.STILL_DANGER).isPresent()
-                && (!message.alarm().isEmpty() || !AlarmDenial.isIn(message.text()));
+                && (!message.alarm().isEmpty() || !AlarmDenial.isIn(message.text(), message.analyses()));
     }
 
     /** Makes the command for a yes to the question whether the danger goes on. */

@@ -1,16 +1,22 @@
 package org.bandeng.interpreter;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.bandeng.chinese.MessageText;
 import org.bandeng.chinese.text.Markup;
 import org.bandeng.community.Place;
 import org.bandeng.dialog.Input;
+import org.bandeng.interpreter.learned.LearnedInterpreter;
+import org.bandeng.interpreter.learned.TurnSituation;
+import org.bandeng.nlu.TextAnalyses;
 import org.bandeng.nlu.place.ListMarks;
 import org.jspecify.annotations.Nullable;
 
 /** A resident's text with its analysis, which is computed once and only if it is needed. */
 public final class Message {
+
+    private static final double LEAST_PROBABILITY = 0.01;
 
     private final MessageReader reader;
     private final String text;
@@ -19,6 +25,9 @@ public final class Message {
     private final boolean placeholder;
     private final @Nullable Place context;
     private final Map<String, Input.Words> parts = new HashMap<>();
+    private final Map<Alone, List<LearnedInterpreter.Reading>> readAlone = new HashMap<>();
+
+    private record Alone(String words, TurnSituation imagined) {}
 
     Message(MessageReader reader, String written, String tap, @Nullable Place context) {
         this.reader = reader;
@@ -47,6 +56,20 @@ public final class Message {
 
     public MessageReader reader() {
         return reader;
+    }
+
+    /** Returns what the turn has found out about this text and others. */
+    public TextAnalyses analyses() {
+        return reader.understanding().analyses();
+    }
+
+    /** Returns how the model would read words if they were a whole message in another situation. */
+    List<LearnedInterpreter.Reading> readAlone(String words, TurnSituation imagined, Situation real) {
+        return readAlone.computeIfAbsent(new Alone(words, imagined), key -> {
+            Situation situation = imagined.toSituation(real.scripts(), real.texts(), reader);
+            Message alone = reader.read(words, "", real.scripts(), situation.dialog());
+            return LearnedInterpreter.shipped().labels(situation, alone, LEAST_PROBABILITY);
+        });
     }
 
     /** Returns the whole text with its place and time. */

@@ -19,7 +19,6 @@ import org.bandeng.dialog.Scripts;
 import org.bandeng.dialog.TimeMatch;
 import org.bandeng.nlu.Understanding;
 import org.bandeng.nlu.place.PlaceReading;
-import org.bandeng.nlu.time.TimeReader;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,14 +40,19 @@ public record MessageReader(
     private static final Pattern OF_SPEAKER = Pattern.compile(
             "(?:住在?|家在|爬[了的上到]?)[0-9一二两三四五六七八九十]{1,3}[楼层]|^(?:还有|另外)?(?:我们?家|就?[是在])?(?=[0-9]{1,2}0[1-9])");
 
+    /** Returns a reader whose messages share their analyses. It is meant for one turn. */
+    public MessageReader forOneTurn() {
+        return new MessageReader(understanding.forOneTurn(), directory, home, now);
+    }
+
     /** Reads a message. A place that the open dialog already knows is the context for a partial one such as 2单元. */
     public Message read(String written, String tap, Scripts scripts, ConversationState dialog) {
-        return new Message(this, written, tap, placeWithId(DialogEngine.contextPlaceId(scripts, dialog)));
+        return new Message(forOneTurn(), written, tap, placeWithId(DialogEngine.contextPlaceId(scripts, dialog)));
     }
 
     /** Returns a text with its place and time. */
     public Input.Words words(String text, String tap, @Nullable Place context) {
-        TimeMatch time = TimeReader.read(now, text)
+        TimeMatch time = understanding.analyses().time(text, now)
                 .map(found -> new TimeMatch(found.value(), found.text(), found.past()))
                 .orElse(null);
         return new Input.Words(text, tap, new MessageAnalysis(place(text, context), time, "", ""));

@@ -11,7 +11,6 @@ import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.dialog.Script;
 import org.bandeng.interpreter.GeneralCommand.Outage;
 import org.bandeng.interpreter.UtilityReader.Mention;
-import org.bandeng.nlu.PersonalData;
 import org.bandeng.nlu.passage.Vocabulary;
 
 /**
@@ -101,7 +100,7 @@ record OutageRules(Situation situation, Message message, Readings readings) {
 
     /** 还要停多久 and 9号楼不受影响吧 name no single utility. A number to call back must reach a person. */
     private List<Decision> listing(PlaceMatch place) {
-        return !PersonalData.find(message.text()).isEmpty()
+        return !message.analyses().personalData(message.text()).isEmpty()
                         || QuestionForms.ONLY_ASKED.occurIn(message.text())
                         || (place.named() && !place.isOne())
                 ? List.of()

@@ -24,8 +24,6 @@ record ProblemReader(Situation situation, Message message) {
     /** From this probability on, a category counts if the words name one of its subjects. */
     private static final double POSSIBLE_CATEGORY = 0.1;
 
-    private static final double LEAST_PROBABILITY = 0.01;
-
     /** A clause that names a thing and its fault. */
     record Problem(String words, Script script) {
 
@@ -148,9 +146,7 @@ record ProblemReader(Situation situation, Message message) {
     }
 
     private double probabilityAlone(String words, Predicate<Label> wanted) {
-        Situation first = TurnSituation.NONE.toSituation(situation.scripts(), situation.texts(), message.reader());
-        Message alone = message.reader().read(words, "", situation.scripts(), first.dialog());
-        return LearnedInterpreter.shipped().labels(first, alone, LEAST_PROBABILITY).stream()
+        return message.readAlone(words, TurnSituation.NONE, situation).stream()
                 .filter(reading -> reading.labels().stream().anyMatch(wanted))
                 .mapToDouble(LearnedInterpreter.Reading::probability)
                 .sum();

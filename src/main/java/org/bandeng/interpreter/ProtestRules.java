@@ -25,7 +25,7 @@ record ProtestRules(Situation situation, Message message) {
 
     Decision applyTo(Decision decision) {
         Optional<KnownTicket> subject = subject(decision).filter(any -> mayApply(decision));
-        DeadlineProtest protest = subject.isEmpty() ? DeadlineProtest.NONE : DeadlineProtest.in(message.text());
+        DeadlineProtest protest = subject.isEmpty() ? DeadlineProtest.NONE : DeadlineProtest.in(message.text(), message.analyses());
         if (protest == DeadlineProtest.NONE) {
             return decision;
         }

@@ -27,8 +27,6 @@ public record QuestionReader(Situation situation, Message message) {
 
     private static final Set<Topic> UNMISTAKABLE = Set.of(Topic.COST, Topic.BE_AT_HOME, Topic.PRIVACY);
 
-    private static final double LEAST_PROBABILITY = 0.01;
-
     /** A letter may have more, but each costs a run of the model. */
     private static final int MAX_QUESTIONS = 4;
 
@@ -175,22 +173,16 @@ public record QuestionReader(Situation situation, Message message) {
     }
 
     private List<LearnedInterpreter.Reading> readAlone(String words) {
-        return readIn(AFTER_REPORT, words);
+        return message.readAlone(words, AFTER_REPORT, situation);
     }
 
     /** Returns whether the words would be a report as a first message. */
     boolean namesProblem(String words) {
-        return readIn(TurnSituation.NONE, words).stream()
+        return message.readAlone(words, TurnSituation.NONE, situation).stream()
                         .filter(reading -> reading.labels().stream().anyMatch(Label::isReport))
                         .mapToDouble(LearnedInterpreter.Reading::probability)
                         .sum()
                 >= CommandPolicy.TO_CHANGE;
-    }
-
-    private List<LearnedInterpreter.Reading> readIn(TurnSituation fixed, String words) {
-        Situation reported = fixed.toSituation(situation.scripts(), situation.texts(), message.reader());
-        Message alone = message.reader().read(words, "", situation.scripts(), reported.dialog());
-        return LearnedInterpreter.shipped().labels(reported, alone, LEAST_PROBABILITY);
     }
 
     private Map<Topic, Double> learnedTopics(String words) {

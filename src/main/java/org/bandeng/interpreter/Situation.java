@@ -11,6 +11,7 @@ import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
 import org.bandeng.nlu.Helpline;
+import org.bandeng.nlu.TextAnalyses;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -122,22 +123,30 @@ public record Situation(
 
     /** Returns the sender's open emergency that only staff can lower, counting the words of a new message too. */
     public Optional<KnownTicket> guardedAlarm(String words) {
+        return guardedAlarm(words, new TextAnalyses());
+    }
+
+    public Optional<KnownTicket> guardedAlarm(String words, TextAnalyses analyses) {
         return ownOpenTickets().stream()
                 .filter(KnownTicket::urgent)
-                .map(ticket -> ticket.withHelpline(ticket.helpline().after(words)))
+                .map(ticket -> ticket.withHelpline(ticket.helpline().after(words, analyses)))
                 .filter(KnownTicket::hasHelpline)
                 .max(Comparator.comparing(KnownTicket::helpline));
     }
 
     /** Returns the helpline for the words that began an emergency which is still being asked about. */
     public Helpline askedHelpline() {
+        return askedHelpline(new TextAnalyses());
+    }
+
+    public Helpline askedHelpline(TextAnalyses analyses) {
         return Helpline.strongest(Stream.concat(
                         dialogQuestion()
                                 .filter(any -> isAskedBy("emergency"))
                                 .map(OpenQuestion.OfDialog::opening)
                                 .stream(),
                         confirmation(Confirmation.Kind.DANGER).map(Confirmation::words).stream())
-                .map(Helpline::of));
+                .map(words -> Helpline.of(words, analyses)));
     }
 
     /** Returns the one ticket whose number the message names. A room can have the same number. */

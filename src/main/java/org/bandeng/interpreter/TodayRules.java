@@ -202,6 +202,6 @@ public record TodayRules(Situation situation, Message message) {
         return message.reader()
                 .understanding()
                 .todayList()
-                .find(text, message.reader().now().toLocalDate());
+                .find(text, message.reader().now().toLocalDate(), message.analyses());
     }
 }

@@ -11,8 +11,8 @@ public final class AlarmDenial {
 
     private AlarmDenial() {}
 
-    public static boolean isIn(String text) {
-        return Shipped.CLASSIFIER.probabilities(text).getOrDefault("denial", 0.0) >= TO_ASK;
+    public static boolean isIn(String text, TextAnalyses analyses) {
+        return Shipped.CLASSIFIER.probabilities(text, analyses).getOrDefault("denial", 0.0) >= TO_ASK;
     }
 
     /** Reads the packaged examples, by label. */

@@ -41,13 +41,18 @@ final class Categorizer {
     }
 
     /** All categories, the most probable first. */
-    Guesses guess(String words) {
-        Map<String, Double> byCharacters = characters.probabilities(words);
-        if (NUMBER.matcher(PlainText.of(words)).matches() || characters.knownPairShare(words) < MIN_KNOWN_SHARE) {
+    Guesses guess(String words, TextAnalyses analyses) {
+        return analyses.once(this, PlainText.of(words), () -> classify(words, analyses));
+    }
+
+    private Guesses classify(String words, TextAnalyses analyses) {
+        String plain = analyses.withoutAddress(words);
+        Map<String, Double> byCharacters = new HashMap<>(analyses.probabilities(characters, words));
+        if (NUMBER.matcher(PlainText.of(words)).matches() || characters.knownPairShare(plain) < MIN_KNOWN_SHARE) {
             byCharacters.replaceAll((category, probability) -> 1.0 / byCharacters.size());
             return new Guesses(ordered(byCharacters), Analysis.Stage.VERBATIM);
         }
-        String said = verbatim.get(PlainText.withoutAddress(words));
+        String said = verbatim.get(plain);
         if (said != null) {
             byCharacters.replaceAll((category, probability) -> category.equals(said) ? 1.0 : 0.0);
             return new Guesses(ordered(byCharacters), Analysis.Stage.VERBATIM);
@@ -55,7 +60,7 @@ final class Categorizer {
         if (byCharacters.values().stream().anyMatch(probability -> probability >= CHARACTER_MODEL_THRESHOLD)) {
             return new Guesses(ordered(byCharacters), Analysis.Stage.CHARACTERS);
         }
-        Map<String, Double> byMeaning = meanings.probabilities(words);
+        Map<String, Double> byMeaning = meanings.probabilities(words, analyses);
         byCharacters.replaceAll((category, probability) -> Math.pow(probability, CHARACTER_MODEL_WEIGHT)
                 * Math.pow(byMeaning.getOrDefault(category, 0.0), 1 - CHARACTER_MODEL_WEIGHT));
         double sum =

@@ -162,7 +162,11 @@ final class CharacterModel {
 
     /** Returns the probability of each label; they sum to 1. All are equal if the text has no known character. */
     Map<String, Double> probabilities(String text) {
-        String plain = PlainText.withoutAddress(text);
+        return probabilitiesOfPlain(PlainText.withoutAddress(text));
+    }
+
+    /** Scores a text that is without addresses already. */
+    Map<String, Double> probabilitiesOfPlain(String plain) {
         float[] outputs = margins.outputs(plain);
         double[] shares = new double[labels.size()];
         for (int i = 0; i < shares.length; i++) {
@@ -177,9 +181,9 @@ final class CharacterModel {
         return byLabel;
     }
 
-    /** Returns the share of the text's character pairs that occur in the examples, from 0 to 1. */
-    double knownPairShare(String text) {
-        return margins.knownPairShare(PlainText.withoutAddress(text));
+    /** Returns the share of a plain text's character pairs that occur in the examples, from 0 to 1. */
+    double knownPairShare(String plain) {
+        return margins.knownPairShare(plain);
     }
 
     void write(DataOutputStream out) throws IOException {

@@ -16,8 +16,8 @@ public enum DeadlineProtest {
 
     private static final double TO_RAISE = 0.6;
 
-    public static DeadlineProtest in(String text) {
-        Map<String, Double> likely = Shipped.CLASSIFIER.probabilities(text);
+    public static DeadlineProtest in(String text, TextAnalyses analyses) {
+        Map<String, Double> likely = Shipped.CLASSIFIER.probabilities(text, analyses);
         double today = likely.getOrDefault("today", 0.0);
         if (today >= TO_RAISE) {
             return TODAY;

@@ -1,7 +1,5 @@
 package org.bandeng.nlu;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -75,8 +73,6 @@ final class EmergencyDetector {
     /** Only below this probability of being a call for help may a long message overrule one of its pieces. */
     private static final double CLEARLY_A_LETTER = 0.25;
 
-    private static final int CACHE_SIZE = 2_000;
-
     private static final Pattern CLAUSE = Pattern.compile("(?<=[，,。！!？?；;\\n])");
 
     /** 没困人 and 里面没人 must not look like 困人 and 里面有人. */
@@ -102,10 +98,6 @@ final class EmergencyDetector {
 
     private final NearestExamples meanings;
     private final LongMessageModel longMessages;
-
-    /** Caches results, because each message is analysed several times. */
-    private final Cache<String, Danger> recent =
-            Caffeine.newBuilder().maximumSize(CACHE_SIZE).build();
 
     /** @param examples messages by emergency type; {@code -} means no emergency */
     private EmergencyDetector(Map<String, List<String>> examples) {
@@ -171,15 +163,19 @@ final class EmergencyDetector {
 
     /** Detects a current emergency in the text. */
     Danger detect(String words) {
-        return recent.get(words, this::detectBySignOrModel);
+        return detect(words, new TextAnalyses());
     }
 
-    private Danger detectBySignOrModel(String message) {
+    Danger detect(String words, TextAnalyses analyses) {
+        return analyses.once(this, words, () -> detectBySignOrModel(words, analyses));
+    }
+
+    private Danger detectBySignOrModel(String message, TextAnalyses analyses) {
         String words = OTHER_NUMBER.matcher(PlainText.withoutCodes(message)).replaceAll("");
-        Danger found = inContext(detectInMessage(words), words);
+        Danger found = inContext(detectInMessage(words, analyses), words);
         String kind = Confinement.corrected(found.kind(), words);
         Danger model = kind.isEmpty() ? Danger.NONE : new Danger(kind, found.probability());
-        return DangerSigns.in(message)
+        return analyses.dangerSign(message)
                 .filter(sign -> !sign.doubtful() && model.probability() < BY_SIGN)
                 .map(sign -> new Danger(model.kind().isEmpty() ? sign.kind() : model.kind(), BY_SIGN))
                 .orElse(model);
@@ -197,32 +193,32 @@ final class EmergencyDetector {
         return letter ? Danger.NONE : found;
     }
 
-    private Danger detectInMessage(String words) {
+    private Danger detectInMessage(String words, TextAnalyses analyses) {
         if (DENIAL.matcher(words).matches()) {
             return Danger.NONE;
         }
-        Danger whole = detectInText(words);
+        Danger whole = detectInText(words, analyses);
         String rest = COURTESY.matcher(
-                        FORMALITIES.matcher(PersonalData.remove(words)).replaceAll(""))
+                        FORMALITIES.matcher(analyses.withoutPersonalData(words)).replaceAll(""))
                 .replaceAll("");
-        Danger beside = rest.equals(words) || rest.isBlank() ? Danger.NONE : detectInText(rest);
+        Danger beside = rest.equals(words) || rest.isBlank() ? Danger.NONE : detectInText(rest, analyses);
         return beside.probability() > whole.probability() ? beside : whole;
     }
 
-    private Danger detectInText(String words) {
+    private Danger detectInText(String words, TextAnalyses analyses) {
 
         return pieces(words).stream()
-                .map(this::detectInPiece)
+                .map(piece -> detectInPiece(piece, analyses))
                 .filter(found -> !found.kind().isEmpty())
                 .max(Comparator.comparingDouble(Danger::probability))
-                .orElseGet(() -> detectInClause(words));
+                .orElseGet(() -> detectInClause(words, analyses));
     }
 
     /**
      * Detects an emergency that one clause states clearly, unless the message says that it is past or hypothetical:
      * 电梯年检过期了，我被困住了，按钮也不灵.
      */
-    private Danger detectInClause(String words) {
+    private Danger detectInClause(String words, TextAnalyses analyses) {
         if (NOT_NOW.matcher(words).find()) {
             return Danger.NONE;
         }
@@ -231,8 +227,8 @@ final class EmergencyDetector {
                 .map(EmergencyDetector::normalized)
                 .filter(clause -> clause.length() >= MIN_LENGTH
                         && (verbatim.containsKey(clause)
-                                || clause.length() >= SHORTEST_CLAUSE && byCharacters(clause) >= CLAUSE_THRESHOLD))
-                .map(this::detectInPiece)
+                                || clause.length() >= SHORTEST_CLAUSE && byCharacters(clause, analyses) >= CLAUSE_THRESHOLD))
+                .map(piece -> detectInPiece(piece, analyses))
                 // Many ordinary complaints start with 救命啊.
                 .filter(found ->
                         found.probability() >= CLAUSE_THRESHOLD && !found.kind().equals("help"))
@@ -260,7 +256,7 @@ final class EmergencyDetector {
      * Combines up to three scores with equal weight: the character model on the whole piece, the same on its highest-scoring
      * window and, in doubt, the embedding.
      */
-    private Danger detectInPiece(String written) {
+    private Danger detectInPiece(String written, TextAnalyses analyses) {
         String piece = verbatim.containsKey(written)
                 ? written
                 : FOREIGN_LETTERS.matcher(written).replaceAll("");
@@ -268,33 +264,33 @@ final class EmergencyDetector {
             String kind = verbatim.getOrDefault(piece, "");
             return new Danger(kind, kind.isEmpty() ? 0 : 1);
         }
-        String window = worstWindow(piece);
-        double whole = byCharacters(piece);
-        double worst = byCharacters(window);
+        String window = worstWindow(piece, analyses);
+        double whole = byCharacters(piece, analyses);
+        double worst = byCharacters(window, analyses);
         double probability = pooled(whole, worst);
         if (probability >= CERTAINLY_SAFE && probability <= CERTAINLY_DANGER) {
-            probability = pooled(whole, worst, Math.max(byMeaning(piece), byMeaning(window)));
+            probability = pooled(whole, worst, Math.max(byMeaning(piece, analyses), byMeaning(window, analyses)));
         }
         return probability >= ALARM_THRESHOLD ? new Danger(kind(piece, window), probability) : Danger.NONE;
     }
 
-    private String worstWindow(String piece) {
+    private String worstWindow(String piece, TextAnalyses analyses) {
         return IntStream.rangeClosed(0, piece.length() - WINDOW)
                 .mapToObj(from -> piece.substring(from, from + WINDOW))
-                .map(window -> Map.entry(window, byCharacters(window)))
+                .map(window -> Map.entry(window, byCharacters(window, analyses)))
                 .max(Map.Entry.comparingByValue())
                 .map(Map.Entry::getKey)
                 .orElse(piece);
     }
 
     /** Scores the text with the character model. The model returns exactly 0.5 for unknown characters, which counts as 0. */
-    private double byCharacters(String text) {
-        double probability = danger.probabilities(text).getOrDefault(DANGER, 0.0);
+    private double byCharacters(String text, TextAnalyses analyses) {
+        double probability = analyses.probabilities(danger, text).getOrDefault(DANGER, 0.0);
         return probability == 0.5 ? 0 : probability;
     }
 
-    private double byMeaning(String text) {
-        return meanings.probabilities(text).getOrDefault(DANGER, 0.0);
+    private double byMeaning(String text, TextAnalyses analyses) {
+        return meanings.probabilities(text, analyses).getOrDefault(DANGER, 0.0);
     }
 
     /** Combines probabilities by the geometric mean of their odds. */

@@ -29,9 +29,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ExampleUnderstanding implements Understanding {
 
-    /** The number of recent sentences cached, because residents often send the same text. */
-    private static final int CACHE_SIZE = 1_000;
-
     /** The most characters analysed, which limits the cost of a message. The request comes first; the rest is detail. */
     private static final int MAX_LENGTH = 300;
 
@@ -54,15 +51,12 @@ public final class ExampleUnderstanding implements Understanding {
 
     private final Map<String, List<String>> examples;
 
-    private volatile @Nullable Models learned;
+    private final AtomicReference<@Nullable Models> learned;
 
     private final UUID content;
-    private final Cache<String, Categorizer.Guesses> recent =
-            Caffeine.newBuilder().maximumSize(CACHE_SIZE).build();
 
-    /** Caches texts without personal data, because each message is analysed several times. */
-    private final Cache<String, String> impersonal =
-            Caffeine.newBuilder().maximumSize(CACHE_SIZE).build();
+    /** Null in the instance that all turns share. */
+    private final @Nullable TextAnalyses ofTurn;
 
     private final String questions;
     private final Faq faq;
@@ -89,6 +83,8 @@ public final class ExampleUnderstanding implements Understanding {
             Faq faq,
             TodayList todayList,
             LearnedExamples taught) {
+        this.learned = new AtomicReference<>();
+        this.ofTurn = null;
         this.todayList = todayList;
 
         this.questions = questions;
@@ -101,13 +97,35 @@ public final class ExampleUnderstanding implements Understanding {
                 UUID.nameUUIDFromBytes((new TreeMap<>(this.examples) + "" + faq).getBytes(StandardCharsets.UTF_8));
     }
 
+    private ExampleUnderstanding(ExampleUnderstanding shared) {
+        this.ofTurn = new TextAnalyses();
+        this.learned = shared.learned;
+        this.todayList = shared.todayList;
+        this.questions = shared.questions;
+        this.faq = shared.faq;
+        this.taught = shared.taught;
+        this.directories = shared.directories;
+        this.examples = shared.examples;
+        this.content = shared.content;
+    }
+
+    @Override
+    public Understanding forOneTurn() {
+        return ofTurn == null ? new ExampleUnderstanding(this) : this;
+    }
+
+    @Override
+    public TextAnalyses analyses() {
+        return ofTurn == null ? new TextAnalyses() : ofTurn;
+    }
+
     /** Returns the training sentences by category. */
     Map<String, List<String>> examples() {
         return examples;
     }
 
     private Models learned() {
-        Models known = learned;
+        Models known = learned.get();
         return known != null ? known : learn(() -> TrainedModels.shipped().get(examples, false));
     }
 
@@ -119,7 +137,7 @@ public final class ExampleUnderstanding implements Understanding {
                 return learned(training.get());
             });
             LATEST.set(known);
-            learned = known;
+            learned.set(known);
             return known;
         }
     }
@@ -142,17 +160,17 @@ public final class ExampleUnderstanding implements Understanding {
 
     @Override
     public Optional<Faq.Entry> findFaqEntry(String words) {
-        return learned().answers().find(classifierInput(words));
+        return learned().answers().find(classifierInput(words), analyses());
     }
 
     /** Truncates the text and removes personal data, which is irrelevant to classification. */
     private String classifierInput(String words) {
-        return impersonal.get(words, each -> PersonalData.remove(truncate(each)));
+        return analyses().withoutPersonalData(truncate(words));
     }
 
     @Override
     public Map<String, Double> categoriesByCharacters(String words) {
-        return learned().characters().probabilities(words);
+        return analyses().probabilities(learned().characters(), words);
     }
 
     @Override
@@ -167,13 +185,13 @@ public final class ExampleUnderstanding implements Understanding {
 
     @Override
     public String detectEmergency(String words, double certainty) {
-        EmergencyDetector.Danger danger = EmergencyDetector.shipped().detect(words);
+        EmergencyDetector.Danger danger = EmergencyDetector.shipped().detect(words, analyses());
         return danger.probability() >= certainty ? danger.kind() : "";
     }
 
     @Override
     public double emergencyProbability(String words) {
-        return EmergencyDetector.shipped().detect(words).probability();
+        return EmergencyDetector.shipped().detect(words, analyses()).probability();
     }
 
     private static String truncate(String words) {
@@ -186,21 +204,23 @@ public final class ExampleUnderstanding implements Understanding {
     }
 
     private Categorizer.Guesses guesses(String words) {
-        return recent.get(classifierInput(words), this::guess);
+        return analyses().once(this, words, () -> guess(classifierInput(words)));
     }
 
     private Categorizer.Guesses guess(String text) {
         String words = ON_BEHALF.matcher(text).replaceFirst("");
         String rest = SETTLED.matcher(words).replaceFirst("");
-        Categorizer.Guesses ofRest = categorizer().guess(rest);
+        Categorizer.Guesses ofRest = categorizer().guess(rest, analyses());
         return rest.equals(words) || ofRest.guesses().get(0).isSure()
                 ? ofRest
-                : categorizer().guess(words);
+                : categorizer().guess(words, analyses());
     }
 
     @Override
     public PlaceReading place(String words, PlaceDirectory directory, @Nullable Place within) {
-        return new PlaceReader(withAliases(directory)).read(truncate(words), within);
+        Object input = within == null ? words : List.of(words, within.id());
+        return analyses()
+                .once(directory, input, () -> new PlaceReader(withAliases(directory)).read(truncate(words), within));
     }
 
     @Override
@@ -229,7 +249,7 @@ public final class ExampleUnderstanding implements Understanding {
     public Analysis understand(String words, PlaceDirectory directory, @Nullable Place within, LocalDateTime now) {
         String head = truncate(words);
         Categorizer.Guesses guesses = guesses(words);
-        EmergencyDetector.Danger danger = EmergencyDetector.shipped().detect(words);
+        EmergencyDetector.Danger danger = EmergencyDetector.shipped().detect(words, analyses());
         return new Analysis(
                 guesses.guesses(),
                 guesses.stage(),
@@ -242,7 +262,7 @@ public final class ExampleUnderstanding implements Understanding {
     /** Loads the models that do not depend on the scripts. The first call takes about two seconds. */
     public static void loadShippedModels() {
         EmergencyDetector.shipped();
-        DeadlineProtest.in("");
-        AlarmDenial.isIn("");
+        DeadlineProtest.in("", new TextAnalyses());
+        AlarmDenial.isIn("", new TextAnalyses());
     }
 }

@@ -1,7 +1,5 @@
 package org.bandeng.nlu;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -60,8 +58,6 @@ final class FaqMatcher {
 
     private static final Pattern WEEKEND = Pattern.compile("周末|双休|(?:周|礼拜|星期)[六日天]|\\{office\\.hours}");
 
-    private static final int CACHE_SIZE = 1_000;
-
     private final List<Question> known;
 
     /** The office's own entries, with the subjects of their wordings. */
@@ -72,10 +68,6 @@ final class FaqMatcher {
     private final NearestExamples others;
     private final String category;
     private final Set<String> unanswered;
-
-    /** Caches results, because questions repeat and each message is looked up several times. */
-    private final Cache<String, Optional<Faq.Entry>> found =
-            Caffeine.newBuilder().maximumSize(CACHE_SIZE).build();
 
     private record Question(Faq.Entry entry, TextVector vector) {}
 
@@ -106,12 +98,11 @@ final class FaqMatcher {
         unanswered = faq.unanswered().stream().map(PlainText::withoutAddress).collect(Collectors.toUnmodifiableSet());
     }
 
-    Optional<Faq.Entry> find(String words) {
-        return known.isEmpty() ? Optional.empty() : found.get(words, this::search);
+    Optional<Faq.Entry> find(String words, TextAnalyses analyses) {
+        return known.isEmpty() ? Optional.empty() : analyses.once(this, words, () -> search(words, vectorizer.vector(words, analyses)));
     }
 
-    private Optional<Faq.Entry> search(String words) {
-        TextVector asked = vectorizer.vector(words);
+    private Optional<Faq.Entry> search(String words, TextVector asked) {
         List<ScoredEntry> fits = candidates(words, asked);
         QuestionSubject subject = QuestionSubject.of(words);
         return written.entrySet().stream()

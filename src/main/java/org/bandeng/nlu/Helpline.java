@@ -29,15 +29,24 @@ public enum Helpline {
 
     /** Reads one message. Its clauses count too, because a message has only one kind of danger: 煤气开着，我不想活了. */
     public static Helpline of(String words) {
+        return of(words, new TextAnalyses());
+    }
+
+    /** Reads one message with what a turn knows of it already. */
+    public static Helpline of(String words, TextAnalyses analyses) {
+        return analyses.once(Helpline.class, words, () -> read(words, analyses));
+    }
+
+    private static Helpline read(String words, TextAnalyses analyses) {
         EmergencyDetector detector = EmergencyDetector.shipped();
         Stream<String> ofClauses = CLAUSE_END
                 .splitAsStream(words)
-                .map(detector::detect)
+                .map(clause -> detector.detect(clause, analyses))
                 .filter(danger -> danger.probability() >= CLAUSE_THRESHOLD)
                 .map(EmergencyDetector.Danger::kind);
         Stream<String> ofMessage = Stream.of(
-                detector.detect(words).kind(),
-                DangerSigns.in(words).map(DangerSigns.Sign::kind).orElse(""));
+                detector.detect(words, analyses).kind(),
+                analyses.dangerSign(words).map(DangerSigns.Sign::kind).orElse(""));
         return strongest(Stream.concat(ofMessage, ofClauses).map(kind -> ofKind(kind, words)))
                 .withHarmIn(words);
     }
@@ -87,6 +96,10 @@ public enum Helpline {
 
     /** Returns this one, or that of further words if it takes precedence. */
     public Helpline after(String words) {
-        return strongest(Stream.of(this, of(words))).withHarmIn(words);
+        return after(words, new TextAnalyses());
+    }
+
+    public Helpline after(String words, TextAnalyses analyses) {
+        return strongest(Stream.of(this, of(words, analyses))).withHarmIn(words);
     }
 }

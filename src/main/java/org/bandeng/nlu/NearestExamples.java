@@ -49,9 +49,12 @@ final class NearestExamples {
     }
 
     /** Returns the probability of each label; they sum to 1. */
-    Map<String, Double> probabilities(String sentence) {
-        List<EmbeddingIndex.Match> nearest =
-                index.nearest(SentenceEncoder.shipped().encode(PlainText.withoutAddress(sentence)), NEIGHBOURS);
+    Map<String, Double> probabilities(String sentence, TextAnalyses analyses) {
+        return analyses.once(this, analyses.withoutAddress(sentence), () -> vote(analyses.meaning(sentence)));
+    }
+
+    private Map<String, Double> vote(SentenceEmbedding meaning) {
+        List<EmbeddingIndex.Match> nearest = index.nearest(meaning, NEIGHBOURS);
         double best = nearest.stream()
                 .mapToDouble(EmbeddingIndex.Match::similarity)
                 .max()

@@ -1,7 +1,5 @@
 package org.bandeng.nlu;
 
-import com.github.benmanes.caffeine.cache.Caffeine;
-import com.github.benmanes.caffeine.cache.LoadingCache;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,14 +23,10 @@ final class PassageClassifier {
     private static final double PASSAGE_WEIGHT = 0.75;
 
     private static final int MAX_LENGTH = 300;
-    private static final int CACHE_SIZE = 200;
+
     private static final Pattern PAUSE = Pattern.compile("[，,。！!？?；;：:\\s]+");
 
     private final Categorizer categorizer;
-
-    /** The policy decides about a message several times. */
-    private final LoadingCache<String, Map<String, Double>> recent =
-            Caffeine.newBuilder().maximumSize(CACHE_SIZE).build(this::classify);
 
     /** Takes the packaged model for these sentences by label, or trains one in a few seconds. */
     PassageClassifier(Map<String, List<String>> examples) {
@@ -40,25 +34,22 @@ final class PassageClassifier {
     }
 
     /** Returns for each label how probable it is that the text or one of its passages says it. */
-    Map<String, Double> probabilities(String text) {
-        return recent.get(Excerpt.start(text, MAX_LENGTH));
+    Map<String, Double> probabilities(String text, TextAnalyses analyses) {
+        return analyses.once(this, text, () -> classify(Excerpt.start(text, MAX_LENGTH), analyses));
     }
 
-    private Map<String, Double> classify(String written) {
-        String text = PersonalData.remove(PlainText.withoutCodes(written));
+    private Map<String, Double> classify(String written, TextAnalyses analyses) {
+        String text = analyses.withoutPersonalData(PlainText.withoutCodes(written));
         Map<String, Double> best = new HashMap<>();
-        add(text, 1, best);
-        if (PlainText.withoutAddress(text).length() > LONGEST_WHOLE) {
-            passages(text).forEach(passage -> add(passage, PASSAGE_WEIGHT, best));
+        add(categorizer.guess(text, analyses), 1, best);
+        if (analyses.withoutAddress(text).length() > LONGEST_WHOLE) {
+            passages(text).forEach(passage -> add(categorizer.guess(passage, analyses), PASSAGE_WEIGHT, best));
         }
         return best;
     }
 
-    private void add(String text, double weight, Map<String, Double> best) {
-        categorizer
-                .guess(text)
-                .guesses()
-                .forEach(guess -> best.merge(guess.category(), weight * guess.probability(), Math::max));
+    private static void add(Categorizer.Guesses found, double weight, Map<String, Double> best) {
+        found.guesses().forEach(guess -> best.merge(guess.category(), weight * guess.probability(), Math::max));
     }
 
     /** Each clause begins a passage, which takes further clauses until it is long enough. */

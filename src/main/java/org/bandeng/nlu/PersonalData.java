@@ -129,7 +129,10 @@ public final class PersonalData {
 
     /** Removes personal data and the clauses that contain nothing else. Returns the masked text if nothing would remain. */
     public static String remove(String text) {
-        List<Found> found = find(text);
+        return remove(text, find(text));
+    }
+
+    static String remove(String text, List<Found> found) {
         String rest = CLAUSE.matcher(text)
                 .region(0, Math.min(text.length(), MAX_LENGTH))
                 .results()

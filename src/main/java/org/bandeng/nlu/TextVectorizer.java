@@ -23,7 +23,7 @@ public final class TextVectorizer {
     TextVectorizer(Collection<List<String>> sentences) {
         long[] all = sentences.stream()
                 .flatMap(List::stream)
-                .flatMapToLong(sentence -> Arrays.stream(distinct(grams(sentence))))
+                .flatMapToLong(sentence -> Arrays.stream(distinct(grams(PlainText.withoutAddress(sentence)))))
                 .sorted()
                 .toArray();
         long[] grams = distinct(all);
@@ -39,7 +39,16 @@ public final class TextVectorizer {
 
     /** The vector of a text; takes some microseconds. */
     public TextVector vector(String text) {
-        long[] all = grams(text);
+        return vector(text, new TextAnalyses());
+    }
+
+    /** Returns the vector of a text, which a turn computes once. */
+    public TextVector vector(String text, TextAnalyses analyses) {
+        String plain = analyses.withoutAddress(text);
+        return analyses.once(this, plain, () -> weighed(grams(plain), analyses.meaning(text)));
+    }
+
+    private TextVector weighed(long[] all, SentenceEmbedding meaning) {
         long[] distinct = distinct(all);
         float[] weights = new float[distinct.length];
         double square = 0;
@@ -57,7 +66,7 @@ public final class TextVectorizer {
         for (int i = 0; i < weights.length; i++) {
             weights[i] /= length;
         }
-        return new TextVector(distinct, weights, SentenceEncoder.shipped().encode(PlainText.withoutAddress(text)));
+        return new TextVector(distinct, weights, meaning);
     }
 
     /** Removes duplicates without a stream, which would box half a million numbers at every start-up. */
@@ -78,8 +87,7 @@ public final class TextVectorizer {
     }
 
     /** Every pair and triple of characters, as often as it occurs, ascending. */
-    private static long[] grams(String text) {
-        String plain = PlainText.withoutAddress(text);
+    private static long[] grams(String plain) {
         LongStream.Builder grams = LongStream.builder();
         for (int i = 1; i < plain.length(); i++) {
             long pair = (long) plain.charAt(i - 1) << Character.SIZE | plain.charAt(i);

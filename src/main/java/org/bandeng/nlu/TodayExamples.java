@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the rows of a {@link TodayList} are recognised by: the packaged sentences, and those that the office has added. A row that is
@@ -29,13 +30,20 @@ final class TodayExamples {
     /** The label of each sentence in the list. */
     private final Map<String, String> written = new TreeMap<>();
 
+    private volatile @Nullable PassageClassifier classifier;
+
     TodayExamples(List<TodayList.Row> rows) {
         rows.forEach(row -> row.unlike().forEach(text -> written.put(text, PassageClassifier.NONE)));
         rows.forEach(row -> row.examples().forEach(text -> written.put(text, row.id())));
     }
 
     PassageClassifier classifier() {
-        return CLASSIFIERS.get(written);
+        PassageClassifier known = classifier;
+        if (known == null) {
+            known = CLASSIFIERS.get(written);
+            classifier = known;
+        }
+        return known;
     }
 
     /** Reads the packaged sentences, by the id of their row. They include those of the packaged list. */

@@ -93,10 +93,15 @@ public final class TodayList {
 
     /** Finds the problem that a text names, among the rows that hold on a day. The text's category plays no part. */
     public Optional<Match> find(String text, LocalDate day) {
+        return find(text, day, new TextAnalyses());
+    }
+
+    /** Finds the problem with what a turn knows of the text already. */
+    public Optional<Match> find(String text, LocalDate day, TextAnalyses analyses) {
         if (rows.isEmpty()) {
             return Optional.empty();
         }
-        Map<String, Double> likely = examples.classifier().probabilities(text);
+        Map<String, Double> likely = examples.classifier().probabilities(text, analyses);
         return rows.stream()
                 .filter(row -> holds(row, day))
                 .map(row -> new Match(row, likely.getOrDefault(row.id(), 0.0)))

@@ -14,6 +14,12 @@ import org.jspecify.annotations.Nullable;
 /** Analyses residents' messages (NLU). */
 public interface Understanding {
 
+    /** Returns a view that analyses each text once. It is meant for one turn. Such a view returns itself. */
+    Understanding forOneTurn();
+
+    /** Returns the turn's analyses; outside a turn, new and empty ones. */
+    TextAnalyses analyses();
+
     /**
      * Analyses one message.
      *

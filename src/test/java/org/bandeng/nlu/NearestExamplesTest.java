@@ -22,12 +22,12 @@ class NearestExamplesTest {
             大型犬乱跑 | pets
             """)
     void aParaphraseGetsTheLabelOfItsMeaning(String sentence, String label) {
-        assertThat(examples.probabilities(sentence).get(label)).isGreaterThan(0.5);
+        assertThat(examples.probabilities(sentence, new TextAnalyses()).get(label)).isGreaterThan(0.5);
     }
 
     @Test
     void aFewExamplesNeverGiveCertainty() {
-        var probabilities = examples.probabilities("路灯坏了").values();
+        var probabilities = examples.probabilities("路灯坏了", new TextAnalyses()).values();
         assertThat(probabilities).hasSize(3).allMatch(each -> each > 0.01);
         assertThat(probabilities.stream().mapToDouble(each -> each).sum()).isCloseTo(1, within(1e-9));
     }

@@ -16,7 +16,6 @@ import org.bandeng.interpreter.Label;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Verb;
-import org.bandeng.nlu.DangerSigns;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.convert.DurationStyle;
 
@@ -54,7 +53,7 @@ public final class CorrectedTurns {
     }
 
     private static boolean mayBeDanger(Message message) {
-        return !message.alarm().isEmpty() || DangerSigns.in(message.text()).isPresent();
+        return !message.alarm().isEmpty() || message.analyses().dangerSign(message.text()).isPresent();
     }
 
     /** Returns the readings with the corrected one first, or unchanged if no correction fits. */

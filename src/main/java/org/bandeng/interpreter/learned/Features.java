@@ -20,7 +20,6 @@ import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.OptionReader;
 import org.bandeng.interpreter.Situation;
-import org.bandeng.nlu.TextVector;
 import org.bandeng.notification.ChatQuestion;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +40,6 @@ final class Features {
     private final Situation situation;
     private final Message message;
     private final String stage;
-    private final Map<String, TextVector> vectors = new HashMap<>();
     private final Map<String, String> kinds = new HashMap<>();
 
     Features(Situation situation, Message message) {
@@ -302,8 +300,7 @@ final class Features {
 
     private double similarity(Part part, String text) {
         return part.vector()
-                .similarity(vectors.computeIfAbsent(
-                        text, message.reader().understanding().vectorizer()::vector));
+                .similarity(message.reader().understanding().vectorizer().vector(text, message.analyses()));
     }
 
     private static int bucket(double value, double[] limits) {

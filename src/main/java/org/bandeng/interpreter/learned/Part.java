@@ -35,7 +35,7 @@ record Part(
     static Part of(String text, Message message) {
         Set<PersonalData.Kind> personal = EnumSet.noneOf(PersonalData.Kind.class);
         StringBuilder impersonal = new StringBuilder(text);
-        for (PersonalData.Found found : PersonalData.find(text)) {
+        for (PersonalData.Found found : message.analyses().personalData(text)) {
             personal.add(found.kind());
             // The asterisks keep the offsets, and are no letters.
             impersonal.replace(found.from(), found.to(), "*".repeat(found.to() - found.from()));
@@ -75,7 +75,7 @@ record Part(
                 letters,
                 categories,
                 likeliestOf(categories),
-                understanding.vectorizer().vector(letters),
+                understanding.vectorizer().vector(letters, message.analyses()),
                 personal);
     }
 

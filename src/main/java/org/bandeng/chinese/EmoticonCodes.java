@@ -50,14 +50,14 @@ final class EmoticonCodes {
     /** Marks where a code was, until the blanks around it are joined. */
     private static final String GAP = "\uFFFF";
 
-    private static final Pattern GAPS = Pattern.compile(" ?" + GAP + "[ " + GAP + "]*+");
+    private static final TextPattern GAPS = TextPattern.compile(" ?" + GAP + "[ " + GAP + "]*+");
 
     private EmoticonCodes() {}
 
     /** Turns thumbs into emoji, because they are ratings. Other codes become a blank, because they often end a clause. */
     static String decode(String text) {
         String marked = CANDIDATE.matcher(text).replaceAll(EmoticonCodes::replacement);
-        return GAPS.matcher(marked).replaceAll(" ");
+        return GAPS.replaceAll(marked, " ");
     }
 
     private static String replacement(MatchResult candidate) {

@@ -23,7 +23,7 @@ public final class MessageText {
             Pattern.CASE_INSENSITIVE);
 
     /** A keycap is an emoji, but it has a digit and is a valid answer. The information sign is an emoji that counts as a letter. */
-    private static final Pattern WORD_CHARACTER = Pattern.compile("[\\p{L}\\p{N}&&[^\\u2139]]");
+    private static final TextPattern WORD_CHARACTER = TextPattern.compile("[\\p{L}\\p{N}&&[^\\u2139]]");
 
     private static final int FULL_WIDTH_OFFSET = 'Ａ' - 'A';
 
@@ -45,9 +45,7 @@ public final class MessageText {
 
     /** Whether a normalized text has more than links, e-mail addresses, emoji, symbols and blanks. A number counts as a word. */
     public static boolean hasWords(String normalized) {
-        return WORD_CHARACTER
-                .matcher(LINK_OR_EMAIL.matcher(normalized).replaceAll(""))
-                .find();
+        return WORD_CHARACTER.occursIn(LINK_OR_EMAIL.matcher(normalized).replaceAll(""));
     }
 
     private static String withoutQuote(String text) {

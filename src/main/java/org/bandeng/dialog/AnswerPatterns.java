@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.bandeng.chinese.TextPattern;
 
 /** Recognises short answers, such as a number or a refusal. {@link YesNo} reads yes and no. */
 public final class AnswerPatterns {
@@ -13,30 +13,30 @@ public final class AnswerPatterns {
     /** The ASCII characters that Unicode classifies as symbols rather than punctuation. */
     private static final String ASCII_SYMBOLS = "$+<=>^`|~";
 
-    private static final Pattern PARTICLES = Pattern.compile("[吧啊呀哦呢了的哈嘛]+$");
+    private static final TextPattern PARTICLES = TextPattern.compile("[吧啊呀哦呢了的哈嘛]+$");
     private static final Set<String> NOTHING = Set.of(
             "没有", "没", "无", "不用", "不需要", "跳过", "算了", "没有照片", "没照片", "没拍", "没有拍", "不方便", "不方便拍", "拍不了", "不会拍", "没有图",
             "没图", "暂时没有", "没别的", "没有别的", "就这些", "没什么", "no", "不发", "不发了", "没了", "没有了");
-    private static final Pattern ORDINAL = Pattern.compile("(?:我?选)?第?([1-9]|[一二两三四五六七八九])[个项号条件]?吧?");
-    private static final Pattern UNKNOWN = Pattern.compile("不知道|不太?清楚|不晓得|不记得|记不清|忘了|说不清|说不上来|说不好|没记住|没看清");
+    private static final TextPattern ORDINAL = TextPattern.compile("(?:我?选)?第?([1-9]|[一二两三四五六七八九])[个项号条件]?吧?");
+    private static final TextPattern UNKNOWN = TextPattern.compile("不知道|不太?清楚|不晓得|不记得|记不清|忘了|说不清|说不上来|说不好|没记住|没看清");
     private static final Set<String> REFUSALS = Set.of(
             "不想说", "不说", "不方便说", "不告诉你", "跳过", "下一个", "不知道", "不清楚", "不晓得", "不记得", "记不清", "忘了", "说不清", "随便", "都行",
             "我也不知道", "我不知道", "我也不清楚", "我不清楚", "不想填", "不填", "不用问了", "你看着办", "都不是", "都不对", "哪个都不是", "哪件都不是", "两个都不是",
             "不留", "都不是这些");
-    private static final Pattern ADDRESS = Pattern.compile("(?:[0-9一二三四五六七八九十]{1,3}(?:号楼|栋|幢|座|单元|门|室))+[0-9]{0,4}");
+    private static final TextPattern ADDRESS = TextPattern.compile("(?:[0-9一二三四五六七八九十]{1,3}(?:号楼|栋|幢|座|单元|门|室))+[0-9]{0,4}");
 
     /** Filler words that say nothing about the problem. */
-    private static final Pattern FILLER_WORDS = Pattern.compile(
+    private static final TextPattern FILLER_WORDS = TextPattern.compile(
             "归不归|找你们|对不对|对不|派个?师傅|来一趟|又来了|你们|我们|咱们|咱|这个|那个|这里|那边|小区|社区|有人|有个|事情|问题|情况|管不管|归谁管|谁管|管吗|管吧|能管|坏了|不行|烦死|投诉|反映|举报|报修|故障"
                     + "|一下|一个|的事|公共|设施|太差|怎么回事|[太很真好又也都就要想我说个事的了吗吧呢啊呀嘛请死是有差吵脏乱臭管这那]");
 
-    private static final Pattern FILLER_PHRASES = Pattern.compile("管不管|归不归|对不对|行不行|坏了|太差|不行");
+    private static final TextPattern FILLER_PHRASES = TextPattern.compile("管不管|归不归|对不对|行不行|坏了|太差|不行");
 
     /** Counts only together with a subject: 充电桩坏了 names what is broken, 设施坏了 does not. */
-    private static final Pattern BROKEN = Pattern.compile("坏了|故障");
+    private static final TextPattern BROKEN = TextPattern.compile("坏了|故障");
 
     /** Words that describe a problem by themselves, such as 停水了. */
-    private static final Pattern TROUBLE = Pattern.compile("停[水电气暖了运]|[漏堵断掉破裂响脏臭占挡卡黑灭塌倒翻冒滴淹短]|没[有人水电气]|跳闸|不[亮热通开关动来走]");
+    private static final TextPattern TROUBLE = TextPattern.compile("停[水电气暖了运]|[漏堵断掉破裂响脏臭占挡卡黑灭塌倒翻冒滴淹短]|没[有人水电气]|跳闸|不[亮热通开关动来走]");
 
     private static final int MIN_CONTENT_LENGTH = 2;
 
@@ -103,7 +103,7 @@ public final class AnswerPatterns {
 
     /** Whether the resident says that they do not know. */
     public static boolean isUnknown(String words) {
-        return UNKNOWN.matcher(normalize(words)).find();
+        return UNKNOWN.occursIn(normalize(words));
     }
 
     /** Whether the resident will not or cannot answer, and says so. */
@@ -127,22 +127,21 @@ public final class AnswerPatterns {
 
     /** Whether the text names only a subject and no specific problem: 停车的事你们管不管, 太吵了. */
     public static boolean isVague(String words, Script script) {
-        String said = ADDRESS.matcher(normalize(words)).replaceAll("");
+        String said = ADDRESS.replaceAll(normalize(words), "");
         String rest = said;
         for (String about : script.head().about()) {
             rest = rest.replace(normalize(about), "");
         }
-        if (!rest.equals(said) && BROKEN.matcher(said).find()) {
+        if (!rest.equals(said) && BROKEN.occursIn(said)) {
             return false;
         }
-        return !TROUBLE.matcher(FILLER_PHRASES.matcher(normalize(words)).replaceAll(""))
-                        .find()
-                && FILLER_WORDS.matcher(rest).replaceAll("").length() < MIN_CONTENT_LENGTH;
+        return !TROUBLE.occursIn(FILLER_PHRASES.replaceAll(normalize(words), ""))
+                && FILLER_WORDS.replaceAll(rest, "").length() < MIN_CONTENT_LENGTH;
     }
 
     /** Whether words say that something leaks, is blocked, is broken or the like. */
     public static boolean describesProblem(String words) {
-        return TROUBLE.matcher(words).find() || BROKEN.matcher(words).find();
+        return TROUBLE.occursIn(words) || BROKEN.occursIn(words);
     }
 
     /** Whether an answer has details that the name of its place lacks, such as 入口 in 地库入口那儿. */
@@ -176,6 +175,6 @@ public final class AnswerPatterns {
 
     /** Normalizes the text and removes trailing particles: 谢谢啊 becomes 谢谢. */
     static String withoutParticles(String words) {
-        return PARTICLES.matcher(normalize(words)).replaceAll("");
+        return PARTICLES.replaceAll(normalize(words), "");
     }
 }

@@ -3,6 +3,7 @@ package org.bandeng.dialog;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.bandeng.chinese.TextPattern;
 
 /** Parses a resident's correction of an earlier answer: 不对，是3单元; 刚才说错了，是路灯; 不是2单元，是3单元. */
 public final class CorrectionParser {
@@ -21,18 +22,18 @@ public final class CorrectionParser {
             Pattern.compile("^(?!(?:楼[上下]|有人|邻居|隔壁).*把|.*应该是.*[坏漏堵断闸]了).{0,8}(?:改成|改为|应该是|换成)(.+)$");
 
     /** 1号楼是我妈家 我这儿是10号楼. */
-    private static final Pattern OURS =
-            Pattern.compile("^.{2,30}(?:我这[儿里边]|我们?家|我们这[儿里边]?|我住)(?:的)?(?:是|在)(?!顶楼|底楼|.[楼层]$)(.+)$");
+    private static final TextPattern OURS =
+            TextPattern.compile("^.{2,30}(?:我这[儿里边]|我们?家|我们这[儿里边]?|我住)(?:的)?(?:是|在)(?!顶楼|底楼|.[楼层]$)(.+)$");
 
     /** Matches the negated part of a correction, such as 不是3号楼. */
-    private static final Pattern DENIED =
-            Pattern.compile("(?:(?<!是)不是|不叫|并非|不在|没在)[^，,。！!\\s]{1,12}?(?=而?是|在|[，,。！!\\s]|$)");
+    private static final TextPattern DENIED =
+            TextPattern.compile("(?:(?<!是)不是|不叫|并非|不在|没在)[^，,。！!\\s]{1,12}?(?=而?是|在|[，,。！!\\s]|$)");
 
     private CorrectionParser() {}
 
     /** Removes the negated part of a correction: 不是3号楼 是5号楼 becomes 是5号楼. */
     public static String withoutNegatedPart(String words) {
-        String rest = DENIED.matcher(words).replaceAll("").strip();
+        String rest = DENIED.replaceAll(words, "").strip();
         Matcher ours = OURS.matcher(rest);
         if (ours.matches()) {
             return ours.group(1).strip();

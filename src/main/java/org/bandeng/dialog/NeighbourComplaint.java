@@ -8,6 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bandeng.chinese.TextPattern;
 
 /** A report about a neighbour. Its place is never the complainant's flat, because staff would knock at her door. Pure. */
 public final class NeighbourComplaint {
@@ -21,34 +22,34 @@ public final class NeighbourComplaint {
     private static final Pattern REPAIR = Pattern.compile("漏|渗|滴水|裂|[停没][水电气网]|跳闸|坏了|不[热亮]|下水|水管|管道|暖气|马桶");
 
     /** What somebody has broken is a complaint about them, unless water is coming in. */
-    private static final Pattern DEED =
-            Pattern.compile("[把被给][^,。 ]{1,12}[坏裂]|[刮划蹭砸踩撞咬踢撬扎弄搞烫震][坏裂]|[烧压碰][坏裂]了?我|[扔抛泼偷骂]|故意|烟头");
+    private static final TextPattern DEED =
+            TextPattern.compile("[把被给][^,。 ]{1,12}[坏裂]|[刮划蹭砸踩撞咬踢撬扎弄搞烫震][坏裂]|[烧压碰][坏裂]了?我|[扔抛泼偷骂]|故意|烟头");
 
     private static final Pattern LEAK = Pattern.compile("漏|渗|滴水");
 
     private static final int MAX_LENGTH = 600;
     private static final String NUMERALS = "零一二三四五六七八九";
-    private static final Pattern SPELLED_ROOM = Pattern.compile("[一二三四五六七八九]{1,2}零[一二三四五六七八九]");
+    private static final TextPattern SPELLED_ROOM = TextPattern.compile("[一二三四五六七八九]{1,2}零[一二三四五六七八九]");
 
     private static final String ROOM = "(?<![0-9.])(?!1(?:10|19|20)(?![0-9]))[1-9][0-9]?(?:0[1-9]|1[0-9])"
             + "(?![0-9.]|天(?!天)|[年月日元块路点度平斤米次分多个号])";
     private static final String NEIGHBOUR = "(?<![住在号栋幢0-9上下])(?:楼[上下]|隔壁|对门|邻居|对方)(?!单元|楼|小区|[上下])";
     private static final String HOUSEHOLD = "室?的?(?:那[家户]|住户|业主|租户|人家?|家(?![门里]))";
 
-    private static final Pattern ANY_ROOM = Pattern.compile(ROOM);
-    private static final Pattern ANY_NEIGHBOUR = Pattern.compile(NEIGHBOUR);
+    private static final TextPattern ANY_ROOM = TextPattern.compile(ROOM);
+    private static final TextPattern ANY_NEIGHBOUR = TextPattern.compile(NEIGHBOUR);
 
     /** 楼下 alone is mostly the yard, and 邻居也 or 邻居说 calls a witness. */
-    private static final Pattern ACCUSED = Pattern.compile("(?!楼下(?!的?" + ROOM + "|" + HOUSEHOLD + "))" + NEIGHBOUR
+    private static final TextPattern ACCUSED = TextPattern.compile("(?!楼下(?!的?" + ROOM + "|" + HOUSEHOLD + "))" + NEIGHBOUR
             + "(?!家?们?(?:[也都说]|正常|没事|反映|的灯))|(?<![我是住])" + ROOM + "(?:" + HOUSEHOLD + "|室?(?:[把又总]|老是|天天|每天|在楼道))");
 
-    private static final Pattern SPEAKER_BEFORE = Pattern.compile(
+    private static final TextPattern SPEAKER_BEFORE = TextPattern.compile(
             "(?:[我俺]们?(?:家?[住是]|家)|本人|家住)(?:(?!" + NEIGHBOUR + "|投诉|举报)[^,。 ]|[, ](?=[0-9]+单元)){0,16}$");
     private static final Pattern SPEAKER_AFTER =
             Pattern.compile("室?的?(?:[和跟与被]|[,。 ].*?)?(?:" + NEIGHBOUR + "(?![都也])|我家|是我)");
-    private static final Pattern ACCUSED_BEFORE = Pattern.compile("(?:" + NEIGHBOUR + "|投诉|举报)[^,。 ]*$");
+    private static final TextPattern ACCUSED_BEFORE = TextPattern.compile("(?:" + NEIGHBOUR + "|投诉|举报)[^,。 ]*$");
 
-    private static final Pattern ROOM_OF_PLACE = Pattern.compile("(?<![0-9A-Za-z])([0-9]{1,2})[0-9]{2}(?=[A-Z]?室?$)");
+    private static final TextPattern ROOM_OF_PLACE = TextPattern.compile("(?<![0-9A-Za-z])([0-9]{1,2})[0-9]{2}(?=[A-Z]?室?$)");
 
     private final String text;
 
@@ -60,12 +61,12 @@ public final class NeighbourComplaint {
     public static Optional<NeighbourComplaint> in(String category, String words) {
         String text = normalize(words);
         boolean repair =
-                (DEED.matcher(text).find() ? LEAK : REPAIR).matcher(text).find();
+                (DEED.occursIn(text) ? LEAK : REPAIR).matcher(text).find();
         boolean complains = CATEGORIES.contains(category)
-                ? !repair || ANY_NEIGHBOUR.matcher(text).find()
+                ? !repair || ANY_NEIGHBOUR.occursIn(text)
                 : !repair
                         && !category.equals(UTILITIES)
-                        && ACCUSED.matcher(text).find();
+                        && ACCUSED.occursIn(text);
         return complains ? Optional.of(new NeighbourComplaint(text)) : Optional.empty();
     }
 
@@ -81,7 +82,7 @@ public final class NeighbourComplaint {
 
     /** Returns whether the words point away from the resident's own flat: 楼上, 隔壁. */
     public static boolean pointsAtNeighbour(String words) {
-        return ANY_NEIGHBOUR.matcher(words).find();
+        return ANY_NEIGHBOUR.occursIn(words);
     }
 
     /**
@@ -126,11 +127,11 @@ public final class NeighbourComplaint {
         return rooms().anyMatch(this::isCalledOwn)
                 ? rooms().anyMatch(each -> each.group().equals(room.group()) && isCalledOwn(each))
                 : SPEAKER_AFTER.matcher(text.substring(room.end())).lookingAt()
-                        && !ACCUSED_BEFORE.matcher(before).find();
+                        && !ACCUSED_BEFORE.occursIn(before);
     }
 
     private boolean isCalledOwn(MatchResult room) {
-        return SPEAKER_BEFORE.matcher(text.substring(0, room.start())).find();
+        return SPEAKER_BEFORE.occursIn(text.substring(0, room.start()));
     }
 
     /** 楼下 gives no floor, because it may be the yard or a shop. */

@@ -1,20 +1,19 @@
 package org.bandeng.dialog;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bandeng.chinese.TextPattern;
+import org.bandeng.chinese.WordList;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The templates of notifications to residents.
- *
- * @param wording the templates by name
- */
-public record NotificationTexts(Map<String, Template> wording) {
+/** The templates of notifications to residents. */
+public final class NotificationTexts {
 
     /** The placeholders that a notification may use. */
     public static final Set<String> PLACEHOLDERS = Set.of(
@@ -45,10 +44,21 @@ public record NotificationTexts(Map<String, Template> wording) {
     public static final String KIND = "kind";
 
     /** Matches the doubled punctuation that results when an inserted value already ends a sentence. */
-    private static final Pattern DOUBLED_PUNCTUATION = Pattern.compile("([。！？!?])。");
+    private static final TextPattern DOUBLED_PUNCTUATION = TextPattern.compile("([。！？!?])。");
 
-    public NotificationTexts {
-        wording = Map.copyOf(wording);
+    private final Map<String, Template> wording;
+
+    // The notices that are lists of words, split when they are first needed.
+    private final Map<String, WordList> wordLists = new ConcurrentHashMap<>();
+    private final Map<String, List<String>> normalizedLists = new ConcurrentHashMap<>();
+
+    public NotificationTexts(Map<String, Template> wording) {
+        this.wording = Map.copyOf(wording);
+    }
+
+    /** Returns the templates by name. */
+    public Map<String, Template> wording() {
+        return wording;
     }
 
     /** Renders the named notification. */
@@ -57,9 +67,7 @@ public record NotificationTexts(Map<String, Template> wording) {
         if (template == null) {
             throw new IllegalArgumentException("There is no notice \"" + name + "\"");
         }
-        return DOUBLED_PUNCTUATION
-                .matcher(template.fill(key -> values.getOrDefault(key, "")))
-                .replaceAll("$1");
+        return DOUBLED_PUNCTUATION.replaceAll(template.fill(key -> values.getOrDefault(key, "")), "$1");
     }
 
     /** Returns the named text as a part of a reply. */
@@ -87,16 +95,31 @@ public record NotificationTexts(Map<String, Template> wording) {
                                 .isEmpty()))
                 .map(line -> line.fill(blank -> values.getOrDefault(blank, "")))
                 .collect(Collectors.joining("\n"));
-        return DOUBLED_PUNCTUATION.matcher(lines).replaceAll("$1");
+        return DOUBLED_PUNCTUATION.replaceAll(lines, "$1");
     }
 
     /** Returns whether the text is one of the phrases of the notice {@code LIST-words}, and no question. */
     public boolean isListed(String list, String text) {
-        return !AnswerPatterns.hasQuestionMark(text) && listed(list).anyMatch(AnswerPatterns.normalize(text)::equals);
+        return !AnswerPatterns.hasQuestionMark(text) && normalized(list).contains(AnswerPatterns.normalize(text));
     }
 
     Stream<String> listed(String list) {
-        return Stream.of(render(list + "-words", Map.of()).split("/")).map(AnswerPatterns::normalize);
+        return normalized(list).stream();
+    }
+
+    /** Returns the words of the notice {@code LIST-words}. */
+    public WordList words(String list) {
+        return wordLists.computeIfAbsent(
+                list, name -> new WordList(split(name).map(String::strip).toList()));
+    }
+
+    private List<String> normalized(String list) {
+        return normalizedLists.computeIfAbsent(
+                list, name -> split(name).map(AnswerPatterns::normalize).toList());
+    }
+
+    private Stream<String> split(String list) {
+        return Stream.of(render(list + "-words", Map.of()).split("/"));
     }
 
     /** An office's wording from the first release may be meant for one kind of activity or poll. */

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.bandeng.chinese.TextPattern;
 
 /** Parses a rating from 1 to 5: 5, 五星, 给5分吧, 非常满意, ⭐⭐⭐⭐, 👍. A comment may follow: 5分 师傅辛苦了. */
 public final class RatingParser {
@@ -38,34 +38,34 @@ public final class RatingParser {
             Map.entry("不是很满意", 2),
             Map.entry("没修好", 1));
 
-    private static final Pattern STARS = Pattern.compile("[⭐★🌟]{1,5}");
+    private static final TextPattern STARS = TextPattern.compile("[⭐★🌟]{1,5}");
 
     /** WeChat sends its own emoticons as text in brackets. */
-    private static final Pattern THUMB_UP = Pattern.compile("(?:👍|💯|\\[强]){1,9}");
+    private static final TextPattern THUMB_UP = TextPattern.compile("(?:👍|💯|\\[强]){1,9}");
 
-    private static final Pattern THUMB_DOWN = Pattern.compile("(?:👎|\\[弱]){1,9}");
+    private static final TextPattern THUMB_DOWN = TextPattern.compile("(?:👎|\\[弱]){1,9}");
 
     /** Whitespace, skin tone modifiers and the emoji variation selector. */
-    private static final Pattern EMOJI_MODIFIERS = Pattern.compile("[\\s\\x{FE0F}\\x{1F3FB}-\\x{1F3FF}]");
+    private static final TextPattern EMOJI_MODIFIERS = TextPattern.compile("[\\s\\x{FE0F}\\x{1F3FB}-\\x{1F3FF}]");
 
     private static final String POINTS = "(?:我?[打给]个?)?(?:[1-5１-５一二两三四五](?:分|颗?星)|满分)(?:好评|吧)?";
 
     private static final String PAUSE = "[\\s，,。.！!、~～]{1,3}";
 
     /** A rating before or after a comment. 不满意 does not count after it, because a new complaint may end so. */
-    private static final List<Pattern> WITH_COMMENT = List.of(
-            Pattern.compile(
+    private static final List<TextPattern> WITH_COMMENT = List.of(
+            TextPattern.compile(
                     "(?s)(?<score>%s|(?:非常|很|十分|特别|比较|挺|不太)?不?满意|一般般?(?=[，,](?!.*(?:[早晚]上|半夜|[0-9点]))))(?:%s+|(?=谢))(?<comment>\\S.{0,300})"
                             .formatted(POINTS, PAUSE)),
-            Pattern.compile("(?s)^(?!.{0,300}(?:号楼|单元|栋))(?<comment>.{1,300}?)%s(?<score>%s|(?:非常|很|挺)?满意)[。！!]?"
+            TextPattern.compile("(?s)^(?!.{0,300}(?:号楼|单元|栋))(?<comment>.{1,300}?)%s(?<score>%s|(?:非常|很|挺)?满意)[。！!]?"
                     .formatted(PAUSE, POINTS)));
 
     /** The words around the score, as in 打5分吧. */
-    private static final Pattern SCORE_AFFIXES =
-            Pattern.compile("^我?[打给]个?|(?:(?<!满)分|(?<=.)好评|星|颗星|了|的|吧|哦|啊|呀){1,5}$");
+    private static final TextPattern SCORE_AFFIXES =
+            TextPattern.compile("^我?[打给]个?|(?:(?<!满)分|(?<=.)好评|星|颗星|了|的|吧|哦|啊|呀){1,5}$");
 
     /** A rating that replaces an earlier one: 按错了 是5分, 改成满意. */
-    private static final Pattern CORRECTION = Pattern.compile(
+    private static final TextPattern CORRECTION = TextPattern.compile(
             "(?s)^(?!.*(?:[0-9]{4}|不[是想要该][很满非给打]|(?:别|不[要用])改[成为]|不是.分?[的啊吧。！!]{0,2}$))(?:(?:.{0,12}[按点打选看发])?(?:错了|反了|手滑|不对)|(?=.{0,6}改[成为])|不是.分?)(?:.{0,12}?(?:是|改[成为]|[想要该][打给]))?[\\s，,。！!了]{0,4}(?<score>(?:"
                     + POINTS + "|(?:非常|很|不太)?不?满意|一般)|(?<digit>[1-5]))[的啊吧。！!]{0,2}");
 
@@ -73,19 +73,19 @@ public final class RatingParser {
     private static final String NO_MEASURE = "(?!\\s*(?:单元|楼(?![道梯上下])|[号栋幢座层室期区个盏次]|天(?![天花台黑])|点(?!赞)|小时|分钟))";
 
     /** A digit before a comment. A numbered list is none. */
-    private static final Pattern LEADING_DIGIT =
-            Pattern.compile("(?s)^[1-5１-５]" + NO_MEASURE + "(?=[\\s，,。！!]+\\p{IsHan})(?!.*[\\s，,。；;][1-5][\\s，,、.])");
+    private static final TextPattern LEADING_DIGIT =
+            TextPattern.compile("(?s)^[1-5１-５]" + NO_MEASURE + "(?=[\\s，,。！!]+\\p{IsHan})(?!.*[\\s，,。；;][1-5][\\s，,、.])");
 
     /** A score with its unit, or a digit that stands alone. A denied one is none: 不想给5分, 一分不交. */
-    private static final Pattern ANYWHERE = Pattern.compile(
+    private static final TextPattern ANYWHERE = TextPattern.compile(
             "(?<![不别没][^，,。\\s]{0,3})(?<![0-9十第])(?:[1-5一二两三四五](?:分(?![钟不都也钱])|颗?星(?!期))|满分)|(?<![^，,。\\s])[1-5](?![^，,。\\s])"
                     + NO_MEASURE);
 
     /** A caption of the scale that is a clause of its own. */
-    private static final Pattern CAPTION = Pattern.compile("(?<![^，,。！!\\s我们])(?:非常|很|十分|特别|比较|挺)?不?满意(?![^，,。！!\\s])");
+    private static final TextPattern CAPTION = TextPattern.compile("(?<![^，,。！!\\s我们])(?:非常|很|十分|特别|比较|挺)?不?满意(?![^，,。！!\\s])");
 
     /** Words with a ticket's number may be about another rating. */
-    private static final Pattern MISTAKE = Pattern.compile("(?s)(?!.*[0-9]{4}).*(?:[按点打选看发搞弄][错反]|我(?:以为|当)|手滑|误会).*");
+    private static final TextPattern MISTAKE = TextPattern.compile("(?s)(?!.*[0-9]{4}).*(?:[按点打选看发搞弄][错反]|我(?:以为|当)|手滑|误会).*");
 
     private RatingParser() {}
 
@@ -120,7 +120,7 @@ public final class RatingParser {
 
     /** Finds the one score that stands anywhere in words which are known to be a rating: 能用了 给3分吧 老坏. */
     public static OptionalInt find(String words) {
-        Pattern stated = ANYWHERE.matcher(words).find() ? ANYWHERE : CAPTION;
+        TextPattern stated = ANYWHERE.occursIn(words) ? ANYWHERE : CAPTION;
         List<String> scores =
                 stated.matcher(words).results().map(MatchResult::group).toList();
         return scores.size() == 1 ? parse(scores.get(0)) : OptionalInt.empty();
@@ -144,7 +144,7 @@ public final class RatingParser {
     }
 
     private static OptionalInt parseEmoji(String words) {
-        String pictures = EMOJI_MODIFIERS.matcher(words).replaceAll("");
+        String pictures = EMOJI_MODIFIERS.replaceAll(words, "");
         if (STARS.matcher(pictures).matches()) {
             return OptionalInt.of(pictures.codePointCount(0, pictures.length()));
         }
@@ -159,7 +159,7 @@ public final class RatingParser {
         if (pictured.isPresent()) {
             return pictured;
         }
-        String plain = SCORE_AFFIXES.matcher(AnswerPatterns.normalize(words)).replaceAll("");
+        String plain = SCORE_AFFIXES.replaceAll(AnswerPatterns.normalize(words), "");
         Integer said = WORDS.get(plain);
         if (said != null) {
             return OptionalInt.of(said);

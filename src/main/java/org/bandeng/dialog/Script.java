@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.dialog.slot.PlaceSlot;
@@ -131,12 +132,12 @@ public record Script(Head head, List<Step> steps, List<Line> lines, Map<String, 
 
     /** Whether one of its questions is for a place. */
     public boolean asksForPlace() {
-        return questions().anyMatch(question -> question.kind() instanceof PlaceSlot);
+        return hasStep(step -> step instanceof Step.Ask ask && ask.question().kind() instanceof PlaceSlot);
     }
 
     /** Whether the script opens a ticket. Such a dialog can be paused and resumed. */
     public boolean opensTicket() {
-        return steps.stream().anyMatch(Step.OpenTicket.class::isInstance);
+        return hasStep(step -> step instanceof Step.OpenTicket);
     }
 
     /** Whether the script opens tickets, and none of them is an emergency. */
@@ -146,8 +147,7 @@ public record Script(Head head, List<Step> steps, List<Line> lines, Map<String, 
 
     /** Whether the script looks up answers in the FAQ. */
     public boolean answersQuestions() {
-        return steps.stream()
-                .anyMatch(step -> step instanceof Step.Perform perform && perform.action() == Step.Action.FIND_ANSWER);
+        return hasStep(step -> step instanceof Step.Perform perform && perform.action() == Step.Action.FIND_ANSWER);
     }
 
     /** Whether only other scripts start this one. */
@@ -189,5 +189,14 @@ public record Script(Head head, List<Step> steps, List<Line> lines, Map<String, 
      */
     public boolean hasFewExamples() {
         return head.examples().size() < 100;
+    }
+
+    private boolean hasStep(Predicate<Step> wanted) {
+        for (int i = 0; i < steps.size(); i++) {
+            if (wanted.test(steps.get(i))) {
+                return true;
+            }
+        }
+        return false;
     }
 }

@@ -4,7 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.bandeng.chinese.TextPattern;
 
 /**
  * A text with {@code {name}} placeholders.
@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  */
 public record Template(String text) {
 
-    private static final Pattern NAME = Pattern.compile("\\{([^{}\\s]+)}");
+    private static final TextPattern NAME = TextPattern.compile("\\{([^{}\\s]+)}");
 
     /** Returns the placeholder names in order. */
     public Set<String> names() {

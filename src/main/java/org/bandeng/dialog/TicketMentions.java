@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.bandeng.chinese.TextPattern;
 import org.bandeng.dialog.ReplyPart.Kind;
 import org.jspecify.annotations.Nullable;
 
@@ -20,8 +21,8 @@ final class TicketMentions {
     /** The number as authors write it, with what it is about in brackets. */
     private static final Pattern NUMBER = Pattern.compile("编号 ?\\{ticket\\.number}(（[^（）]{1,80}）)? ?");
 
-    private static final Pattern MENTION = Pattern.compile(NUMBER.pattern() + "|\\{ticket\\.office}|\\{ticket\\.line}");
-    private static final Pattern SHOWN_NUMBER = Pattern.compile("编号 ?([0-9]{1,12})");
+    private static final TextPattern MENTION = TextPattern.compile(NUMBER.pattern() + "|\\{ticket\\.office}|\\{ticket\\.line}");
+    private static final TextPattern SHOWN_NUMBER = TextPattern.compile("编号 ?([0-9]{1,12})");
 
     private final NotificationTexts texts;
     private final StringBuilder said = new StringBuilder();
@@ -137,7 +138,7 @@ final class TicketMentions {
 
     private boolean isOnlyTicket(String number) {
         return SHOWN_NUMBER
-                .matcher(said)
+                .matcher(said.toString())
                 .results()
                 .map(shown -> shown.group(1))
                 .distinct()

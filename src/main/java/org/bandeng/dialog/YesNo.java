@@ -6,6 +6,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.bandeng.chinese.TextPattern;
 
 /** How a text answers a yes-or-no question. This is the only reader of yes and no: the more a wrong yes would cost, the stricter the method. */
 public enum YesNo {
@@ -37,26 +38,26 @@ public enum YesNo {
     private static final Pattern NOBODY = Pattern.compile("(里面|里头|现在|电梯里)*+(都)?没(有)?(老?人|小?孩|困).{0,6}|.{1,4}[不没]在里.?");
 
     /** 不同的 我说西门, 两回事. */
-    private static final Pattern NO_IN_OWN_WORDS = Pattern.compile(
+    private static final TextPattern NO_IN_OWN_WORDS = TextPattern.compile(
             "(?<![是要用])不(?:是|用|一样)(?:的|了|吧)?$|^(?:[嗯哦](?=不是|不用|不一样)|[嗯哦是](?=另|别|两))?(不(?!错|好意思|记得|想说|知道|太?清楚|太?确定|晓得|好说)|没(?!错|问题|听|注意|看清)|别|否|错|两回事|两码事|另外|另一|我说的是)");
 
     /** A resident who cannot tell gets a ticket of their own. Staff can merge two tickets, but would miss a lost report. */
-    private static final Pattern OWN_TICKET =
-            Pattern.compile("(?<!(?:不[用要必]|别)(?:再|给我)?)(?:单独|另外?|重新)(?:给我)?[报登开]|(?:哪|怎么|咋|不)知道[他她]");
+    private static final TextPattern OWN_TICKET =
+            TextPattern.compile("(?<!(?:不[用要必]|别)(?:再|给我)?)(?:单独|另外?|重新)(?:给我)?[报登开]|(?:哪|怎么|咋|不)知道[他她]");
 
     /** The resident is content that the problem is known: 哦有人报了啊那行. The whole text must say nothing else. */
     private static final Pattern CONTENT = Pattern.compile(
             "[哦噢嗯啊]{0,3}(?:(?:原来|已经|有人|邻居|别人){0,3}报过?了[啊呀]?)?(?:那就?|就)(?:行|好|成|可以|等着?|放心)[了吧啊]{0,2}(?:谢谢)?");
 
     /** 嗯 是同一个灯, 就是那几盏. */
-    private static final Pattern YES_IN_OWN_WORDS = Pattern.compile(
+    private static final TextPattern YES_IN_OWN_WORDS = TextPattern.compile(
             "^(?!.*(?:吗|(?<!嗯)哪|多久|多少))(嗯|当然|没问题|对(?!不(?![用要必])|[面门了])|是(?!不)|就是|没错|不错|好(?!像)|可以|行(?!不)|愿意|要(?!不)|一样|一回事|同一|应该是|同意|[中得]$)");
 
     private static final Pattern SHORT_REPLY =
             Pattern.compile("(?:不?(?:好|行|可以|要|用|是|对|能)|不|ok|嗯|没问题|没有|算|取消){1,3}[的啊呀吧了嘞]?");
 
     /** A word that is said up to four times, with an 嗯 before it or a particle of a dialect after it: 对对对, 不用不用, 嗯是的, 是嘞. */
-    private static final Pattern STRESSED = Pattern.compile("嗯?(.{1,3}?)\\1{0,3}[嘞滴哩噻]?");
+    private static final TextPattern STRESSED = TextPattern.compile("嗯?(.{1,3}?)\\1{0,3}[嘞滴哩噻]?");
 
     private static final Pattern CLAUSE_END = Pattern.compile("[，,。.！!；;、\\s]+");
 
@@ -95,10 +96,10 @@ public enum YesNo {
             return bare;
         }
         int number = AnswerPatterns.ordinal(text);
-        if (number == 2 || NO_IN_OWN_WORDS.matcher(plain).find()) {
+        if (number == 2 || NO_IN_OWN_WORDS.occursIn(plain)) {
             return NO;
         }
-        return number == 1 || YES_IN_OWN_WORDS.matcher(plain).find() ? YES : OTHER;
+        return number == 1 || YES_IN_OWN_WORDS.occursIn(plain) ? YES : OTHER;
     }
 
     /** Reads whether a neighbour has reported the same problem. 没人被困 does not answer that. */
@@ -110,7 +111,7 @@ public enum YesNo {
         if (ofPresence(plain).isAnswer()) {
             return OTHER;
         }
-        return OWN_TICKET.matcher(plain).find() ? NO : inOwnWords(text);
+        return OWN_TICKET.occursIn(plain) ? NO : inOwnWords(text);
     }
 
     private static YesNo ofPresence(String plain) {

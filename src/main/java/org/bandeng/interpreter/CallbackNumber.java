@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.bandeng.chinese.TextPattern;
 import org.bandeng.dialog.Answer;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.slot.SlotType;
@@ -14,8 +15,8 @@ import org.bandeng.dialog.slot.SlotType;
  */
 record CallbackNumber(String text) {
 
-    private static final Pattern DIGITS =
-            Pattern.compile("[0-9][0-9 .()（）\\p{Pd}]{5,40}[0-9]|[零〇幺一二三四五六七八九][零〇幺一二三四五六七八九 ]{6,20}");
+    private static final TextPattern DIGITS =
+            TextPattern.compile("[0-9][0-9 .()（）\\p{Pd}]{5,40}[0-9]|[零〇幺一二三四五六七八九][零〇幺一二三四五六七八九 ]{6,20}");
 
     private static final String PHONE = "(?:电话|手机|号码|联系方式|号)";
 
@@ -23,7 +24,7 @@ record CallbackNumber(String text) {
             + "|师傅|管家|保安|房东|中介|厂家|商家|客服|公司|[0-9]{3}室?的)";
 
     /** The last of these before a number says whose it is. The first group is the sender. */
-    private static final Pattern OWNER = Pattern.compile("((?:[打找]给?|联系|通知|回)[我俺]|给[我俺][打回]|(?:[我俺]们?|本人)家?的?新?(?:"
+    private static final TextPattern OWNER = TextPattern.compile("((?:[打找]给?|联系|通知|回)[我俺]|给[我俺][打回]|(?:[我俺]们?|本人)家?的?新?(?:"
             + PHONE
             + "|是?[ :：]?$)|[我俺]留|换成|改成|改打|新号|(?<![别要用我])打(?:这个)?[ :：]?$)"
             + "|" + STRANGER + "(?:[的留给]{0,2}(?:联系)?" + PHONE + "|的是?[ :：]?$|给的|留[的了])"
@@ -34,10 +35,10 @@ record CallbackNumber(String text) {
             Pattern.compile("[ ,，]?(?:这个号?码?|这是)?(?:(?:一直|老是|总是|根本)?(?:打不通|没人接|不接|关机)(?![ ,，]?[就的再])"
                     + "|是?空号|停机|不用了|错了|是谁|是?" + STRANGER + "的(?:" + PHONE + "|[ ,，。吗]|$))");
 
-    private static final Pattern ABOUT_CALLING = Pattern.compile("电话|手机|座机|号码|联系|打|姓|叫|找我");
+    private static final TextPattern ABOUT_CALLING = TextPattern.compile("电话|手机|座机|号码|联系|打|姓|叫|找我");
 
-    private static final Pattern FILLERS =
-            Pattern.compile("电话|手机|座机|号码|联系|方式|谢谢|麻烦|师傅|可以|本人|[好的嗯哦行是我俺这个号打就吧啊哈了给你您留请找呀嘛噻转]|\\P{L}");
+    private static final TextPattern FILLERS =
+            TextPattern.compile("电话|手机|座机|号码|联系|方式|谢谢|麻烦|师傅|可以|本人|[好的嗯哦行是我俺这个号打就吧啊哈了给你您留请找呀嘛噻转]|\\P{L}");
 
     /** How far before a number its owner is named. */
     private static final int REACH = 16;
@@ -61,8 +62,7 @@ record CallbackNumber(String text) {
 
     /** Returns whether the message says nothing besides: 好，我电话138…. */
     boolean standsAlone() {
-        return FILLERS.matcher(DIGITS.matcher(text).replaceAll(""))
-                .replaceAll("")
+        return FILLERS.replaceAll(DIGITS.replaceAll(text, ""), "")
                 .isEmpty();
     }
 
@@ -71,7 +71,7 @@ record CallbackNumber(String text) {
                 .results()
                 .filter(digits -> parse(digits.group())
                         .filter(number -> number.value().length() > LONGEST_LOCAL
-                                || ABOUT_CALLING.matcher(text).find()
+                                || ABOUT_CALLING.occursIn(text)
                                 || standsAlone())
                         .isPresent())
                 .toList();

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.StringTokenizer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.bandeng.chinese.WordList;
 import org.springframework.core.io.ClassPathResource;
 
 /** Finds where one command of a message may end and the next begin. */
@@ -24,7 +25,7 @@ public final class Clauses {
     private static final String STOPS = "。！!？?；;\n";
 
     /** The words that announce another subject. They only allow a cut; the model decides. */
-    private static final List<String> CONNECTIVES = read("understanding/connectives.txt");
+    private static final WordList CONNECTIVES = new WordList(read("understanding/connectives.txt"));
 
     private Clauses() {}
 
@@ -47,7 +48,7 @@ public final class Clauses {
     }
 
     public static boolean beginsWithConnective(String text) {
-        return CONNECTIVES.stream().anyMatch(text::startsWith);
+        return CONNECTIVES.occursAt(text, 0);
     }
 
     private static int strength(String text, int at) {
@@ -55,7 +56,7 @@ public final class Clauses {
         if (isPunctuation(text.charAt(at))) {
             return 0;
         }
-        if (CONNECTIVES.stream().anyMatch(word -> text.startsWith(word, at))) {
+        if (CONNECTIVES.occursAt(text, at)) {
             return 3;
         }
         return STOPS.indexOf(before) >= 0 ? 2 : PAUSES.indexOf(before) >= 0 ? 1 : 0;

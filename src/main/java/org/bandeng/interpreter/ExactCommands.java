@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bandeng.chinese.MessageText;
+import org.bandeng.chinese.TextPattern;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.CorrectionParser;
 import org.bandeng.dialog.Input;
@@ -23,9 +23,9 @@ import org.bandeng.notification.ChatQuestion;
 public record ExactCommands(Situation situation, Message message) {
 
     /** The id of a tapped survey choice: rate:TICKET:SCORE. */
-    private static final Pattern TAPPED_RATING = Pattern.compile("rate:([0-9]{2,15}):([1-5])");
+    private static final TextPattern TAPPED_RATING = TextPattern.compile("rate:([0-9]{2,15}):([1-5])");
 
-    private static final Pattern TAPPED_FEATURE = Pattern.compile("([a-z-]{1,40}):([0-9]{1,18})(?::(.{0,40}))?");
+    private static final TextPattern TAPPED_FEATURE = TextPattern.compile("([a-z-]{1,40}):([0-9]{1,18})(?::(.{0,40}))?");
 
     /** A longer text that holds a slot's value may say more, so a model reads it. */
     private static final int LONGEST_BARE_ANSWER = 6;

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.bandeng.chinese.TextPattern;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.RatingParser;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the exact commands about tickets: 撤回 and 恢复, a score, a ticket's number and a position in a list. */
 public record ExactTicketCommands(Situation situation, Message message) {
 
-    private static final Pattern NUMBER = Pattern.compile("(?:查一下|查询|查)?(?:编号|工单号|工单|单号)?([0-9]{2,9})号?");
+    private static final TextPattern NUMBER = TextPattern.compile("(?:查一下|查询|查)?(?:编号|工单号|工单|单号)?([0-9]{2,9})号?");
 
     /** One message withdraws its tickets within this time. Nobody types two messages so fast. */
     private static final Duration ONE_TURN = Duration.ofSeconds(2);

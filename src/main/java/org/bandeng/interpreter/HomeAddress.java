@@ -2,7 +2,7 @@ package org.bandeng.interpreter;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import org.bandeng.chinese.TextPattern;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 public record HomeAddress(Place place, String name, PlaceDirectory directory) {
 
     /** Matches locations that belong to no unit, such as 3号楼西头墙角, 5号楼和6号楼当中 or 6号楼地库. */
-    private static final Pattern OUTDOORS = Pattern.compile(
+    private static final TextPattern OUTDOORS = TextPattern.compile(
             "(?:楼|栋|幢|座)[^，,。]{0,3}(?:[东西南北]头|[东西南北前后外侧背]面|[东西南北][侧边]|墙角|后身|门前|下面|下边|底下|房檐|楼前|楼后|外墙|楼下|门口|旁边|边上|中间|当中|之间|对面|附近|背后|后头|前头|空地|跟前|[前后外]边|底商|门市|门面|商铺|垃圾[桶箱站]|(?<![电线管])路)|[号栋幢]楼下(?!水)|(?:号楼|[栋幢])(?:[前后旁](?![天来两几些半阵段])|.{0,3}(?:草[坪地]|绿化带|花坛|井盖))|地库|车库|车位|停车场|车棚|充电[棚桩站]");
 
-    private static final Pattern AT_HOME = Pattern.compile("(?<!不是)[我咱俺]们?家|(?<![妈爸人居儿子友他她])家(?:里|门口)|我们楼|我们单元|我住的");
+    private static final TextPattern AT_HOME = TextPattern.compile("(?<!不是)[我咱俺]们?家|(?<![妈爸人居儿子友他她])家(?:里|门口)|我们楼|我们单元|我住的");
 
     /**
      * Creates the address of a room at a place.
@@ -51,19 +51,19 @@ public record HomeAddress(Place place, String name, PlaceDirectory directory) {
             return matchUsingHome(words, reading, homeAddress);
         }
         // 3号楼后面 is not the flat of somebody who lives in 3号楼.
-        boolean named = reading.places().size() == 1 && !AT_HOME.matcher(words).find();
+        boolean named = reading.places().size() == 1 && !AT_HOME.occursIn(words);
         return (named ? match(reading) : matchUsingHome(words, reading, homeAddress)).outdoors();
     }
 
     static boolean isOutdoors(String words) {
-        return OUTDOORS.matcher(words).find();
+        return OUTDOORS.occursIn(words);
     }
 
     private static PlaceMatch matchUsingHome(String words, PlaceReading reading, @Nullable HomeAddress homeAddress) {
         if (homeAddress == null) {
             return match(reading);
         }
-        return AT_HOME.matcher(words).find() || !reading.places().isEmpty()
+        return AT_HOME.occursIn(words) || !reading.places().isEmpty()
                 ? homeAddress.resolve(words, reading)
                 : match(reading);
     }
@@ -73,7 +73,7 @@ public record HomeAddress(Place place, String name, PlaceDirectory directory) {
         boolean half = reading.places().size() > 1
                 || (reading.places().size() == 1 && reading.places().get(0).kind() == Place.Kind.BUILDING);
         boolean around = reading.places().stream().anyMatch(each -> directory.isWithin(place, each));
-        boolean athome = nothing && AT_HOME.matcher(words).find();
+        boolean athome = nothing && AT_HOME.occursIn(words);
         if (!athome && !(half && around)) {
             return match(reading);
         }

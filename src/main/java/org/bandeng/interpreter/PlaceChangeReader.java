@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.bandeng.chinese.TextPattern;
 import org.bandeng.community.Place;
 import org.bandeng.dialog.CorrectionParser;
 import org.bandeng.dialog.NeighbourComplaint;
@@ -25,18 +26,18 @@ record PlaceChangeReader(KnownPlace known, String report, String script) {
     private static final Pattern CLAUSE_END = Pattern.compile("[，,。！!？?；;\\n]+| (?!(?<=[住在是] )" + NUMBER
             + "|(?<=(?:号楼|[栋幢座]) )" + NUMBER + "{1,2}单元|(?<=单元 )(?:[0-9]{3}|" + NUMBER + "{1,2}[楼层]))");
 
-    private static final Pattern MISTAKE = Pattern.compile(
+    private static final TextPattern MISTAKE = TextPattern.compile(
             "(?<!别.)错了|(?<!别)[说写打记搞弄报填发]错|说差了|[写记]成|不对(?![劲头])|更正|纠正|改[成到为一]|[楼栋元]改|地[址点]|我[说报写]的是|怎么[成写记是变]|应该[是在]|其实[是在]|才对|室?是我家|^不是[，, ]");
 
     /** A protest quotes the place that is wrong. */
-    private static final Pattern QUOTED =
-            Pattern.compile("(?:(?:怎么|咋)[写记变]?[成是]|[写记弄搞]成)[^了，,。 ]{1,14}(?:了|(?=[，,。 ]))");
+    private static final TextPattern QUOTED =
+            TextPattern.compile("(?:(?:怎么|咋)[写记变]?[成是]|[写记弄搞]成)[^了，,。 ]{1,14}(?:了|(?=[，,。 ]))");
 
-    private static final Pattern DENIED = Pattern.compile("(?:(?<!是)不是|不在|没在)([^，,。！!\\s是在]{1,12})");
+    private static final TextPattern DENIED = TextPattern.compile("(?:(?<!是)不是|不在|没在)([^，,。！!\\s是在]{1,12})");
 
     private static final Pattern LIVES_THERE =
             Pattern.compile("[我俺]们?(?:[^是]{0,5}住|[家屋]就?[是在0-9]|家地址|是" + NUMBER + ")|家住|现在住|^住|是我家");
-    private static final Pattern AT_HOME = Pattern.compile("[我俺]们?家|家里|屋里|厨房|卫生间|厕所|卧室|客厅|阳台|马桶");
+    private static final TextPattern AT_HOME = TextPattern.compile("[我俺]们?家|家里|屋里|厨房|卫生间|厕所|卧室|客厅|阳台|马桶");
     private static final Pattern IS_THERE = Pattern.compile("[我俺]们?(?:现在|人|这会儿?|正|就|还){0,2}在");
 
     /** Where the resident parks or charges meanwhile. */
@@ -50,22 +51,22 @@ record PlaceChangeReader(KnownPlace known, String report, String script) {
     private static final Pattern CONTRAST = Pattern.compile(
             "[修弄换装办]好|[修换装]了|[就都]好了|没事|没坏|没问题|没毛病|正常|亮着|好好的|是[好亮]的|人家|别的|上[次回]|以前|去年|怎么就|[就都]有(?!点)|[就都]没(?!有?人)");
 
-    private static final Pattern LIKEWISE = Pattern.compile("也|都(?!说)|还有|另外|一样");
-    private static final Pattern ALSO_THERE = Pattern.compile("也(?:是|这样|一样|[坏不没有停堵漏])");
-    private static final Pattern LANDMARK = Pattern.compile("靠|挨着|离|往|对面|对着|旁边|边上|附近|[下后前]面|底下");
-    private static final Pattern NEXT_DOOR = Pattern.compile("楼[上下]|隔壁|对门");
+    private static final TextPattern LIKEWISE = TextPattern.compile("也|都(?!说)|还有|另外|一样");
+    private static final TextPattern ALSO_THERE = TextPattern.compile("也(?:是|这样|一样|[坏不没有停堵漏])");
+    private static final TextPattern LANDMARK = TextPattern.compile("靠|挨着|离|往|对面|对着|旁边|边上|附近|[下后前]面|底下");
+    private static final TextPattern NEXT_DOOR = TextPattern.compile("楼[上下]|隔壁|对门");
 
     /** 灯在5号楼 and 就是东门那个 say where the problem is. The group is what they say it of. */
-    private static final Pattern SAYS_WHERE =
-            Pattern.compile("(?:^| |(.))(?:[是在]|门牌号?|房号)(?=[0-9a-zA-Z一二三四五六七八九十东西南北地负中])");
+    private static final TextPattern SAYS_WHERE =
+            TextPattern.compile("(?:^| |(.))(?:[是在]|门牌号?|房号)(?=[0-9a-zA-Z一二三四五六七八九十东西南北地负中])");
 
-    private static final Pattern FULL_ADDRESS = Pattern.compile("(?:号楼|[栋幢座]) ?" + NUMBER + "{1,2}单元");
+    private static final TextPattern FULL_ADDRESS = TextPattern.compile("(?:号楼|[栋幢座]) ?" + NUMBER + "{1,2}单元");
 
     /** Neither 2个 nor 明天2-4 is an address. */
     private static final Pattern NO_ADDRESS =
             Pattern.compile("第?[0-9一二两三四五六七八九十]{1,2}[个号]?|[^楼栋幢座元]{0,20}[天午晚周][^楼栋幢座元]{0,3}[0-9]-[0-9][^楼栋幢座元-]{0,20}");
 
-    private static final Pattern FILLERS = Pattern.compile(
+    private static final TextPattern FILLERS = TextPattern.compile(
             "不好意思|对不起|抱歉|麻烦|谢谢|师傅|刚才|刚刚|位置|地方|具体|准确|门口|拐角|旁边|边上|附近|对面|[东西南北前后里外][面边头侧]|楼[道梯]间?"
                     + "|电梯口|车位|顶上|上[面方]|那[盏根]|[和跟]|过来|一下|[a-zA-Z零一二两三四五六七八九十负号楼栋幢座单元层室区就是在我俺们家住这那个儿里边的了啊呀吧呢哦噢嗯哈嘛么啦哎对不别请你您说上下改]|\\P{L}");
 
@@ -76,7 +77,7 @@ record PlaceChangeReader(KnownPlace known, String report, String script) {
             return Optional.empty();
         }
         List<String> clauses = CLAUSE_END
-                .splitAsStream(QUOTED.matcher(text).replaceAll("，"))
+                .splitAsStream(QUOTED.replaceAll(text, "，"))
                 .filter(clause -> !clause.isBlank())
                 .toList();
         Predicate<String> lives = LIVES_THERE.asPredicate();
@@ -137,14 +138,14 @@ record PlaceChangeReader(KnownPlace known, String report, String script) {
     private Optional<PlaceChange.Kind> kindOf(PlaceMatch place, String naming, boolean plain, boolean mistake) {
         Place other = known.reader().placeWithId(place.one().value());
         boolean sameUnit = other != null && other.equals(known.place());
-        if (!mistake && LIKEWISE.matcher(naming).find()) {
+        if (!mistake && LIKEWISE.occursIn(naming)) {
             return Optional.of(PlaceChange.Kind.ALSO)
-                    .filter(also -> !sameUnit && ALSO_THERE.matcher(naming).find());
+                    .filter(also -> !sameUnit && ALSO_THERE.occursIn(naming));
         }
         if (sameUnit
                 && !isAboutNeighbour()
                 && !mistake
-                && NEXT_DOOR.matcher(naming).find()) {
+                && NEXT_DOOR.occursIn(naming)) {
             return Optional.empty();
         }
         return mistake && plain ? Optional.of(PlaceChange.Kind.CORRECTS) : byComparison(place, naming, plain, mistake);
@@ -161,7 +162,7 @@ record PlaceChangeReader(KnownPlace known, String report, String script) {
     }
 
     private boolean saysWhere(String words) {
-        return FULL_ADDRESS.matcher(words).find()
+        return FULL_ADDRESS.occursIn(words)
                 || SAYS_WHERE
                         .matcher(words)
                         .results()
@@ -172,14 +173,14 @@ record PlaceChangeReader(KnownPlace known, String report, String script) {
     private boolean isLandmark(@Nullable Place other, String naming) {
         return known.place() != null
                 && KnownPlace.isIndoors(other) != KnownPlace.isIndoors(known.place())
-                && LANDMARK.matcher(naming).find();
+                && LANDMARK.occursIn(naming);
     }
 
     /** A repair that was registered at the stored home and is really in another flat shows that the home is wrong. */
     private PlaceMatch homeIn(String text, PlaceMatch place, boolean mistake) {
         Place flat = known.reader().placeWithId(place.one().value());
         boolean own = isAtHome()
-                && AT_HOME.matcher(report).find()
+                && AT_HOME.occursIn(report)
                 && !isAboutNeighbour()
                 && flat != null
                 && flat.kind() == Place.Kind.UNIT
@@ -190,7 +191,7 @@ record PlaceChangeReader(KnownPlace known, String report, String script) {
     }
 
     boolean ownsMistake(String text) {
-        return MISTAKE.matcher(text).find()
+        return MISTAKE.occursIn(text)
                 || DENIED.matcher(text)
                         .results()
                         .anyMatch(denied ->
@@ -206,11 +207,9 @@ record PlaceChangeReader(KnownPlace known, String report, String script) {
     private boolean saysOnlyWhere(String words, PlaceMatch place) {
         Place named = known.reader().placeWithId(place.one().value());
         String said = report + known.name() + place.one().name() + (named == null ? "" : named.aliases());
-        String rest = DENIED.matcher(
-                        MISTAKE.matcher(QUOTED.matcher(words).replaceAll(" ")).replaceAll(" "))
-                .replaceAll(" ");
-        return FILLERS.matcher(rest)
-                        .replaceAll("")
+        String rest = DENIED.replaceAll(
+                        MISTAKE.replaceAll(QUOTED.replaceAll(words, " "), " "), " ");
+        return FILLERS.replaceAll(rest, "")
                         .chars()
                         .filter(sign -> said.indexOf(sign) < 0)
                         .count()
@@ -224,7 +223,7 @@ record PlaceChangeReader(KnownPlace known, String report, String script) {
     private boolean isInFlat() {
         return !isAboutNeighbour()
                 && (known.place() == null || KnownPlace.isIndoors(known.place()))
-                && (AT_HOME.matcher(report).find() || known.name().matches(".*[0-9]{3}\\D?"));
+                && (AT_HOME.occursIn(report) || known.name().matches(".*[0-9]{3}\\D?"));
     }
 
     /** Returns whether the known place was taken from the stored home. */

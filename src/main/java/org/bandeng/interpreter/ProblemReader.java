@@ -1,7 +1,6 @@
 package org.bandeng.interpreter;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -135,14 +134,12 @@ record ProblemReader(Situation situation, Message message) {
 
     /** Returns the words of the notice {@code LIST-words}. */
     Stream<String> wordsOf(String list) {
-        return Stream.of(situation.texts().render(list + "-words", Map.of()).split("/"))
-                .map(String::strip)
-                .filter(word -> !word.isEmpty());
+        return situation.texts().words(list).words().stream();
     }
 
     /** Returns whether the text holds one of the words of the notice {@code LIST-words}. */
     boolean has(String list, String text) {
-        return wordsOf(list).anyMatch(text::contains);
+        return situation.texts().words(list).occursIn(text);
     }
 
     private double probabilityAlone(String words, Predicate<Label> wanted) {

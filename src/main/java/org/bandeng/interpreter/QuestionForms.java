@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.bandeng.chinese.TextPattern;
 import org.springframework.core.io.ClassPathResource;
 import org.yaml.snakeyaml.Yaml;
 
@@ -33,30 +33,37 @@ public enum QuestionForms {
     ERASURE,
     NOT_ERASURE;
 
-    private static final Map<String, List<Pattern>> LISTS = read();
+    private static final Map<String, List<TextPattern>> LISTS = read();
+
+    private final String key = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
     public boolean occurIn(String text) {
-        return patterns().stream().anyMatch(pattern -> pattern.matcher(text).find());
+        for (TextPattern pattern : patterns()) {
+            if (pattern.occursIn(text)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     String removeFrom(String text) {
         String rest = text;
-        for (Pattern pattern : patterns()) {
-            rest = pattern.matcher(rest).replaceAll("_");
+        for (TextPattern pattern : patterns()) {
+            rest = pattern.replaceAll(rest, "_");
         }
         return rest;
     }
 
-    private List<Pattern> patterns() {
-        return Objects.requireNonNull(LISTS.get(name().toLowerCase(Locale.ROOT).replace('_', '-')), name());
+    private List<TextPattern> patterns() {
+        return Objects.requireNonNull(LISTS.get(key), key);
     }
 
-    private static Map<String, List<Pattern>> read() {
+    private static Map<String, List<TextPattern>> read() {
         try (InputStream file = new ClassPathResource("understanding/question-forms.yaml").getInputStream()) {
             Map<String, List<String>> lists = new Yaml().load(file);
             return lists.entrySet().stream()
                     .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, list -> list.getValue().stream()
-                            .map(Pattern::compile)
+                            .map(TextPattern::compile)
                             .toList()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,7 +1,6 @@
 package org.bandeng.interpreter;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,9 +48,6 @@ public enum Repair implements Coded {
     }
 
     List<String> words(NotificationTexts texts) {
-        return Stream.of(texts.render("repair-" + code() + "-words", Map.of()).split("/"))
-                .map(String::strip)
-                .filter(words -> !words.isEmpty())
-                .toList();
+        return texts.words("repair-" + code()).words();
     }
 }

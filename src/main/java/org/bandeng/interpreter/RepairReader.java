@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.bandeng.chinese.TextPattern;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.CandidateMatcher;
 import org.bandeng.dialog.Input;
@@ -17,12 +17,12 @@ import org.bandeng.dialog.YesNo;
 /** Reads the exact commands of the {@link Repair}s, typed or tapped, and the answers to their questions. */
 record RepairReader(Situation situation, Message message) {
 
-    private static final Pattern NUMBER = Pattern.compile("(?:编号|工单)?\\s*(?<![0-9])([0-9]{4,9})(?![0-9室])");
-    private static final Pattern EDGES = Pattern.compile("^[\\s\\p{P}]*+(?:改?[成到为]|应该是|是)?\\s*|[\\s。!！]++$");
+    private static final TextPattern NUMBER = TextPattern.compile("(?:编号|工单)?\\s*(?<![0-9])([0-9]{4,9})(?![0-9室])");
+    private static final TextPattern EDGES = TextPattern.compile("^[\\s\\p{P}]*+(?:改?[成到为]|应该是|是)?\\s*|[\\s。!！]++$");
 
-    private static final Pattern ASKS = Pattern.compile("什么时候|啥时|多久|几点|[吗么]$");
+    private static final TextPattern ASKS = TextPattern.compile("什么时候|啥时|多久|几点|[吗么]$");
 
-    private static final Pattern STATES = Pattern.compile("[也又太]|(?<!错)了|有人");
+    private static final TextPattern STATES = TextPattern.compile("[也又太]|(?<!错)了|有人");
 
     /** Just after a receipt, its ticket is meant, whatever others are open. */
     private static final Duration A_MOMENT = Duration.ofMinutes(15);
@@ -74,7 +74,7 @@ record RepairReader(Situation situation, Message message) {
                     return command(
                             repair,
                             named,
-                            EDGES.matcher(text.substring(words.length())).replaceAll(""));
+                            EDGES.replaceAll(text.substring(words.length()), ""));
                 }
             }
         }
@@ -156,7 +156,7 @@ record RepairReader(Situation situation, Message message) {
     /** An answer changes the place or the problem. Words that change both, or that announce a further matter, are a report. */
     private boolean isNewReport(Repair repair, KnownTicket ticket, String text) {
         // A place may be described by a thing that is often reported: 东门垃圾桶旁边.
-        boolean mayBePlace = repair == Repair.PLACE && !STATES.matcher(text).find();
+        boolean mayBePlace = repair == Repair.PLACE && !STATES.occursIn(text);
         if (!AnswerPatterns.describesProblem(text)
                 && (mayBePlace || !new ProblemReader(situation, message).isSureReport(text))) {
             return false;
@@ -180,7 +180,7 @@ record RepairReader(Situation situation, Message message) {
 
     /** 停车 starts a report and may be the answer. 人工 and 谢谢 are none. */
     private boolean isAboutSomethingElse(String text) {
-        return ASKS.matcher(text).find()
+        return ASKS.occursIn(text)
                 || YesNo.isYes(text)
                 || YesNo.isNo(text)
                 || AnswerPatterns.isRefusal(text)

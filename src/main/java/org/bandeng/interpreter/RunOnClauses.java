@@ -1,5 +1,6 @@
 package org.bandeng.interpreter;
 
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -14,7 +15,12 @@ record RunOnClauses(ProblemReader problems) {
 
     /** Returns the two halves, or else the clause. */
     Stream<String> split(String clause) {
-        OptionalInt cut = IntStream.range(1, clause.length() > LONGEST ? 0 : clause.length())
+        if (clause.length() > LONGEST || !problems.has("fault-end", clause)) {
+            return Stream.of(clause);
+        }
+        List<String> ends = problems.wordsOf("fault-end").filter(clause::contains).toList();
+        OptionalInt cut = IntStream.range(1, clause.length())
+                .filter(at -> ends.stream().anyMatch(end -> clause.startsWith(end, at - end.length())))
                 .filter(at -> areTwoProblems(clause.substring(0, at), clause.substring(at)))
                 .findFirst();
         return cut.isEmpty()
@@ -23,8 +29,7 @@ record RunOnClauses(ProblemReader problems) {
     }
 
     private boolean areTwoProblems(String first, String second) {
-        boolean ends = problems.wordsOf("fault-end").anyMatch(first::endsWith)
-                && problems.wordsOf("fault-end").noneMatch(second::startsWith);
+        boolean ends = problems.wordsOf("fault-end").noneMatch(second::startsWith);
         boolean complete =
                 problems.has("another", second) || problems.wordsOf("fault-end").anyMatch(second::endsWith);
         if (!ends || !complete || problems.has("consequence", second)) {

@@ -104,7 +104,7 @@ public record Situation(
 
     /** Returns the tickets that the sender has reported or follows. */
     public List<KnownTicket> reported() {
-        return tickets.stream().filter(ticket -> !ticket.isAssigned()).toList();
+        return tickets.isEmpty() ? tickets : tickets.stream().filter(ticket -> !ticket.isAssigned()).toList();
     }
 
     /** Returns the open ticket that the sender has heard of last, if that was within the given time. */
@@ -151,9 +151,9 @@ public record Situation(
 
     /** Returns the one ticket whose number the message names. A room can have the same number. */
     Optional<KnownTicket> ticketNamedIn(Message message) {
-        List<String> numbers = List.of(message.text().split("[^0-9]+"));
         List<KnownTicket> named = reported().stream()
-                .filter(ticket -> numbers.contains(ticket.number()))
+                .filter(ticket -> message.text().contains(ticket.number()))
+                .filter(ticket -> List.of(message.text().split("[^0-9]+")).contains(ticket.number()))
                 .filter(ticket -> message.words().analysis().place().places().stream()
                         .noneMatch(place -> place.name().contains(ticket.number())))
                 .toList();

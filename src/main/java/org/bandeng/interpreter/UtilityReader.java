@@ -6,8 +6,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.bandeng.chinese.TextPattern;
 import org.bandeng.community.Utility;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.NotificationTexts;
@@ -18,9 +18,9 @@ import org.bandeng.dialog.NotificationTexts;
 public record UtilityReader(NotificationTexts texts) {
 
     /** An emergency number, or a telephone number that somebody should ring. Other digits are an address. */
-    private static final Pattern NUMBER_TO_CALL = Pattern.compile("(?<![0-9])(?:110|119|120)(?![0-9])|[0-9]{7}");
+    private static final TextPattern NUMBER_TO_CALL = TextPattern.compile("(?<![0-9])(?:110|119|120)(?![0-9])|[0-9]{7}");
 
-    private static final Pattern LISTED_NUMBERS = Pattern.compile("\\p{Nd}[、,，/]\\s*\\p{Nd}");
+    private static final TextPattern LISTED_NUMBERS = TextPattern.compile("\\p{Nd}[、,，/]\\s*\\p{Nd}");
 
     /**
      * A utility in a text.
@@ -49,7 +49,7 @@ public record UtilityReader(NotificationTexts texts) {
     /** Returns the utility of a text that is known to be about an outage; empty unless it names just one, in one building. */
     public Optional<Utility> subjectOf(String text) {
         String rest = AnswerPatterns.normalize(text);
-        if (namesSeveralBuildings(text) || NUMBER_TO_CALL.matcher(rest).find()) {
+        if (namesSeveralBuildings(text) || NUMBER_TO_CALL.occursIn(rest)) {
             return Optional.empty();
         }
         List<Utility> named = new ArrayList<>();
@@ -68,7 +68,7 @@ public record UtilityReader(NotificationTexts texts) {
 
     /** Only one place is read from a text, and a notice may cover just that one. */
     private boolean namesSeveralBuildings(String text) {
-        return LISTED_NUMBERS.matcher(text).find()
+        return LISTED_NUMBERS.occursIn(text)
                 || words("outage-buildings").anyMatch(word -> text.indexOf(word) != text.lastIndexOf(word));
     }
 
@@ -92,7 +92,7 @@ public record UtilityReader(NotificationTexts texts) {
         }
         // Whoever names the water twice may have two things to say about it.
         boolean once = things(utility).allMatch(thing -> text.indexOf(thing) == text.lastIndexOf(thing));
-        return once && !NUMBER_TO_CALL.matcher(rest).find() && rest.codePoints().noneMatch(Character::isLetter);
+        return once && !NUMBER_TO_CALL.occursIn(rest) && rest.codePoints().noneMatch(Character::isLetter);
     }
 
     private Stream<String> names(Utility utility) {

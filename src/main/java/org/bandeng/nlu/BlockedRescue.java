@@ -1,13 +1,13 @@
 package org.bandeng.nlu;
 
 import java.util.Optional;
-import java.util.regex.Pattern;
+import org.bandeng.chinese.TextPattern;
 
 /** Finds an ambulance, a fire engine or a patient's car that cannot get through. The model takes these for a parking problem. */
 final class BlockedRescue {
 
     /** The number of a ticket or a flat may contain an emergency number. */
-    private static final Pattern OTHER_NUMBER = Pattern.compile("[0-9]{4,}");
+    private static final TextPattern OTHER_NUMBER = TextPattern.compile("[0-9]{4,}");
 
     private BlockedRescue() {}
 
@@ -17,7 +17,7 @@ final class BlockedRescue {
      * @param doubtful whether other words leave open that it is happening now
      */
     static Optional<DangerSigns.Sign> in(String message, boolean doubtful) {
-        String words = OTHER_NUMBER.matcher(message).replaceAll("_");
+        String words = OTHER_NUMBER.replaceAll(message, "_");
         String text = EmergencyWords.NOT_TRANSPORT.removeFrom(words);
         boolean drives = EmergencyWords.VEHICLE.occurIn(text)
                 || EmergencyWords.AMBULANCE.occurIn(text)

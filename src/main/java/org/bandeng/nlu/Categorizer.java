@@ -1,6 +1,5 @@
 package org.bandeng.nlu;
 
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,10 +71,13 @@ final class Categorizer {
     private static List<Analysis.Guess> ordered(Map<String, Double> probabilities) {
         return probabilities.entrySet().stream()
                 .map(entry -> new Analysis.Guess(entry.getKey(), entry.getValue()))
-                .sorted(Comparator.comparingDouble(Analysis.Guess::probability)
-                        .reversed()
-                        .thenComparing(Analysis.Guess::category))
+                .sorted(Categorizer::likelierFirst)
                 .toList();
+    }
+
+    private static int likelierFirst(Analysis.Guess one, Analysis.Guess other) {
+        int order = Double.compare(other.probability(), one.probability());
+        return order != 0 ? order : one.category().compareTo(other.category());
     }
 
     /**

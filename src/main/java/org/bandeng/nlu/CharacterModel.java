@@ -10,7 +10,6 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -169,11 +168,12 @@ final class CharacterModel {
     Map<String, Double> probabilitiesOfPlain(String plain) {
         float[] outputs = margins.outputs(plain);
         double[] shares = new double[labels.size()];
+        double sum = 0;
         for (int i = 0; i < shares.length; i++) {
             // A model with two labels has only one output.
             shares[i] = Math.exp(i < outputs.length ? outputs[i] : 0);
+            sum += shares[i];
         }
-        double sum = Arrays.stream(shares).sum();
         Map<String, Double> byLabel = new HashMap<>();
         for (int i = 0; i < shares.length; i++) {
             byLabel.put(labels.get(i), shares[i] / sum);

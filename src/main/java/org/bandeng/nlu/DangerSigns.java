@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.bandeng.chinese.WordList;
 import org.springframework.core.io.ClassPathResource;
 import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.json.JsonMapper;
@@ -23,14 +24,20 @@ public final class DangerSigns {
     private static final DangerSigns SHIPPED = read("understanding/danger-signs.yaml");
 
     private final WordLists lists;
-    private final List<String> masked;
+    private final WordList masked;
+    private final WordList figures;
+    private final WordList doubts;
+    private final WordList signs;
 
     private DangerSigns(WordLists lists) {
         this.lists = lists;
         // 有没有 and 是不是 end like a denial, but deny nothing.
         Stream<String> questions =
                 lists.doubts.stream().filter(doubt -> lists.denials.stream().anyMatch(doubt::endsWith));
-        this.masked = Stream.concat(lists.everyday.stream(), questions).toList();
+        this.masked = new WordList(Stream.concat(lists.everyday.stream(), questions).toList());
+        this.figures = new WordList(lists.figures);
+        this.doubts = new WordList(lists.doubts);
+        this.signs = new WordList(lists.signs.values().stream().flatMap(kind -> kind.words.stream()).toList());
     }
 
     /**
@@ -88,16 +95,19 @@ public final class DangerSigns {
 
     private Optional<Sign> find(String text) {
         boolean doubtful =
-                text.length() > LONGEST_CALL_FOR_HELP || lists.doubts.stream().anyMatch(text::contains);
+                text.length() > LONGEST_CALL_FOR_HELP || doubts.occursIn(text);
         boolean earnest = lists.earnest.stream().anyMatch(text::contains);
-        return firstSign(mask(text, lists.figures), doubtful)
+        return firstSign(figures.replaceIn(text, "_"), doubtful)
                 .or(() -> firstSign(text, doubtful || !earnest))
                 .or(() -> BlockedRescue.in(text, doubtful)
                         .filter(sign -> lists.conditions.stream().noneMatch(text::contains)));
     }
 
     private Optional<Sign> firstSign(String text, boolean doubtful) {
-        List<String> clauses = CLAUSE_END.splitAsStream(mask(text, masked)).toList();
+        if (!signs.occursIn(text)) {
+            return Optional.empty();
+        }
+        List<String> clauses = CLAUSE_END.splitAsStream(masked.replaceIn(text, "_")).toList();
         return lists.signs.entrySet().stream()
                 .filter(kind -> kind.getValue().words.stream()
                         .filter(text::contains)
@@ -115,14 +125,6 @@ public final class DangerSigns {
             }
         }
         return false;
-    }
-
-    private static String mask(String text, List<String> words) {
-        String rest = text;
-        for (String word : words) {
-            rest = rest.replace(word, "_");
-        }
-        return rest;
     }
 
     private static DangerSigns read(String resource) {

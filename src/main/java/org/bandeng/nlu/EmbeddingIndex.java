@@ -1,11 +1,11 @@
 package org.bandeng.nlu;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 
 /**
  * Searches many embeddings, but compares only those whose {@link SimHash} is near. They lie in flat arrays, because fetching
@@ -70,26 +70,30 @@ final class EmbeddingIndex {
 
     /** Returns the positions whose hashes are at most the margin farther than the {@code count} nearest hashes. */
     private int[] candidates(long[] hash, int count) {
-        PriorityQueue<Integer> shortest = new PriorityQueue<>(Comparator.reverseOrder());
-        IntStream.Builder seen = IntStream.builder();
-        int reach = SimHash.BITS + 1;
+        int[] atDistance = new int[SimHash.BITS + 1];
+        int[] seen = new int[SimHash.BITS];
+        int size = 0;
+        int reach = SimHash.BITS;
+        int nearer = 0;
         for (int position = 0; position < units.length; position++) {
             int distance = SimHash.distance(hash, hashes, position);
             if (distance <= reach + MARGIN) {
-                seen.add(position);
-                if (distance < reach) {
-                    shortest.add(distance);
-                    if (shortest.size() > count) {
-                        shortest.remove();
-                        reach = shortest.element();
-                    }
+                seen = size < seen.length ? seen : Arrays.copyOf(seen, 2 * size);
+                seen[size++] = position;
+                atDistance[distance]++;
+                nearer += distance < reach ? 1 : 0;
+                while (nearer >= count) {
+                    nearer -= atDistance[--reach];
                 }
             }
         }
-        int limit = reach + MARGIN;
-        return seen.build()
-                .filter(position -> SimHash.distance(hash, hashes, position) <= limit)
-                .toArray();
+        int kept = 0;
+        for (int i = 0; i < size; i++) {
+            if (SimHash.distance(hash, hashes, seen[i]) <= reach + MARGIN) {
+                seen[kept++] = seen[i];
+            }
+        }
+        return Arrays.copyOf(seen, kept);
     }
 
     private float similarity(SentenceEmbedding embedding, int position) {

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.bandeng.chinese.TextPattern;
 
 /**
  * Detects danger to life in a message. It is trained on thousands of messages: emergencies, and others that use the same words
@@ -41,11 +42,11 @@ final class EmergencyDetector {
     private static final int WINDOW = 12;
 
     /** Polite phrases, as in 好的谢谢 着火了. They must not lower the score. */
-    private static final Pattern COURTESY = Pattern.compile(
+    private static final TextPattern COURTESY = TextPattern.compile(
             "(?<![^，,。.！!\\s])(?:好的?|行|嗯|你好|您好)?(?:谢谢你?们?|多谢|辛苦了?|麻烦(?:了|您了?)?|知道了|收到|师傅(?:已经)?来过?了|不用(?:来|修)了|算了|取消吧?|好的?)(?:[，,。.！!\\s]+|$)");
 
     /** Introductions, greetings and requests for action, which are the same in every report. */
-    private static final Pattern FORMALITIES = Pattern.compile(
+    private static final TextPattern FORMALITIES = TextPattern.compile(
             "我是[^，,。\\s]{0,10}?(?:业主|住户|租户|租客|居民|邻居)|(?:物业|管家|社区|师傅)?(?:[你您]好|在吗)|我?要?反映一?[个下](?:情况|问题|事)?|(?:麻烦|请)(?:尽快)?(?:处理|解决)一?下?|地址[是在：:][^，,。\\s]{0,20}[0-9元室楼栋](?![^，,。\\s])");
 
     /** Above this probability, the character model alone confirms an emergency. */
@@ -59,7 +60,7 @@ final class EmergencyDetector {
 
     private static final int SHORTEST_CLAUSE = 5;
     private static final Pattern SENTENCE_PART = Pattern.compile("[，,。！!？?；;\\s]+");
-    private static final Pattern NOT_NOW = Pattern.compile("上次|上回|昨|去年|那天|后来|原来|结果|以为|万一|要是|如果|演[习练]|新闻|电视|没事|出来了|灭了");
+    private static final TextPattern NOT_NOW = TextPattern.compile("上次|上回|昨|去年|那天|后来|原来|结果|以为|万一|要是|如果|演[习练]|新闻|电视|没事|出来了|灭了");
 
     /** Matches a message that only says that a sign of danger is absent. Examples alone do not outweigh 煤气味. */
     private static final Pattern DENIAL =
@@ -76,18 +77,18 @@ final class EmergencyDetector {
     private static final Pattern CLAUSE = Pattern.compile("(?<=[，,。！!？?；;\\n])");
 
     /** 没困人 and 里面没人 must not look like 困人 and 里面有人. */
-    private static final Pattern NOBODY = Pattern.compile(
+    private static final TextPattern NOBODY = TextPattern.compile(
             "(?:没有?|无|未)(?:困|夹|伤|压|砸)(?:着|到|住)?人?|(?:里面|里头|里边)(?:也|都)?没有?人|没有?人(?:在)?(?:里面|里头|被困|受伤|困)|没有?困住");
 
     /** Above the threshold for answers in a dialog, and below that for a second emergency. */
     private static final double BY_SIGN = 0.9;
 
     /** The examples are Chinese. A few contain Latin letters, so the model takes any other script for a sign of danger. */
-    private static final Pattern FOREIGN_LETTERS = Pattern.compile("[\\p{L}&&[^\\p{IsHan}]]+");
+    private static final TextPattern FOREIGN_LETTERS = TextPattern.compile("[\\p{L}&&[^\\p{IsHan}]]+");
 
     /** The number of a ticket or a flat that only contains an emergency number: 1120 好的 calls no ambulance. */
-    private static final Pattern OTHER_NUMBER =
-            Pattern.compile("(?<![0-9])(?=[0-9]{0,2}(?:110|119|120))[0-9]{4,5}(?![0-9])");
+    private static final TextPattern OTHER_NUMBER =
+            TextPattern.compile("(?<![0-9])(?=[0-9]{0,2}(?:110|119|120))[0-9]{4,5}(?![0-9])");
 
     /** Shorter text cannot be classified and must equal an example. */
     private static final int MIN_LENGTH = 3;
@@ -133,7 +134,7 @@ final class EmergencyDetector {
 
     /** Removes addresses, which say nothing about danger, and replaces "nobody is trapped" phrases with a neutral character. */
     static String normalized(String words) {
-        return NOBODY.matcher(PlainText.withoutAddress(words)).replaceAll("空");
+        return NOBODY.replaceAll(PlainText.withoutAddress(words), "空");
     }
 
     /** Returns the shared detector for the packaged examples. */
@@ -171,7 +172,7 @@ final class EmergencyDetector {
     }
 
     private Danger detectBySignOrModel(String message, TextAnalyses analyses) {
-        String words = OTHER_NUMBER.matcher(PlainText.withoutCodes(message)).replaceAll("");
+        String words = OTHER_NUMBER.replaceAll(PlainText.withoutCodes(message), "");
         Danger found = inContext(detectInMessage(words, analyses), words);
         String kind = Confinement.corrected(found.kind(), words);
         Danger model = kind.isEmpty() ? Danger.NONE : new Danger(kind, found.probability());
@@ -198,9 +199,8 @@ final class EmergencyDetector {
             return Danger.NONE;
         }
         Danger whole = detectInText(words, analyses);
-        String rest = COURTESY.matcher(
-                        FORMALITIES.matcher(analyses.withoutPersonalData(words)).replaceAll(""))
-                .replaceAll("");
+        String rest = COURTESY.replaceAll(
+                        FORMALITIES.replaceAll(analyses.withoutPersonalData(words), ""), "");
         Danger beside = rest.equals(words) || rest.isBlank() ? Danger.NONE : detectInText(rest, analyses);
         return beside.probability() > whole.probability() ? beside : whole;
     }
@@ -219,7 +219,7 @@ final class EmergencyDetector {
      * 电梯年检过期了，我被困住了，按钮也不灵.
      */
     private Danger detectInClause(String words, TextAnalyses analyses) {
-        if (NOT_NOW.matcher(words).find()) {
+        if (NOT_NOW.occursIn(words)) {
             return Danger.NONE;
         }
         return SENTENCE_PART
@@ -259,7 +259,7 @@ final class EmergencyDetector {
     private Danger detectInPiece(String written, TextAnalyses analyses) {
         String piece = verbatim.containsKey(written)
                 ? written
-                : FOREIGN_LETTERS.matcher(written).replaceAll("");
+                : FOREIGN_LETTERS.replaceAll(written, "");
         if (piece.length() < MIN_LENGTH || verbatim.containsKey(piece)) {
             String kind = verbatim.getOrDefault(piece, "");
             return new Danger(kind, kind.isEmpty() ? 0 : 1);

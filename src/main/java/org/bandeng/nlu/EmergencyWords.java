@@ -3,10 +3,12 @@ package org.bandeng.nlu;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import org.bandeng.chinese.WordList;
 import org.springframework.core.io.ClassPathResource;
 import org.yaml.snakeyaml.Yaml;
 
@@ -39,10 +41,10 @@ enum EmergencyWords {
     NO_WAY,
     WAITING;
 
-    private static final Map<String, List<String>> LISTS = read();
+    private static final Map<EmergencyWords, WordList> LISTS = indexed(read());
 
     boolean occurIn(String text) {
-        return words().stream().anyMatch(text.toLowerCase(Locale.ROOT)::contains);
+        return words().occursIn(text.toLowerCase(Locale.ROOT));
     }
 
     String removeFrom(String text) {
@@ -50,11 +52,20 @@ enum EmergencyWords {
     }
 
     String replaceIn(String text, String replacement) {
-        return words().stream().reduce(text, (rest, word) -> rest.replace(word, replacement));
+        return words().replaceIn(text, replacement);
     }
 
-    private List<String> words() {
-        return Objects.requireNonNull(LISTS.get(name().toLowerCase(Locale.ROOT).replace('_', '-')), name());
+    private WordList words() {
+        return Objects.requireNonNull(LISTS.get(this));
+    }
+
+    private static Map<EmergencyWords, WordList> indexed(Map<String, List<String>> file) {
+        Map<EmergencyWords, WordList> lists = new EnumMap<>(EmergencyWords.class);
+        for (EmergencyWords list : values()) {
+            String key = list.name().toLowerCase(Locale.ROOT).replace('_', '-');
+            lists.put(list, new WordList(Objects.requireNonNull(file.get(key), key)));
+        }
+        return lists;
     }
 
     private static Map<String, List<String>> read() {

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.bandeng.chinese.TextPattern;
 import org.bandeng.community.Fact;
 import org.bandeng.community.Office;
 import org.jspecify.annotations.Nullable;
@@ -32,23 +32,23 @@ public final class EverydayQuestions {
     private static final int LONGEST_NAME = 4;
 
     private static final Map<?, ?> FILE = read();
-    private static final Pattern COMMUNITY = contact("community");
-    private static final Pattern PROPERTY = contact("property");
-    private static final Pattern YOU = contact("you");
-    private static final Pattern REPAIRS = contact("repairs");
-    private static final Pattern PRESENCE = contact("presence");
-    private static final Pattern DAY = contact("day");
-    private static final Pattern FILLERS = contact("fillers");
-    private static final Pattern NO_CONTACT = contact("not");
-    private static final Pattern LEAD_IN = contact("lead-in");
-    private static final Pattern VISIT = pattern("follow-up", "visit");
-    private static final Pattern CALL = pattern("follow-up", "call");
-    private static final Pattern OTHER_OFFICE = pattern("follow-up", "other-office");
-    private static final Pattern INSTEAD = pattern("follow-up", "instead");
-    private static final Pattern ASKS_PRICE = pattern("price", "asks");
-    private static final Pattern PRICE_WORDS = pattern("price", "words");
-    private static final Pattern NO_LETTER = Pattern.compile("[^\\p{L}\\p{N}]");
-    private static final Map<Detail, Pattern> DETAILS = new EnumMap<>(
+    private static final TextPattern COMMUNITY = contact("community");
+    private static final TextPattern PROPERTY = contact("property");
+    private static final TextPattern YOU = contact("you");
+    private static final TextPattern REPAIRS = contact("repairs");
+    private static final TextPattern PRESENCE = contact("presence");
+    private static final TextPattern DAY = contact("day");
+    private static final TextPattern FILLERS = contact("fillers");
+    private static final TextPattern NO_CONTACT = contact("not");
+    private static final TextPattern LEAD_IN = contact("lead-in");
+    private static final TextPattern VISIT = pattern("follow-up", "visit");
+    private static final TextPattern CALL = pattern("follow-up", "call");
+    private static final TextPattern OTHER_OFFICE = pattern("follow-up", "other-office");
+    private static final TextPattern INSTEAD = pattern("follow-up", "instead");
+    private static final TextPattern ASKS_PRICE = pattern("price", "asks");
+    private static final TextPattern PRICE_WORDS = pattern("price", "words");
+    private static final TextPattern NO_LETTER = TextPattern.compile("[^\\p{L}\\p{N}]");
+    private static final Map<Detail, TextPattern> DETAILS = new EnumMap<>(
             Map.of(Detail.PHONE, contact("phone"), Detail.HOURS, contact("hours"), Detail.ADDRESS, contact("address")));
     private static final Map<Fact, Rule> FACTS = rules();
     private static final Rule PROPERTY_BUSINESS = Rule.of(part(FILE, "property-business"));
@@ -71,9 +71,9 @@ public final class EverydayQuestions {
     }
 
     private record Rule(
-            List<Pattern> all,
-            @Nullable Pattern not,
-            @Nullable Pattern subject,
+            List<TextPattern> all,
+            @Nullable TextPattern not,
+            @Nullable TextPattern subject,
             boolean local,
             List<?> categories) {
         static Rule of(Map<?, ?> entry) {
@@ -85,8 +85,8 @@ public final class EverydayQuestions {
                     list(entry, "categories"));
         }
 
-        static Pattern compile(@Nullable Object expression) {
-            return Pattern.compile(Objects.requireNonNull(expression).toString());
+        static TextPattern compile(@Nullable Object expression) {
+            return TextPattern.compile(Objects.requireNonNull(expression).toString());
         }
 
         boolean fits(String words) {
@@ -110,7 +110,7 @@ public final class EverydayQuestions {
         List<Detail> details = new ArrayList<>();
         String rest = without(words, COMMUNITY, PROPERTY, YOU);
         for (Detail detail : List.of(Detail.PHONE, Detail.ADDRESS, Detail.HOURS)) {
-            Pattern asked = Objects.requireNonNull(DETAILS.get(detail));
+            TextPattern asked = Objects.requireNonNull(DETAILS.get(detail));
             if (has(asked, rest)) {
                 details.add(detail);
                 rest = without(rest, asked);
@@ -121,7 +121,7 @@ public final class EverydayQuestions {
                 && (has(DAY, rest) || !officesIn(words).isEmpty())) {
             details.add(Detail.HOURS);
         }
-        return isName(without(rest, PRESENCE, DAY, FILLERS, NO_LETTER), words) ? details : List.of();
+        return !details.isEmpty() && isName(without(rest, PRESENCE, DAY, FILLERS, NO_LETTER), words) ? details : List.of();
     }
 
     /** Returns whether the words ask for the number for repairs, and name no other body such as 联通. */
@@ -141,7 +141,7 @@ public final class EverydayQuestions {
 
     /** Returns whether a question for details puts a word in front of the office that is in none of the names: 供热管理处. */
     public static boolean namesOtherOffice(String words, List<String> names) {
-        List<Pattern> known = new ArrayList<>(DETAILS.values());
+        List<TextPattern> known = new ArrayList<>(DETAILS.values());
         known.addAll(List.of(COMMUNITY, PROPERTY, YOU, PRESENCE, DAY));
         return !detailsIn(words).isEmpty() && hasOtherWord(words, known, names);
     }
@@ -151,9 +151,9 @@ public final class EverydayQuestions {
         List<Rule> rules = facts.stream()
                 .flatMap(fact -> Stream.ofNullable(FACTS.get(fact)))
                 .toList();
-        List<Pattern> subjects =
+        List<TextPattern> subjects =
                 rules.stream().flatMap(rule -> Stream.ofNullable(rule.subject)).toList();
-        List<Pattern> known = new ArrayList<>(subjects);
+        List<TextPattern> known = new ArrayList<>(subjects);
         rules.stream().filter(rule -> rule.subject == null).forEach(rule -> known.addAll(rule.all));
         known.addAll(List.of(PRICE_WORDS, YOU, COMMUNITY));
         // 车库遥控器丢了，多少钱 names its subject before the price.
@@ -168,17 +168,17 @@ public final class EverydayQuestions {
     }
 
     static Stream<String> clausesOf(String words) {
-        return NO_LETTER.splitAsStream(words);
+        return NO_LETTER.pattern().splitAsStream(words);
     }
 
-    private static boolean hasOtherWord(String words, List<Pattern> known, List<String> names) {
+    private static boolean hasOtherWord(String words, List<TextPattern> known, List<String> names) {
         String left = besides(words, known);
         return !left.isEmpty()
                 && names.stream().noneMatch(name -> besides(name, known).startsWith(left));
     }
 
     /** Each pattern sees the whole text, so that none breaks up a word of another. */
-    private static String besides(String words, List<Pattern> known) {
+    private static String besides(String words, List<TextPattern> known) {
         char[] left = words.toCharArray();
         Stream.concat(known.stream(), Stream.of(FILLERS, LEAD_IN, NO_LETTER))
                 .flatMap(pattern -> pattern.matcher(words).results())
@@ -248,16 +248,14 @@ public final class EverydayQuestions {
         return Optional.ofNullable(FACTS.get(fact)).filter(test).isPresent();
     }
 
-    private static boolean has(Pattern pattern, String words) {
-        return pattern.matcher(words)
-                .region(0, Math.min(words.length(), LONGEST))
-                .find();
+    private static boolean has(TextPattern pattern, String words) {
+        return pattern.occursIn(words.substring(0, Math.min(words.length(), LONGEST)));
     }
 
-    private static String without(String words, Pattern... patterns) {
+    private static String without(String words, TextPattern... patterns) {
         String rest = words;
-        for (Pattern pattern : patterns) {
-            rest = pattern.matcher(rest).replaceAll("");
+        for (TextPattern pattern : patterns) {
+            rest = pattern.replaceAll(rest, "");
         }
         return rest;
     }
@@ -270,11 +268,11 @@ public final class EverydayQuestions {
         return rules;
     }
 
-    private static Pattern contact(String name) {
+    private static TextPattern contact(String name) {
         return pattern("contact", name);
     }
 
-    private static Pattern pattern(String section, String name) {
+    private static TextPattern pattern(String section, String name) {
         return Rule.compile(part(FILE, section).get(name));
     }
 

@@ -14,7 +14,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
+import org.bandeng.chinese.TextPattern;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.Position;
@@ -33,11 +33,11 @@ public final class ExampleUnderstanding implements Understanding {
     private static final int MAX_LENGTH = 300;
 
     /** Matches an opening clause about a solved problem: 灯是修好了 可是包装盒丢在楼道 is not about the lamp. */
-    private static final Pattern SETTLED =
-            Pattern.compile("^.{0,20}(?:[修换弄]好了|没毛病|没问题|没事|没坏|是好的).{0,4}(?:可是|但是|不过|就是)(?=[^又]{8})");
+    private static final TextPattern SETTLED =
+            TextPattern.compile("^.{0,20}(?:[修换弄]好了|没毛病|没问题|没事|没坏|是好的).{0,4}(?:可是|但是|不过|就是)(?=[^又]{8})");
 
     /** Matches an opening that says for whom the resident writes: 帮邻居报个修 is not about a quarrel with a neighbour. */
-    private static final Pattern ON_BEHALF = Pattern.compile(
+    private static final TextPattern ON_BEHALF = TextPattern.compile(
             "^我?是?[帮替给](?:我|家里|楼[上下]|隔壁)?的?(?:妈妈?|爸爸?|爸妈|父母|[父母]亲|婆婆|公公|爷爷|奶奶|姥[姥爷]|外[公婆]|老人|邻居|朋友|别人|儿子|女儿)(?:报个?修|报(?=一?下|的)|反映|问问?)(?:一?下|的)?[，,。\\s]*+(?=.{4})");
 
     private static final Cache<UUID, Models> LEARNED =

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bandeng.chinese.TextPattern;
 
 /**
  * Finds the FAQ entry for a question. The match must be similar enough, better than the next entry and better than any other
@@ -36,7 +36,7 @@ final class FaqMatcher {
     private static final double MIN_MEANING = (MIN_OFFICE_SCORE - LEXICAL_WEIGHT) / (1 - LEXICAL_WEIGHT);
 
     /** The parties that residents ask about. 物业电话多少 and 居委会电话多少 differ in one word, but need different answers. */
-    private static final List<Pattern> PARTIES = Stream.of(
+    private static final List<TextPattern> PARTIES = Stream.of(
                     "物业|物管|管理处",
                     "居委|社区|村委",
                     "街道",
@@ -48,15 +48,15 @@ final class FaqMatcher {
                     "供暖|供热|热力|暖气",
                     "医院|卫生[站院服]",
                     "城管")
-            .map(Pattern::compile)
+            .map(TextPattern::compile)
             .toList();
 
-    private static final Pattern TELEPHONE = Pattern.compile("电话|号码|座机|热线");
+    private static final TextPattern TELEPHONE = TextPattern.compile("电话|号码|座机|热线");
 
     /** A paper that is asked for. 居住证明 is not the 居住证, however alike they look. */
-    private static final Pattern CERTIFICATE = Pattern.compile("\\p{IsHan}{2}证明");
+    private static final TextPattern CERTIFICATE = TextPattern.compile("\\p{IsHan}{2}证明");
 
-    private static final Pattern WEEKEND = Pattern.compile("周末|双休|(?:周|礼拜|星期)[六日天]|\\{office\\.hours}");
+    private static final TextPattern WEEKEND = TextPattern.compile("周末|双休|(?:周|礼拜|星期)[六日天]|\\{office\\.hours}");
 
     private final List<Question> known;
 
@@ -116,8 +116,9 @@ final class FaqMatcher {
     }
 
     private List<ScoredEntry> candidates(String words, TextVector asked) {
+        List<TextPattern> parties = partiesIn(words);
         return fit(asked).stream()
-                .filter(each -> !isAboutAnotherParty(each.entry(), words))
+                .filter(each -> !isAboutAnotherParty(each.entry(), words, parties))
                 .filter(each -> !each.entry().own()
                         || !QuestionSubject.differs(words, each.entry().questions()))
                 .sorted((a, b) -> Double.compare(b.score(), a.score()))
@@ -200,24 +201,24 @@ final class FaqMatcher {
         return !entry.own()
                 && (CERTIFICATE.matcher(words).results().anyMatch(paper -> !all.contains(paper.group()))
                         || QuestionSubject.isLeftOut(words, all)
-                        || (WEEKEND.matcher(words).find()
-                                && !WEEKEND.matcher(entry.answer()).find()));
+                        || (WEEKEND.occursIn(words)
+                                && !WEEKEND.occursIn(entry.answer())));
     }
 
-    private static boolean isAboutAnotherParty(Faq.Entry entry, String words) {
-        List<Pattern> asked = partiesIn(words);
+    private static boolean isAboutAnotherParty(Faq.Entry entry, String words, List<TextPattern> asked) {
+        if (asked.isEmpty()) {
+            return false;
+        }
         if (!entry.own()) {
-            return TELEPHONE.matcher(words).find()
-                    && !asked.isEmpty()
+            return TELEPHONE.occursIn(words)
                     && Collections.disjoint(
                             asked, partiesIn(entry.questions().get(0) + entry.answer() + entry.source()));
         }
-        return !asked.isEmpty()
-                && !partiesIn(entry.questions().toString()).isEmpty()
+        return !partiesIn(entry.questions().toString()).isEmpty()
                 && Collections.disjoint(asked, partiesIn(entry.questions() + entry.answer()));
     }
 
-    private static List<Pattern> partiesIn(String text) {
-        return PARTIES.stream().filter(party -> party.matcher(text).find()).toList();
+    private static List<TextPattern> partiesIn(String text) {
+        return PARTIES.stream().filter(party -> party.occursIn(text)).toList();
     }
 }

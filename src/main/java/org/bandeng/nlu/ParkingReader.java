@@ -5,6 +5,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bandeng.chinese.Excerpt;
+import org.bandeng.chinese.TextPattern;
 import org.bandeng.community.ParkingDetails;
 
 /** Finds number plates, parking bays and charger numbers in a resident's words. */
@@ -36,13 +37,13 @@ public final class ParkingReader {
             + "|车位(?:编?号" + IS + "|是| )?([0-9]{2,4}号?|[0-9]号)(?!号)" + NO_UNIT);
 
     /** An answer that is only a number: 5号, 是12, A03. */
-    private static final Pattern NUMBER =
-            Pattern.compile("(?:好像|应该|就)?是?(?:编号)?\\s?([A-Z]?[0-9]{1,3})(号?)(?:那个|的)?[。!~\\s]*");
+    private static final TextPattern NUMBER =
+            TextPattern.compile("(?:好像|应该|就)?是?(?:编号)?\\s?([A-Z]?[0-9]{1,3})(号?)(?:那个|的)?[。!~\\s]*");
 
     private static final Pattern OWN_PLATE = Pattern.compile("(?:我|本人|自己)家?的?车(?:牌号?码?)?" + IS + "$");
-    private static final Pattern FURTHER = Pattern.compile("也|还有|另|又");
-    private static final Pattern OTHER_CAR = Pattern.compile("[占堵挡]");
-    private static final Pattern CHARGER_NAMED = Pattern.compile("桩|插[口座孔头]|充电[口枪柜]|充不|没充");
+    private static final TextPattern FURTHER = TextPattern.compile("也|还有|另|又");
+    private static final TextPattern OTHER_CAR = TextPattern.compile("[占堵挡]");
+    private static final TextPattern CHARGER_NAMED = TextPattern.compile("桩|插[口座孔头]|充电[口枪柜]|充不|没充");
 
     /** The characters of words that only introduce a number or describe a car. */
     private static final String FILLERS = "车牌照号码位是的那个辆台这就在我家对方他它色黑白红蓝灰银绿黄棕汽轿桩编地下库哦啊呀哈嗯";
@@ -61,7 +62,7 @@ public final class ParkingReader {
      */
     public static ParkingDetails read(String message, String report) {
         String text = narrow(message);
-        boolean otherCar = OTHER_CAR.matcher(report).find();
+        boolean otherCar = OTHER_CAR.occursIn(report);
         String plates = ParkingDetails.join(PersonalData.PLATE
                 .matcher(text)
                 .results()
@@ -86,18 +87,18 @@ public final class ParkingReader {
         }
         String value = number.group(1) + (Character.isDigit(number.group(1).charAt(0)) ? "号" : number.group(2));
         ParkingDetails known = read(report);
-        if (report.contains("车位") && OTHER_CAR.matcher(report).find()) {
+        if (report.contains("车位") && OTHER_CAR.occursIn(report)) {
             return new ParkingDetails("", known.bay().isEmpty() ? value : "", "");
         }
         boolean lacksCharger = report.contains("充")
-                && CHARGER_NAMED.matcher(report).find()
+                && CHARGER_NAMED.occursIn(report)
                 && known.charger().isEmpty();
         return new ParkingDetails("", "", lacksCharger ? value : "");
     }
 
     /** Returns whether the message's numbers come on top of those that are known: 4号桩也坏了. */
     public static boolean namesFurther(String message) {
-        return FURTHER.matcher(message).find();
+        return FURTHER.occursIn(message);
     }
 
     /** Returns what a message says besides its numbers and the words that introduce them. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.bandeng.chinese.TextPattern;
 
 /** Finds personal names next to cue words (我叫, 联系人, 师傅, 阿姨), and common names anywhere. */
 final class PersonNames {
@@ -35,26 +36,26 @@ final class PersonNames {
     private static final String FULL = SURNAME + "(?:" + LONG_GIVEN + "|" + GIVEN + ")";
 
     /** Names with a middle dot, as some ethnic groups have: 古丽·买买提. */
-    private static final Pattern DOTTED =
-            Pattern.compile("\\p{IsHan}{2,5}[·•‧]\\p{IsHan}{2,6}?(?=[^\\p{IsHan}]|[的在住是来说]|$)|"
+    private static final TextPattern DOTTED =
+            TextPattern.compile("\\p{IsHan}{2,5}[·•‧]\\p{IsHan}{2,6}?(?=[^\\p{IsHan}]|[的在住是来说]|$)|"
                     + "\\p{IsHan}{2,5}[·•‧]\\p{IsHan}{2,4}");
 
     private static final String TITLES =
             "先生|女士|小姐|阿姨|师傅|大爷|大妈|大叔|大伯|大娘|叔叔|伯伯|叔|婶|老师|书记|主任|医生|大夫|护士|奶奶|爷爷|大姐|大哥|经理|警官|队长|站长|会长|网格员|总";
 
     /** A quick pre-check, because comparing each character with hundreds of surnames is slow. */
-    private static final Pattern TITLE = Pattern.compile(TITLES);
+    private static final TextPattern TITLE = TextPattern.compile(TITLES);
 
     /** 王师傅, 王建国师傅. */
-    private static final Pattern TITLED = Pattern.compile("(" + FULL + "|" + SURNAME + ")(?=" + TITLES + ")");
+    private static final TextPattern TITLED = TextPattern.compile("(" + FULL + "|" + SURNAME + ")(?=" + TITLES + ")");
 
     /** Matches an apparent title that is part of another word: 张总共, 石主任务. */
     private static final Pattern OTHER_WORD = Pattern.compile(".*(?:总(?:[共是在要算数电计有]|不)|主任务|老师傅).*", Pattern.DOTALL);
 
-    private static final Pattern ENDS_OTHER_WORD = Pattern.compile(
+    private static final TextPattern ENDS_OTHER_WORD = TextPattern.compile(
             "(?:水管|热水|停水|自来水|平安|治安|请安|保安|安全|公安|开花|种花|地方|对方|官方|警方|双方|他方|我方|全都|什么时|那时|当时|平时|临时|小时|及时|停车|开车|修车|叫车|班车|骑车|方向|厨房|住房|楼房|门房|旁边|外边|这边|那边|单|钟点|和|都|来|全|解|官|党|原|连|应|明|强|成)$");
 
-    private static final Pattern SURE_CUE = Pattern.compile("(?:我|他|她|名字?|本名|真名)叫做?(?=(" + FULL + "))"
+    private static final TextPattern SURE_CUE = TextPattern.compile("(?:我|他|她|名字?|本名|真名)叫做?(?=(" + FULL + "))"
             + "|(?:爸|妈|爷|奶|公|婆|哥|姐|弟|妹|儿子|女儿|孩子|老伴|丈夫|爱人|老公|老婆|孙子|孙女|主|人|,|，|来)叫(?=(" + FULL + "))"
             + "|姓名(?:是|叫|:|：|\\s)*(?=(" + FULL + "))"
             + "|联系人(?:是|叫|:|：|\\s)*(?=(" + FULL + "))"
@@ -79,21 +80,22 @@ final class PersonNames {
 
     private static final int WINDOW = 10;
 
-    private static final Pattern THANKS = Pattern.compile("(?:感谢|谢谢|多谢)$");
+    private static final TextPattern THANKS = TextPattern.compile("(?:感谢|谢谢|多谢)$");
 
-    private static final Pattern BEFORE_NUMBER = Pattern.compile(
+    private static final TextPattern FOUR_DIGITS = TextPattern.compile("[0-9]{4}");
+    private static final TextPattern BEFORE_NUMBER = TextPattern.compile(
             "(?<!\\p{IsHan})(" + FULL + ")[\\s,，:：]{0,2}(?=1[3-9][0-9][-\\s]?[0-9]{4}[-\\s]?[0-9]{4}(?![0-9]))");
 
-    private static final Pattern SAID_SURNAME = Pattern.compile("(?<=(?:我|他|她|免贵|家|人|主|本人)姓)" + SURNAME + "(?![么名氏])");
+    private static final TextPattern SAID_SURNAME = TextPattern.compile("(?<=(?:我|他|她|免贵|家|人|主|本人)姓)" + SURNAME + "(?![么名氏])");
     private static final Pattern LONG_NAME = Pattern.compile(SURNAME + LONG_GIVEN);
     private static final Pattern SHORT_NAME = Pattern.compile(SURNAME + GIVEN);
 
     /** Matches a name without a cue, such as 张建国: one of the hundred most common surnames and two common given-name characters. */
-    private static final Pattern BARE = Pattern.compile("[" + SURNAMES.substring(0, 100)
+    private static final TextPattern BARE = TextPattern.compile("[" + SURNAMES.substring(0, 100)
             + "](?!成立|建立|建成|文明|卫生|光荣|强光|阳光|民生|美丽|明亮)[" + COMMON_GIVEN + "]{2}(?![路街区园苑村市县镇])");
 
     /** Matches any given name between an introduction and the end of the clause: 我叫李想. */
-    private static final Pattern INTRODUCED = Pattern.compile("(?<=我叫|名叫|(?:姓名|名字)[是叫:\\s]{0,2})["
+    private static final TextPattern INTRODUCED = TextPattern.compile("(?<=我叫|名叫|(?:姓名|名字)[是叫:\\s]{0,2})["
             + SURNAMES.substring(0, 100) + "][\\p{IsHan}&&[^了的吗呢吧啊]]{1,2}?(?=[^\\p{IsHan}]|$|家?住|电话|手机)");
 
     private PersonNames() {}
@@ -101,8 +103,7 @@ final class PersonNames {
     static List<PersonalData.Found> find(String narrow) {
         List<PersonalData.Found> found = new ArrayList<>();
         Matcher dotted = DOTTED.matcher(narrow);
-        boolean hasDot = PlainText.hasAny(narrow, "·•‧");
-        while (hasDot && dotted.find()) {
+        while (dotted.find()) {
             found.add(name(withoutCue(narrow, dotted.start(), dotted.end()), dotted.end()));
         }
         surnames(narrow, found);
@@ -111,9 +112,7 @@ final class PersonNames {
         beforeNumber(narrow, found);
         Stream.concat(
                         hasCommonGivenName(narrow) ? BARE.matcher(narrow).results() : Stream.empty(),
-                        PlainText.hasAny(narrow, "叫名")
-                                ? INTRODUCED.matcher(narrow).results()
-                                : Stream.empty())
+                        INTRODUCED.matcher(narrow).results())
                 .filter(each -> !NO_NAME.matcher(each.group()).matches())
                 .forEach(each -> found.add(name(each.start(), each.end())));
         return found;
@@ -148,7 +147,7 @@ final class PersonNames {
     /** Finds stated surnames: 我姓陈. */
     private static void surnames(String text, List<PersonalData.Found> found) {
         Matcher said = SAID_SURNAME.matcher(text);
-        while (text.indexOf('姓') >= 0 && said.find()) {
+        while (said.find()) {
             found.add(name(said.start(), said.end()));
         }
     }
@@ -168,7 +167,7 @@ final class PersonNames {
 
     /** Finds names before a mobile number: 王秀兰 13987654321. */
     private static void beforeNumber(String text, List<PersonalData.Found> found) {
-        if (text.indexOf('1') < 0) {
+        if (!FOUR_DIGITS.occursIn(text)) {
             return;
         }
         Matcher named = BEFORE_NUMBER.matcher(text);
@@ -193,15 +192,14 @@ final class PersonNames {
     }
 
     private static void titled(String text, List<PersonalData.Found> found) {
-        if (!TITLE.matcher(text).find()) {
+        if (!TITLE.occursIn(text)) {
             return;
         }
         Matcher titled = TITLED.matcher(text);
         int from = 0;
         while (titled.find(from)) {
             from = titled.end();
-            if (THANKS.matcher(text.substring(Math.max(0, titled.start() - 2), titled.start() + 1))
-                    .find()) {
+            if (THANKS.occursIn(text.substring(Math.max(0, titled.start() - 2), titled.start() + 1))) {
                 // 感谢温医生: 谢 is no part of the name.
                 from = titled.start() + 1;
                 continue;
@@ -211,7 +209,7 @@ final class PersonNames {
             boolean full = titled.end() - titled.start() > 2;
             if (!OTHER_WORD.matcher(around).matches()
                     && !NO_NAME.matcher(around).matches()
-                    && (full || !ENDS_OTHER_WORD.matcher(before).find())) {
+                    && (full || !ENDS_OTHER_WORD.occursIn(before))) {
                 found.add(name(titled.start(), titled.end()));
             }
         }

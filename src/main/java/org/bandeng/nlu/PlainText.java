@@ -2,26 +2,26 @@ package org.bandeng.nlu;
 
 import java.text.Normalizer;
 import java.util.Locale;
-import java.util.regex.Pattern;
+import org.bandeng.chinese.TextPattern;
 
 /** Normalizes messages by removing irrelevant differences in writing. */
 public final class PlainText {
 
     /** An anonymised place name, as in published petitions: A市B3县. */
-    private static final Pattern ANONYMOUS = Pattern.compile("[A-Za-z][0-9]*(市|县|省|镇|区(?!域))");
+    private static final TextPattern ANONYMOUS = TextPattern.compile("[A-Za-z][0-9]*(市|县|省|镇|区(?!域))");
 
-    private static final Pattern ADDRESS =
-            Pattern.compile("(?:[0-9a-z一二三四五六七八九十]{1,3}(?:号楼|栋|幢|座|单元|号院))+(?:[0-9]{3,4}室?)?");
+    private static final TextPattern ADDRESS =
+            TextPattern.compile("(?:[0-9a-z一二三四五六七八九十]{1,3}(?:号楼|栋|幢|座|单元|号院))+(?:[0-9]{3,4}室?)?");
 
     /** Links, e-mail addresses and WeChat's emoticon codes such as [Smile]. */
-    private static final Pattern CODES = Pattern.compile(
+    private static final TextPattern CODES = TextPattern.compile(
             "(?i)(?:https?://|www\\.)[!-~]++|[a-z0-9._+-]{1,64}+@[a-z0-9.-]++|\\[(?:[a-z !]{1,20}|\\p{IsHan}{1,3})]");
 
     private PlainText() {}
 
     /** Removes what is not the resident's own words. */
     static String withoutCodes(String text) {
-        return CODES.matcher(text).replaceAll(" ");
+        return CODES.replaceAll(text, " ");
     }
 
     /** Keeps only letters and digits, in half-width lower case. */
@@ -31,7 +31,7 @@ public final class PlainText {
         }
         // Start-up reads 70,000 examples, so run a pattern only if it can match.
         String narrow = toHalfWidth(text).toLowerCase(Locale.ROOT);
-        String named = hasAny(narrow, "市县省镇区") ? ANONYMOUS.matcher(narrow).replaceAll("") : narrow;
+        String named = hasAny(narrow, "市县省镇区") ? ANONYMOUS.replaceAll(narrow, "") : narrow;
         StringBuilder plain = new StringBuilder(named.length());
         for (int i = 0; i < named.length(); ) {
             int sign = named.codePointAt(i);
@@ -46,7 +46,7 @@ public final class PlainText {
     /** Normalizes the text and removes building and room numbers, which do not affect its meaning. */
     public static String withoutAddress(String text) {
         String plain = of(text);
-        return hasAny(plain, "号栋幢座元") ? ADDRESS.matcher(plain).replaceAll("") : plain;
+        return hasAny(plain, "号栋幢座元") ? ADDRESS.replaceAll(plain, "") : plain;
     }
 
     /** Such a text is plain already. Most are, because the models normalize each other's input again. */

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bandeng.chinese.TextPattern;
 
 /**
  * What a question is about, by its words. In meaning, 驾照在哪办 is as near to 护照在哪办 as 护照去哪办 is.
@@ -19,7 +20,7 @@ public record QuestionSubject(Set<Integer> characters, List<Boolean> marks, List
     /** Of two wordings of one question, the shorter has at least this share of the other's characters. */
     private static final double SHARED = 0.6;
 
-    private static final Pattern FILLERS = Pattern.compile(
+    private static final TextPattern FILLERS = TextPattern.compile(
             "请问|[你您]好|想?问一?下|一下|我们|你们|咱们?|小区|居民|城乡|今年|可以|需要|应该|怎[么样]|如何"
                     + "|(?:什么|啥)(?:地方|时候|时间)?|哪[里儿天]?|多少钱?|几[点号]|办理|(?<=充)值|(?<=[交缴])[费纳]|[在去到上咋办弄要能该我想的是了吗呢啊呀吧]|\\P{L}(?<!\\d)");
 
@@ -116,8 +117,7 @@ public record QuestionSubject(Set<Integer> characters, List<Boolean> marks, List
     }
 
     private static Set<Integer> charactersOf(String question) {
-        return FILLERS.matcher(question)
-                .replaceAll("")
+        return FILLERS.replaceAll(question, "")
                 .replace('缴', '交')
                 .chars()
                 .boxed()

@@ -15,6 +15,12 @@ final class SimHash {
     private static final int[] PLACES =
             new Random(1).ints(0, BITS).distinct().limit(BITS).toArray();
 
+    // Every second bit, pair of bits, nibble and byte.
+    private static final long BITS_OF_PAIRS = 0x5555555555555555L;
+    private static final long PAIRS = 0x3333333333333333L;
+    private static final long NIBBLES = 0x0F0F0F0F0F0F0F0FL;
+    private static final long BYTES = 0x00FF00FF00FF00FFL;
+
     private SimHash() {}
 
     /** Returns the bits. It rotates the vector by a Walsh-Hadamard transform, which is far cheaper than a product with each plane. */
@@ -43,10 +49,18 @@ final class SimHash {
     /** Counts the bits in which a hash differs from one of several that stand in a row. */
     static int distance(long[] hash, long[] row, int position) {
         int at = position * WORDS;
-        return Long.bitCount(hash[0] ^ row[at])
-                + Long.bitCount(hash[1] ^ row[at + 1])
-                + Long.bitCount(hash[2] ^ row[at + 2])
-                + Long.bitCount(hash[3] ^ row[at + 3]);
+        // The C1 compiler has no instruction for Long.bitCount. Counting the four words together takes half the steps.
+        long first = hash[0] ^ row[at];
+        long second = hash[1] ^ row[at + 1];
+        long third = hash[2] ^ row[at + 2];
+        long fourth = hash[3] ^ row[at + 3];
+        first = first - ((first >>> 1) & BITS_OF_PAIRS) + (fourth & BITS_OF_PAIRS);
+        second = second - ((second >>> 1) & BITS_OF_PAIRS) + ((fourth >>> 1) & BITS_OF_PAIRS);
+        third -= (third >>> 1) & BITS_OF_PAIRS;
+        long low = (first & PAIRS) + (second & PAIRS) + (third & PAIRS);
+        long high = ((first >>> 2) & PAIRS) + ((second >>> 2) & PAIRS) + ((third >>> 2) & PAIRS);
+        long bytes = (low & NIBBLES) + ((low >>> 4) & NIBBLES) + (high & NIBBLES) + ((high >>> 4) & NIBBLES);
+        return (int) ((((bytes + (bytes >>> 8)) & BYTES) * 0x0001000100010001L) >>> 48);
     }
 
     /** Returns the distance to be expected at a cosine similarity. */

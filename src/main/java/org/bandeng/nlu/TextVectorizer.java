@@ -3,7 +3,6 @@ package org.bandeng.nlu;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.stream.LongStream;
 
 /**
  * Converts texts to comparable vectors. Term rarity comes from the general examples, not from the compared texts. A vector
@@ -88,14 +87,16 @@ public final class TextVectorizer {
 
     /** Every pair and triple of characters, as often as it occurs, ascending. */
     private static long[] grams(String plain) {
-        LongStream.Builder grams = LongStream.builder();
+        long[] grams = new long[Math.max(0, 2 * plain.length() - 3)];
+        int count = 0;
         for (int i = 1; i < plain.length(); i++) {
             long pair = (long) plain.charAt(i - 1) << Character.SIZE | plain.charAt(i);
-            grams.add(pair);
+            grams[count++] = pair;
             if (i > 1) {
-                grams.add((long) plain.charAt(i - 2) << 2 * Character.SIZE | pair);
+                grams[count++] = (long) plain.charAt(i - 2) << 2 * Character.SIZE | pair;
             }
         }
-        return grams.build().sorted().toArray();
+        Arrays.sort(grams);
+        return grams;
     }
 }

@@ -36,18 +36,48 @@ public final class CommandModel {
     static final float LETTERS = 2f;
     static final float MEANING = 2.5f;
 
+    private static final int VERBS = Verb.values().length;
+
     private final List<Label> kinds;
+    private final int[] verbColumns;
     private final Weights weights;
     private final String trainedOn;
 
     /** A table of weights. */
     interface Weights {
         float at(int index);
+
+        /** Adds a feature's share to the sums of some columns. */
+        default void add(int row, float value, int[] columns, float[] sums) {
+            for (int column : columns) {
+                sums[column] += value * at(row + column);
+            }
+        }
     }
 
+    /** Weights of one byte each. */
+    @SuppressWarnings("ArrayRecordComponent")
+    private record Quantised(byte[] bytes, float unit) implements Weights {
+
+        @Override
+        public float at(int index) {
+            return unit * bytes[index];
+        }
+
+        /** Saves a call for each weight, of which a message needs tens of thousands. */
+        @Override
+        public void add(int row, float value, int[] columns, float[] sums) {
+            for (int column : columns) {
+                sums[column] += value * (unit * bytes[row + column]);
+            }
+        }
+    }
+
+    @SuppressWarnings("EnumOrdinal") // The model is trained again whenever a verb is added.
     CommandModel(List<Label> kinds, Weights weights, String trainedOn) {
         this.trainedOn = trainedOn;
         this.kinds = kinds;
+        this.verbColumns = kinds.stream().mapToInt(kind -> kinds.size() + family(kind).ordinal()).toArray();
         this.weights = weights;
     }
 
@@ -70,12 +100,11 @@ public final class CommandModel {
     }
 
     int columns() {
-        return kinds.size() + Verb.values().length + 1;
+        return verbColumns.length + VERBS + 1;
     }
 
-    @SuppressWarnings("EnumOrdinal") // The model is trained again whenever a verb is added.
     int verbColumn(int kind) {
-        return kinds.size() + family(kinds.get(kind)).ordinal();
+        return verbColumns[kind];
     }
 
     /** The same words mean these commands in different situations, so each learns from the other's turns. */
@@ -129,11 +158,7 @@ public final class CommandModel {
         }
         int[] columns = used.stream().toArray();
         float[] sums = new float[columns()];
-        forEachFeature(span, (row, value) -> {
-            for (int column : columns) {
-                sums[column] += value * weights.at(row + column);
-            }
-        });
+        forEachFeature(span, (row, value) -> weights.add(row, value, columns, sums));
         double[] scores = new double[span.size()];
         for (int option = 0; option < scores.length; option++) {
             int kind = span.kind(option);
@@ -185,7 +210,7 @@ public final class CommandModel {
             float unit = in.readFloat();
             byte[] bytes = new byte[SIZE];
             in.readFully(bytes);
-            return new CommandModel(List.copyOf(kinds), index -> unit * bytes[index], trainedOn);
+            return new CommandModel(List.copyOf(kinds), new Quantised(bytes, unit), trainedOn);
         } catch (IOException e) {
             throw new UncheckedIOException("The packaged " + FILE + " cannot be read", e);
         }

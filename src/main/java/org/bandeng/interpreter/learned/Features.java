@@ -6,12 +6,12 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bandeng.chinese.SharedCharacters;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.dialog.RatingParser;
+import org.bandeng.dialog.Script;
 import org.bandeng.dialog.TimeMatch;
 import org.bandeng.dialog.slot.SlotMatch;
 import org.bandeng.interpreter.Clauses;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Features {
 
-    private static final int[] LENGTHS = {0, 1, 2, 3, 4, 6, 9, 13, 19, 28, 45};
+    private static final double[] LENGTHS = {0, 1, 2, 3, 4, 6, 9, 13, 19, 28, 45};
     private static final double[] PROBABILITIES = {0.02, 0.1, 0.3, 0.55, 0.8, 0.95};
     private static final double[] SIMILARITIES = {0.1, 0.16, 0.22, 0.3, 0.4, 0.55};
     private static final double[] MINUTES = {10, 60, 720, 2880};
@@ -86,15 +86,37 @@ final class Features {
             signs[i] = Character.isDigit(signs[i]) ? '0' : signs[i];
         }
         int inStage = stage.hashCode();
-        IntStream.Builder hashes = IntStream.builder();
+        int[] hashes = new int[5 * signs.length];
+        int count = 0;
         for (int i = 1; i < signs.length; i++) {
             int pair = signs[i - 1] * 65_599 + signs[i];
-            hashes.add(signs[i]).add(signs[i] * 31 + inStage).add(pair).add(pair * 31 + inStage);
+            hashes[count++] = signs[i];
+            hashes[count++] = signs[i] * 31 + inStage;
+            hashes[count++] = pair;
+            hashes[count++] = pair * 31 + inStage;
             if (i > 1) {
-                hashes.add(pair * 1_000_003 + signs[i - 2]);
+                hashes[count++] = pair * 1_000_003 + signs[i - 2];
             }
         }
-        return hashes.build().distinct().toArray();
+        return distinct(hashes, count);
+    }
+
+    /** Keeps the first of equal values, in place. A stream would box each. */
+    private static int[] distinct(int[] values, int count) {
+        // A hash table of positions counted from 1.
+        int[] slots = new int[4 * Integer.highestOneBit(count)];
+        int kept = 0;
+        for (int i = 0; i < count; i++) {
+            int slot = values[i] & (slots.length - 1);
+            while (slots[slot] != 0 && values[slots[slot] - 1] != values[i]) {
+                slot = (slot + 1) & (slots.length - 1);
+            }
+            if (slots[slot] == 0) {
+                values[kept++] = values[i];
+                slots[slot] = kept;
+            }
+        }
+        return Arrays.copyOf(values, kept);
     }
 
     /**
@@ -109,7 +131,7 @@ final class Features {
                 "length"
                         + bucket(
                                 part.letters().length(),
-                                Arrays.stream(LENGTHS).asDoubleStream().toArray())));
+                                LENGTHS)));
         addValues(part, facts);
         addQuestion(part, facts);
         situation.reported().stream().findFirst().ifPresent(ticket -> relation(part, ticket)
@@ -128,9 +150,12 @@ final class Features {
         if (after != null) {
             addContrast("after", part, after, facts);
         }
-        return facts.stream()
-                .flatMapToInt(fact -> IntStream.of(fact.hashCode(), (fact + stage).hashCode()))
-                .toArray();
+        int[] hashes = new int[2 * facts.size()];
+        for (int i = 0; i < facts.size(); i++) {
+            hashes[2 * i] = facts.get(i).hashCode();
+            hashes[2 * i + 1] = (facts.get(i) + stage).hashCode();
+        }
+        return hashes;
     }
 
     private void addValues(Part part, List<String> facts) {
@@ -291,11 +316,13 @@ final class Features {
 
     /** Returns the highest probability of a kind of fault other than the script's. */
     private double otherFault(Part part, String script) {
-        return situation.scripts().reportScripts().stream()
-                .filter(other -> !other.name().equals(script) && !other.head().inPassing())
-                .mapToDouble(other -> part.probabilityOf(other.name()))
-                .max()
-                .orElse(0);
+        double highest = 0;
+        for (Script other : situation.scripts().reportScripts()) {
+            if (!other.name().equals(script) && !other.head().inPassing()) {
+                highest = Math.max(highest, part.probabilityOf(other.name()));
+            }
+        }
+        return highest;
     }
 
     private double similarity(Part part, String text) {

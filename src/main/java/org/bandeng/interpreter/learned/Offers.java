@@ -1,6 +1,7 @@
 package org.bandeng.interpreter.learned;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -166,10 +167,13 @@ record Offers(Situation situation) {
     }
 
     private List<String> tickets(Predicate<KnownTicket> fits) {
-        return situation.tickets().stream()
-                .filter(fits)
-                .map(KnownTicket::number)
-                .toList();
+        List<String> numbers = new ArrayList<>();
+        for (KnownTicket ticket : situation.tickets()) {
+            if (fits.test(ticket)) {
+                numbers.add(ticket.number());
+            }
+        }
+        return numbers;
     }
 
     private static List<String> when(boolean offered) {

@@ -93,9 +93,15 @@ record Part(
 
     /** Returns the most probable script; the first by name if several are. */
     private static String likeliestOf(Map<String, Double> categories) {
-        return categories.entrySet().stream()
-                .min(Map.Entry.<String, Double>comparingByValue().reversed().thenComparing(Map.Entry.comparingByKey()))
-                .map(Map.Entry::getKey)
-                .orElse("");
+        String likeliest = "";
+        double highest = -1;
+        for (Map.Entry<String, Double> each : categories.entrySet()) {
+            double probability = each.getValue();
+            if (probability > highest || (probability == highest && each.getKey().compareTo(likeliest) < 0)) {
+                likeliest = each.getKey();
+                highest = probability;
+            }
+        }
+        return likeliest;
     }
 }

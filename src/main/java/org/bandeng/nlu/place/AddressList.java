@@ -6,6 +6,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.bandeng.chinese.TextPattern;
 
 /** Reads lists of buildings or units: 3、4号楼, 7到9栋, 3号楼和4号楼. */
 final class AddressList {
@@ -15,10 +16,10 @@ final class AddressList {
     private static final String KIND = "(号楼|栋|幢|座|单元)";
     private static final String ITEM = "(?:[0-9]{1,2}|[a-z])";
 
-    private static final Pattern SHORT_LIST =
-            Pattern.compile("(?<![0-9a-z-])(?:" + ITEM + "号? ?(?:" + AND + "|[,.]) ?){1,12}" + ITEM + KIND);
-    private static final Pattern RANGE = Pattern.compile("(?<![0-9-])([0-9]{1,2})号?[-到至]([0-9]{1,2})" + KIND);
-    private static final Pattern ONE_ITEM = Pattern.compile(ITEM);
+    private static final TextPattern SHORT_LIST =
+            TextPattern.compile("(?<![0-9a-z-])(?:" + ITEM + "号? ?(?:" + AND + "|[,.]) ?){1,12}" + ITEM + KIND);
+    private static final TextPattern RANGE = TextPattern.compile("(?<![0-9-])([0-9]{1,2})号?[-到至]([0-9]{1,2})" + KIND);
+    private static final TextPattern ONE_ITEM = TextPattern.compile(ITEM);
 
     private static final Pattern SEPARATOR = Pattern.compile("[, ]*" + AND + "? ?");
     private static final Pattern BETWEEN = Pattern.compile("[^,。;! ]{0,3}(?:之间|中间|当中)");

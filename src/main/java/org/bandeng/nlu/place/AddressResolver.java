@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bandeng.chinese.TextPattern;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.nlu.ChineseNumbers;
@@ -17,16 +17,16 @@ import org.jspecify.annotations.Nullable;
 final class AddressResolver {
 
     /** A bare number, as an answer to 几单元. */
-    private static final Pattern BARE = Pattern.compile("\\s*第?([0-9]{1,2}|[一二两三四五六七八九十]{1,3})\\s*(?:个|号|单元|门)?\\s*");
+    private static final TextPattern BARE = TextPattern.compile("\\s*第?([0-9]{1,2}|[一二两三四五六七八九十]{1,3})\\s*(?:个|号|单元|门)?\\s*");
 
-    private static final Pattern UNKNOWN_PHASE =
-            Pattern.compile("(?<![这那每上下首分几第0-9])[0-9]期(?=[0-9]{1,3}(?:号|栋|幢|#))|(?<=\u0000)[0-9]期");
+    private static final TextPattern UNKNOWN_PHASE =
+            TextPattern.compile("(?<![这那每上下首分几第0-9])[0-9]期(?=[0-9]{1,3}(?:号|栋|幢|#))|(?<=\u0000)[0-9]期");
 
     /** Marks a home address. If the message also names a street, the problem is in that street. */
-    private static final Pattern HOME = Pattern.compile("我家?(?:是|在|住)|家住|住在");
+    private static final TextPattern HOME = TextPattern.compile("我家?(?:是|在|住)|家住|住在");
 
     /** A street number that stands for a whole compound: 14号院 in 14号院3号楼. */
-    private static final Pattern YARD = Pattern.compile(
+    private static final TextPattern YARD = TextPattern.compile(
             "(?<![0-9])[0-9]{1,4}号院(?=[的, ]*(?:[0-9a-z]{1,3}(?:号楼|[栋幢座#-])|[0-9]{1,3}[号楼][0-9]{1,2}单元))");
 
     private final PlaceDirectory directory;
@@ -77,7 +77,7 @@ final class AddressResolver {
     private boolean namesUnknownPlace(String text, List<PlaceNames.NameMatch> named, String rest) {
         List<PlaceNames.NameMatch> distinctive =
                 named.stream().filter(AddressResolver::isDistinctive).toList();
-        return (UNKNOWN_PHASE.matcher(rest).find() && names.hasPhases())
+        return (UNKNOWN_PHASE.occursIn(rest) && names.hasPhases())
                 || UnknownPlaces.isMentionedIn(blankOut(distinctive, text), firstSpot(named, text));
     }
 
@@ -156,7 +156,7 @@ final class AddressResolver {
                 compounds.stream().filter(each -> names.hasNoBuildings(each)).toList();
         if (!streets.isEmpty()
                 && streets.size() < compounds.size()
-                && HOME.matcher(text).find()) {
+                && HOME.occursIn(text)) {
             return reading(streets, parts, true);
         }
         List<Place> all = names.buildings(parts.building());

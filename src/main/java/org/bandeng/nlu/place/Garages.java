@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.bandeng.chinese.TextPattern;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 
@@ -11,13 +12,13 @@ import org.bandeng.community.PlaceDirectory;
 final class Garages {
 
     private static final Pattern GARAGE = Pattern.compile("车库|地库|停车场|停车楼");
-    private static final Pattern ZONE = Pattern.compile("([A-Z])区");
+    private static final TextPattern ZONE = TextPattern.compile("([A-Z])区");
 
     /** A letter and a number may also be a charger, a shop or a part of the compound. */
-    private static final Pattern PARKING = Pattern.compile("车位|停车|[占堵挡]了?我?的?[车位]");
+    private static final TextPattern PARKING = TextPattern.compile("车位|停车|[占堵挡]了?我?的?[车位]");
 
-    private static final Pattern ZONE_AND_NUMBER = Pattern.compile("[a-z]区 ?-?[0-9]{1,3}(?![0-9-]|号?[楼栋幢座桩])");
-    private static final Pattern OTHER_ADDRESS = Pattern.compile("商铺|门面|门市|店|单元");
+    private static final TextPattern ZONE_AND_NUMBER = TextPattern.compile("[a-z]区 ?-?[0-9]{1,3}(?![0-9-]|号?[楼栋幢座桩])");
+    private static final TextPattern OTHER_ADDRESS = TextPattern.compile("商铺|门面|门市|店|单元");
 
     private final List<Place> all;
 
@@ -31,11 +32,11 @@ final class Garages {
     /** Returns the garages that the bay may be in; none if the text names no bay with a zone. */
     List<Place> withBay(String bay, String text) {
         boolean onlyBay = text.strip().equalsIgnoreCase(bay)
-                || (ZONE_AND_NUMBER.matcher(text).find()
-                        && !OTHER_ADDRESS.matcher(text).find());
+                || (ZONE_AND_NUMBER.occursIn(text)
+                        && !OTHER_ADDRESS.occursIn(text));
         if (bay.isEmpty()
                 || !Character.isLetter(bay.charAt(0))
-                || !(onlyBay || PARKING.matcher(text).find())) {
+                || !(onlyBay || PARKING.occursIn(text))) {
             return List.of();
         }
         List<Place> named = all.stream()
@@ -47,7 +48,7 @@ final class Garages {
     }
 
     static boolean isMentionedIn(String text) {
-        return GARAGE.matcher(text).find() || PARKING.matcher(text).find();
+        return GARAGE.matcher(text).find() || PARKING.occursIn(text);
     }
 
     private static List<String> zones(Place garage) {

@@ -3,15 +3,16 @@ package org.bandeng.nlu.place;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.bandeng.chinese.TextPattern;
 import org.bandeng.nlu.ChineseNumbers;
 
 /** Finds the marks of a numbered list, which are no buildings: 二、5号楼, 2.10号楼, ①3号楼. */
 public final class ListMarks {
 
-    private static final Pattern MARK =
-            Pattern.compile("(?<![0-9a-zA-Z一二三四五六七八九十、.．/-])([1-9一二三四五六七八九])([、.．,，)）])(?![0-9]{1,2}[./][0-9])");
+    private static final TextPattern MARK =
+            TextPattern.compile("(?<![0-9a-zA-Z一二三四五六七八九十、.．/-])([1-9一二三四五六七八九])([、.．,，)）])(?![0-9]{1,2}[./][0-9])");
 
-    private static final Pattern CIRCLED = Pattern.compile("[①-⒛]");
+    private static final TextPattern CIRCLED = TextPattern.compile("[①-⒛]");
     private static final Pattern BUILDING = Pattern.compile(" ?([0-9]{1,3})(?:号楼|[栋幢座#])( ?[0-9一二三四五六]单元)?");
 
     /** The marks of 1、2、3号楼 stand closer together than the points of a list. */
@@ -24,8 +25,11 @@ public final class ListMarks {
 
     /** Replaces the marks with blanks, so that the rest of the text stays where it is. */
     public static String blankOut(String text) {
+        if (!MARK.occursIn(text)) {
+            return CIRCLED.replaceAll(text, " ");
+        }
         List<MatchResult> marks = MARK.matcher(text).results().limit(MAX_MARKS).toList();
-        StringBuilder rest = new StringBuilder(CIRCLED.matcher(text).replaceAll(" "));
+        StringBuilder rest = new StringBuilder(CIRCLED.replaceAll(text, " "));
         marks.stream()
                 .filter(mark -> isMarkByItself(mark, text)
                         || marks.stream().anyMatch(other -> precedes(mark, other) || precedes(other, mark)))

@@ -2,6 +2,7 @@ package org.bandeng.nlu.place;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import org.bandeng.chinese.TextPattern;
 import org.bandeng.community.Place;
 
 /**
@@ -21,8 +22,8 @@ record Mention(String before, String text, String after, PlaceParts parts) {
     private static final String DASHED = "[0-9]{1,3}(?:-[0-9]{1,4}){1,2}(?![0-9])室?";
     private static final String DOOR = "(?:[0-9]{1,2}[楼层](?![0-9]单元))?(?: ?[0-9]{3,4}(?![0-9])室?)?";
 
-    private static final Pattern ADDRESS =
-            Pattern.compile("(?:" + COMPOUND + "++的?)?(?:" + SPOT + "++|(?<![0-9a-z-])(?:" + BUILDING + "(?: ?" + DASHED
+    private static final TextPattern ADDRESS =
+            TextPattern.compile("(?:" + COMPOUND + "++的?)?(?:" + SPOT + "++|(?<![0-9a-z-])(?:" + BUILDING + "(?: ?" + DASHED
                     + "|(?:[的 ]?" + UNIT + ")?" + DOOR + ")|" + UNIT + DOOR + "|" + DASHED + "))");
 
     /** Each mention is compared with every other, so a message that is full of addresses needs a bound. */
@@ -35,7 +36,7 @@ record Mention(String before, String text, String after, PlaceParts parts) {
             String mask = name.places().get(0).kind() == Place.Kind.COMPOUND ? COMPOUND : SPOT;
             masked.replace(name.from(), name.to(), mask.repeat(name.length()));
         }
-        return ADDRESS.matcher(masked)
+        return ADDRESS.matcher(masked.toString())
                 .results()
                 .limit(MAX_MENTIONS)
                 .map(found -> new Mention(

@@ -1,6 +1,7 @@
 package org.bandeng.nlu.place;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -11,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bandeng.chinese.FuzzyPinyin;
+import org.bandeng.chinese.TextPattern;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
@@ -20,10 +22,10 @@ import org.bandeng.nlu.ChineseNumbers;
 final class PlaceNames {
 
     private static final Pattern LEADING_NUMBER = Pattern.compile("([0-9]+|[a-z]).*");
-    private static final Pattern PHASE = Pattern.compile("[0-9]期$");
+    private static final TextPattern PHASE = TextPattern.compile("[0-9]期$");
 
     /** A name such as 滑梯那里 also matches 滑梯那边 and 滑梯那块. 滑梯 alone could be any slide. */
-    private static final Pattern THERE = Pattern.compile("(?<=..)那里$");
+    private static final TextPattern THERE = TextPattern.compile("(?<=..)那里$");
 
     private static final List<String> BESIDE = List.of("那", "这", "旁", "边上", "附近", "对面", "门口", "跟前");
 
@@ -45,9 +47,9 @@ final class PlaceNames {
     /** The name of a building is read as a number from here downwards that no building has. */
     private static final int FIRST_STAND_IN = 999;
 
-    private static final Pattern THREE_DIGIT_BUILDING = Pattern.compile("(?<![0-9])[0-9]{3}(?=号楼|[栋幢座#])");
-    private static final Pattern NUMBERED_BUILDING = Pattern.compile("[0-9](?:号楼|[栋幢座#])");
-    private static final Pattern NUMBERED_UNIT = Pattern.compile("[0-9]单元|[0-9]-[0-9]{1,2}-[0-9]{3}");
+    private static final TextPattern THREE_DIGIT_BUILDING = TextPattern.compile("(?<![0-9])[0-9]{3}(?=号楼|[栋幢座#])");
+    private static final TextPattern NUMBERED_BUILDING = TextPattern.compile("[0-9](?:号楼|[栋幢座#])");
+    private static final TextPattern NUMBERED_UNIT = TextPattern.compile("[0-9]单元|[0-9]-[0-9]{1,2}-[0-9]{3}");
 
     /** 3号楼2单元大门口 is the door of that unit, and not the compound's gate. */
     private static final Pattern OWN_DOOR = Pattern.compile("(?<=[0-9]单元的?)[东西南北正大]{1,2}门");
@@ -60,8 +62,15 @@ final class PlaceNames {
     private final Map<String, List<Place>> bases = new LinkedHashMap<>();
     private final Map<String, List<Place>> buildings = new HashMap<>();
     private final Map<Place, List<Place>> inside = new HashMap<>();
+    private final Map<PlaceId, Map<String, List<Place>>> units = new HashMap<>();
     private final Map<PlaceId, List<String>> formerNames;
     private final Garages garages;
+    private final List<Name> searched = new ArrayList<>();
+
+    /** The positions of the searched names that have a character. No other name can match, however it sounds. */
+    private final Map<Character, BitSet> byCharacter = new HashMap<>();
+
+    private record Name(String text, List<Place> places, boolean base) {}
 
     PlaceNames(PlaceDirectory directory) {
         formerNames = directory.former().names();
@@ -82,10 +91,30 @@ final class PlaceNames {
                 case UNIT -> indexAliases(place);
             }
         }
+        inside.forEach(this::indexUnits);
         names.values().stream()
                 .filter(places -> places.stream().allMatch(place -> place.kind() == Place.Kind.BUILDING))
                 .distinct()
                 .forEach(this::addStandIn);
+        names.forEach((name, places) -> addSearched(new Name(name, places, false)));
+        bases.forEach((name, places) -> addSearched(new Name(name, places, true)));
+    }
+
+    private void addSearched(Name name) {
+        for (int i = 0; i < name.text().length(); i++) {
+            byCharacter.computeIfAbsent(name.text().charAt(i), key -> new BitSet()).set(searched.size());
+        }
+        searched.add(name);
+    }
+
+    private void indexUnits(Place parent, List<Place> children) {
+        Map<String, List<Place>> byNumber = new HashMap<>();
+        for (Place child : children) {
+            if (child.kind() == Place.Kind.UNIT) {
+                numbers(child).forEach(number -> byNumber.computeIfAbsent(number, key -> new ArrayList<>()).add(child));
+            }
+        }
+        units.put(parent.id(), byNumber);
     }
 
     private void addStandIn(List<Place> ofOneName) {
@@ -121,7 +150,7 @@ final class PlaceNames {
     private void indexNames(Place place) {
         allNames(place).distinct().forEach(name -> names.computeIfAbsent(name, key -> new ArrayList<>())
                 .add(place));
-        String base = PHASE.matcher(ChineseNumbers.toDigits(place.name())).replaceAll("");
+        String base = PHASE.replaceAll(ChineseNumbers.toDigits(place.name()), "");
         boolean phased = place.kind() == Place.Kind.COMPOUND && !base.equals(ChineseNumbers.toDigits(place.name()));
         if (phased && base.length() >= SHORTEST_BASE) {
             bases.computeIfAbsent(base, key -> new ArrayList<>()).add(place);
@@ -166,7 +195,7 @@ final class PlaceNames {
 
     /** Strips leading zeros. */
     private static String number(String written) {
-        return written.replaceFirst("^0+(?=.)", "");
+        return written.startsWith("0") ? written.replaceFirst("^0+(?=.)", "") : written;
     }
 
     Garages garages() {
@@ -178,10 +207,7 @@ final class PlaceNames {
     }
 
     List<Place> units(Place building, String number) {
-        return inside.getOrDefault(building, List.of()).stream()
-                .filter(place -> place.kind() == Place.Kind.UNIT)
-                .filter(place -> numbers(place).anyMatch(number(number)::equals))
-                .toList();
+        return units.getOrDefault(building.id(), Map.of()).getOrDefault(number(number), List.of());
     }
 
     /** Whether the compound has no buildings. Streets are stored as such compounds. */
@@ -219,8 +245,17 @@ final class PlaceNames {
     /** Finds all place names, in text order. Of overlapping names, the longest wins. */
     List<NameMatch> findAll(String text) {
         List<NameMatch> found = new ArrayList<>();
-        names.forEach((name, places) -> find(text, name, places, false, found));
-        bases.forEach((name, places) -> find(text, name, places, true, found));
+        BitSet possible = new BitSet();
+        for (int i = 0; i < text.length(); i++) {
+            BitSet sharing = byCharacter.get(text.charAt(i));
+            if (sharing != null) {
+                possible.or(sharing);
+            }
+        }
+        for (int i = possible.nextSetBit(0); i >= 0; i = possible.nextSetBit(i + 1)) {
+            Name name = searched.get(i);
+            find(text, name.text(), name.places(), name.base(), found);
+        }
         found.sort(Comparator.comparingInt(NameMatch::length).reversed().thenComparing(NameMatch::base));
         List<NameMatch> apart = new ArrayList<>();
         for (NameMatch each : found) {
@@ -255,12 +290,12 @@ final class PlaceNames {
         }
         if (name.length() == 2) {
             return DETERMINERS.indexOf(text.charAt(at)) >= 0
-                    || NUMBERED_BUILDING.matcher(text).find()
-                    || NUMBERED_UNIT.matcher(text).find();
+                    || NUMBERED_BUILDING.occursIn(text)
+                    || NUMBERED_UNIT.occursIn(text);
         }
         return name.length() == SHORTEST_BASE
                 && (DETERMINERS.indexOf(text.charAt(at)) >= 0
-                        || NUMBERED_UNIT.matcher(text).find());
+                        || NUMBERED_UNIT.occursIn(text));
     }
 
     private static boolean startsAt(Pattern words, String text, int at) {

@@ -3,9 +3,9 @@ package org.bandeng.nlu.place;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bandeng.chinese.TextPattern;
 
 /**
  * The address numbers in a {@linkplain PlaceText normalized text}. Missing parts are empty.
@@ -16,30 +16,30 @@ import java.util.stream.Stream;
  */
 record PlaceParts(String building, String unit, String floor, String room, String bay) {
 
-    private static final Pattern BUILDING = Pattern.compile(
+    private static final TextPattern BUILDING = TextPattern.compile(
             "(?<![0-9a-z.-])([0-9]{1,3}|[a-z])\\s*(?:号楼|栋楼?|幢楼?|座|#楼?|号院|号(?=\\s*[0-9]{1,2}\\s*(?:单元|门))|楼(?=\\s*[0-9]{1,2}\\s*(?:单元|门)))");
 
-    private static final Pattern UNIT = Pattern.compile(
+    private static final TextPattern UNIT = TextPattern.compile(
             "(?<![0-9])([0-9]{1,2})\\s*(?:单元|门栋|门(?!口|卫|前|外|岗|禁|面|诊|都|开|坏|关))(?!的?(?:数学|语文|英语|作业|课|都?学))");
 
     /** 3-2-501, 3-2, 2-501. */
-    private static final Pattern THREE =
-            Pattern.compile("(?<![0-9-])([0-9]{1,3})\\s*-\\s*([0-9]{1,2})\\s*-\\s*([0-9]{3,4}[a-z]?)(?![0-9-])");
+    private static final TextPattern THREE =
+            TextPattern.compile("(?<![0-9-])([0-9]{1,3})\\s*-\\s*([0-9]{1,2})\\s*-\\s*([0-9]{3,4}[a-z]?)(?![0-9-])");
 
-    private static final Pattern TWO = Pattern.compile("(?<![0-9-])([0-9]{1,3})\\s*-\\s*([0-9]{1,2})(?![0-9-])");
-    private static final Pattern UNIT_AND_ROOM =
-            Pattern.compile("(?<![0-9-])([0-9]{1,2})\\s*-\\s*([0-9]{3,4}[a-z]?)(?![0-9-])");
+    private static final TextPattern TWO = TextPattern.compile("(?<![0-9-])([0-9]{1,3})\\s*-\\s*([0-9]{1,2})(?![0-9-])");
+    private static final TextPattern UNIT_AND_ROOM =
+            TextPattern.compile("(?<![0-9-])([0-9]{1,2})\\s*-\\s*([0-9]{3,4}[a-z]?)(?![0-9-])");
 
-    private static final Pattern FLOOR = Pattern.compile(
+    private static final TextPattern FLOOR = TextPattern.compile(
             "(?<![0-9第])(?<!共|有|才|到|高|盖|是|[车墙地]上|按[键钮])(负|地下|b|-)?\\s*([0-9]{1,2})\\s*(?:f(?![a-z0-9])|楼(?!道|梯|\\s*[0-9]{1,2}\\s*(?:单元|门))|层)(?!那么|高|以上|以下|楼(?![道梯上下])|只有)");
 
     /** 2楼和3楼, 4楼5楼, 3、4层, 3到5楼. In 3楼5层, the first number is a building. */
-    private static final Pattern FLOORS = Pattern.compile("(?<![-0-9a-z第负下住家从爬])"
+    private static final TextPattern FLOORS = TextPattern.compile("(?<![-0-9a-z第负下住家从爬])"
             + "(?:[0-9]{1,2}(?:[楼层]?(?:[、和跟与及到至]|还有)|([楼层]) ?(?=[0-9]{1,2}\\1))){1,8}[0-9]{1,2}[楼层](?![0-9]{1,2}单元)");
 
-    private static final Pattern BASEMENT = Pattern.compile("(?<![a-z0-9])b([1-4])(?![0-9区座栋])");
+    private static final TextPattern BASEMENT = TextPattern.compile("(?<![a-z0-9])b([1-4])(?![0-9区座栋])");
 
-    private static final Pattern BAY = Pattern.compile(
+    private static final TextPattern BAY = TextPattern.compile(
             "(?<![a-z0-9])([a-z]\\s*区(?:[ -]?[0-9]{1,3}+(?!号?[楼栋幢座桩])号?)?|[a-z]-?[0-9]{2,3}(?![0-9]|号?[桩插])|[0-9]{2,3}号车位)");
 
     /** 119打了 names no flat. */
@@ -49,14 +49,14 @@ record PlaceParts(String building, String unit, String floor, String room, Strin
     static final String NO_ROOM = "(?![0-9]|户人|天(?![天花然])|[年月日元块路点度平斤米次人分兆胶瓦多个])";
 
     /** Patterns for a room number, the most reliable first. */
-    private static final List<Pattern> ROOMS = Stream.of(
+    private static final List<TextPattern> ROOMS = Stream.of(
                     "(?:单元|号楼|栋|幢|座|#|楼|层)的?[，, ]*" + NUMBER + NO_ROOM,
                     "(?<![0-9-])" + NUMBER + "\\s*(?:号?房|室|户(?!人)|家(?!公司))",
                     "(?:房号|门牌号?|我是|我住)是?\\s*" + NUMBER + NO_ROOM,
                     "^\\s*" + NUMBER + "\\s*室?[，, ]+(?=[0-9a-z]+\\s*(?:单元|号楼|栋|幢|座))",
                     "^\\s*" + NUMBER + "\\s*的?\\s*$",
                     "(?<![0-9-])" + NUMBER + "(?=的$)")
-            .map(Pattern::compile)
+            .map(TextPattern::compile)
             .toList();
 
     static PlaceParts parse(String text) {
@@ -80,7 +80,7 @@ record PlaceParts(String building, String unit, String floor, String room, Strin
         return new PlaceParts(building, unit, floor(text), roomIn(text), bay(text));
     }
 
-    private static String first(Pattern pattern, String text) {
+    private static String first(TextPattern pattern, String text) {
         Matcher found = pattern.matcher(text);
         return found.find() ? found.group(1) : "";
     }
@@ -128,7 +128,7 @@ record PlaceParts(String building, String unit, String floor, String room, Strin
         // B2-120 is a parking space.
         return door.find()
                 && !text.startsWith("b", door.start() - 1)
-                && !UNIT.matcher(text).find();
+                && !UNIT.occursIn(text);
     }
 
     PlaceParts withUnitAsBuilding() {

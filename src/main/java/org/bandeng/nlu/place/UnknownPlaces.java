@@ -2,20 +2,21 @@ package org.bandeng.nlu.place;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.bandeng.chinese.TextPattern;
 
 /** Detects place names that are not in the directory: 翠竹苑2栋, 解放路上, 万达广场门口. */
 final class UnknownPlaces {
 
     private static final String HAN = "\\p{IsHan}";
 
-    private static final Pattern COMPOUND = Pattern.compile("(" + HAN
+    private static final TextPattern COMPOUND = TextPattern.compile("(" + HAN
             + "{2,6}?)(?:园|苑|小区|新村|公寓|公馆|府|庭|湾|城)的?(?=\\s*[0-9a-z]{1,3}\\s*(?:号楼|栋|幢|座|#))|("
             + HAN + "{3,5})小区(?!域)|(" + HAN + "{2,3})(?:苑|新村|公寓)(?=那|门口|的|停|里|有)");
 
     private static final Pattern STREET =
             Pattern.compile("(" + HAN + "{2})(?:路|大道|大街)(?=上|口|边|的|公交|那|和|与|跟|$|[0-9]|\u0000)");
 
-    private static final Pattern SQUARE = Pattern.compile("(" + HAN + "{2})(?:广场(?!舞)|公园)");
+    private static final TextPattern SQUARE = TextPattern.compile("(" + HAN + "{2})(?:广场(?!舞)|公园)");
 
     private static final String LAST_CHARACTERS = "园苑区村寓馆府庭湾城路道街场";
 

@@ -11,9 +11,9 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.bandeng.chinese.TextPattern;
 import org.jspecify.annotations.Nullable;
 
 /** Resolves day expressions to dates, relative to the time of the message. */
@@ -49,16 +49,16 @@ final class DayResolver {
                     + "|[0-9]{1,3}(?:天|个?星期|周)(?:前|以前|之前|后|以后|之后)"
                     + "|(?:前|这|最近|近)几天|这[2两]天|周末";
 
-    private static final Pattern WEEK = Pattern.compile("(上上?|下下?|这|本)?个?(?:周|星期|礼拜)([1-6日天末])?");
-    private static final Pattern MONTH = Pattern.compile("(上|下|这|本)个?月(?:([0-9]{1,2})[日号])?");
-    private static final Pattern DATE = Pattern.compile("(?:([0-9]{1,2})月)?([0-9]{1,2})[日号]?");
-    private static final Pattern AGO = Pattern.compile("([0-9]{1,3})(天|个?星期|周)(.+)");
+    private static final TextPattern WEEK = TextPattern.compile("(上上?|下下?|这|本)?个?(?:周|星期|礼拜)([1-6日天末])?");
+    private static final TextPattern MONTH = TextPattern.compile("(上|下|这|本)个?月(?:([0-9]{1,2})[日号])?");
+    private static final TextPattern DATE = TextPattern.compile("(?:([0-9]{1,2})月)?([0-9]{1,2})[日号]?");
+    private static final TextPattern AGO = TextPattern.compile("([0-9]{1,3})(天|个?星期|周)(.+)");
 
     /** Words that indicate the past. */
-    private static final Pattern PAST = Pattern.compile("了|过(?!来|去)|那天|没人|一直");
+    private static final TextPattern PAST = TextPattern.compile("了|过(?!来|去)|那天|没人|一直");
 
     /** Words of an appointment: 那就周五好了, 灯坏了，周五来修吧. */
-    private static final Pattern APPOINTMENT = Pattern.compile("就.{2,6}(?<![修弄换])好了$|一直在家(?!等)|来.{0,3}吧");
+    private static final TextPattern APPOINTMENT = TextPattern.compile("就.{2,6}(?<![修弄换])好了$|一直在家(?!等)|来.{0,3}吧");
 
     private final LocalDateTime now;
     private final boolean past;
@@ -66,7 +66,7 @@ final class DayResolver {
     /** @param text the whole message, which decides whether 周五 is the last or the next Friday */
     DayResolver(LocalDateTime now, String text) {
         this.now = now;
-        this.past = PAST.matcher(text).find() && !APPOINTMENT.matcher(text).find();
+        this.past = PAST.occursIn(text) && !APPOINTMENT.occursIn(text);
     }
 
     /**

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.bandeng.chinese.TextPattern;
 import org.bandeng.nlu.ChineseNumbers;
 import org.jspecify.annotations.Nullable;
 
@@ -32,28 +33,35 @@ public final class TimeReader {
                     + "|(?<=[今明昨前每])[早晚夜])?的?(?<about>大概|大约|差不多|约)?(?:(?<part2>" + PARTS
                     + ")的?)?(?:" + CLOCK + ")?(?<vague>多|过(?!来|去|年)|左右|前后|以后|之后|往后|以前|之前)?");
 
-    private static final Pattern EVERY =
-            Pattern.compile("(?<weekdays>(?<![上下这本个])每?(?:周|星期|礼拜)1(?:到|至|-|~)(?:周|星期|礼拜)?5|(?<!个)工作日(?!内))"
+    /** An expression without one of these is empty, and an empty one matches at every character. */
+    private static final TextPattern DAY_PART_OR_CLOCK =
+            TextPattern.compile("[天日周期拜月早晚夜晨午点时:：]|[0-9]号(?!楼)");
+
+    /** No expression has more characters before the first of them. */
+    private static final int LONGEST_LEAD = 12;
+
+    private static final TextPattern EVERY =
+            TextPattern.compile("(?<weekdays>(?<![上下这本个])每?(?:周|星期|礼拜)1(?:到|至|-|~)(?:周|星期|礼拜)?5|(?<!个)工作日(?!内))"
                     + "|(?<weekend>每(?:到|逢|个)?周末|周末(?=都|总|就|也|老|经常|天天))"
                     + "|每(?:个|到|逢)?(?:周|星期|礼拜)(?<days>[1-6日天](?:(?:和|、|跟|,|，)?(?:周|星期|礼拜)?[1-6日天](?![0-9点号]))*)"
                     + "|(?<daily>每天|天天|每日|每(?=晚|早|夜))");
 
-    private static final Pattern AGO = Pattern.compile("(?<!提前)(?:([0-9]{1,3})|(半)|([1-9一二两三四五六七八九])个(半))个?(小时|钟头|分钟)"
+    private static final TextPattern AGO = TextPattern.compile("(?<!提前)(?:([0-9]{1,3})|(半)|([1-9一二两三四五六七八九])个(半))个?(小时|钟头|分钟)"
             + "(?:(前|以前|之前)|(后|以后|之后)(?!还|才|也|又|仍|都|没))");
-    private static final Pattern NOW = Pattern.compile("刚才|刚刚|现在|这会儿|此刻");
-    private static final Pattern TO = Pattern.compile("\\s*+(?:开始\\s*+)?(?:1直)?(?:到|至|~|～|-|—|－)\\s*");
+    private static final TextPattern NOW = TextPattern.compile("刚才|刚刚|现在|这会儿|此刻");
+    private static final TextPattern TO = TextPattern.compile("\\s*+(?:开始\\s*+)?(?:1直)?(?:到|至|~|～|-|—|－)\\s*");
     /** Marks a period that lasts until now. */
     private static final Pattern UNTIL_NOW = Pattern.compile(".{0,3}?(?:到现在|至今|到今(?![天早晚日夜])|到目前|以来)");
 
     private static final Pattern BEGINS = Pattern.compile(".{0,3}?(?:开始|起(?!来|火))");
 
     /** Uses of 点 that are not clock times: 一点都不, 差一点, 三点意见, 半点用. */
-    private static final Pattern NO_CLOCK = Pattern.compile(
+    private static final TextPattern NO_CLOCK = TextPattern.compile(
             "(?<![午晨上夜里晚早0-9零〇一二两三四五六七八九十])(?<![点半][到至~～-])[一1]点(?!钟|半|[0-9零〇一二三四五六七八九十]|多|左右|到|至|前后|过)|[0-9一二两三四五六七八九十几]+点(?="
                     + SpokenClock.POINTS + ")|半点(?=用|都|也)|[晓网景]点");
 
     /** Every time expression has one of these characters. Looking for them first saves all other patterns. */
-    private static final Pattern TIME_CHARACTER = Pattern.compile("[\\p{N}零一二两三四五六七八九十半天日早晚睌晩夜午晨周期拜月刚现会刻]");
+    private static final TextPattern TIME_CHARACTER = TextPattern.compile("[\\p{N}零一二两三四五六七八九十半天日早晚睌晩夜午晨周期拜月刚现会刻]");
 
     private final LocalDateTime now;
     private final String text;
@@ -61,11 +69,10 @@ public final class TimeReader {
 
     private TimeReader(LocalDateTime now, String message) {
         this.now = now.withSecond(0).withNano(0);
-        String plain = NO_CLOCK.matcher(SpokenClock.writtenOut(message)
+        String plain = NO_CLOCK.replaceAll(SpokenClock.writtenOut(message)
                         .replace("昨睌", "昨晚")
                         .replace('晩', '晚')
-                        .replace('號', '号'))
-                .replaceAll("些");
+                        .replace('號', '号'), "些");
         this.text = ChineseNumbers.timesInDigits(plain).replace("一刻", "1刻").replace("三刻", "3刻");
         this.words = new DayResolver(now, text);
     }
@@ -82,7 +89,7 @@ public final class TimeReader {
 
     /** Returns the first time in a message; empty if there is none. */
     public static Optional<TimeReading> read(LocalDateTime now, String message) {
-        return TIME_CHARACTER.matcher(message).find() ? new TimeReader(now, message).read() : Optional.empty();
+        return TIME_CHARACTER.occursIn(message) ? new TimeReader(now, message).read() : Optional.empty();
     }
 
     private Optional<TimeReading> read() {
@@ -121,12 +128,16 @@ public final class TimeReader {
     }
 
     private Optional<TimeReading> rightNow() {
-        return NOW.matcher(text).find() ? Optional.of(reading(new Span(now, now), Set.of())) : Optional.empty();
+        return NOW.occursIn(text) ? Optional.of(reading(new Span(now, now), Set.of())) : Optional.empty();
     }
 
     private Optional<TimeExpression> first(int from, String within) {
+        Matcher sign = DAY_PART_OR_CLOCK.matcher(within);
+        if (!sign.find()) {
+            return Optional.empty();
+        }
         Matcher expression = EXPRESSION.matcher(within);
-        int at = from;
+        int at = Math.max(from, sign.start() - LONGEST_LEAD);
         while (at < within.length() && expression.find(at)) {
             Optional<TimeExpression> said = parseExpression(expression);
             if (said.isPresent()) {
@@ -316,7 +327,7 @@ public final class TimeReader {
     private TimeReading reading(Span span, Set<DayOfWeek> every) {
         boolean past = !every.isEmpty()
                 || span.from().isBefore(now)
-                || NOW.matcher(text).find() && span.from().equals(now);
+                || NOW.occursIn(text) && span.from().equals(now);
         return new TimeReading(
                 span.from(), span.to(), every, new TimeSpanFormatter(now).format(span.from(), span.to(), every), past);
     }

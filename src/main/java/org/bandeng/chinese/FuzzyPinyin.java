@@ -1,9 +1,5 @@
 package org.bandeng.chinese;
 
-import com.github.houbb.pinyin.api.IPinyinContext;
-import com.github.houbb.pinyin.api.impl.PinyinContext;
-import com.github.houbb.pinyin.support.style.PinyinToneStyles;
-import com.github.houbb.pinyin.support.tone.PinyinTones;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -19,9 +15,6 @@ public final class FuzzyPinyin {
     /** An unbounded cache: only a few thousand characters are in use. */
     private static final Map<Character, List<String>> CACHE = new ConcurrentHashMap<>();
 
-    private static final IPinyinContext WITHOUT_TONES =
-            PinyinContext.newInstance().style(PinyinToneStyles.normal());
-
     private FuzzyPinyin() {}
 
     /** Returns the most common syllable of each character, surrounded by spaces: {@code " lou dao "}. */
@@ -33,13 +26,12 @@ public final class FuzzyPinyin {
 
     /** Returns all syllables of a character, the most common first. */
     public static List<String> of(char character) {
-        // Use only the library's character table. PinyinHelper also loads phrase and tone tables, which take 50 MB.
         List<String> known = CACHE.get(character);
         return known != null
                 ? known
                 : CACHE.computeIfAbsent(
                         character,
-                        unknown -> PinyinTones.defaults().toneList(String.valueOf(unknown), WITHOUT_TONES).stream()
+                        unknown -> PinyinTable.syllablesOf(unknown).stream()
                                 .map(FuzzyPinyin::mergeSimilarSounds)
                                 .distinct()
                                 .toList());
@@ -48,10 +40,7 @@ public final class FuzzyPinyin {
     /** Spells words in pinyin, without tones and blanks. Other characters stay. */
     public static String spell(String words) {
         return words.codePoints()
-                .mapToObj(Character::toString)
-                .map(character -> PinyinTones.defaults()
-                        .toneList(character, WITHOUT_TONES)
-                        .get(0))
+                .mapToObj(character -> PinyinTable.syllablesOf(character).get(0))
                 .collect(Collectors.joining());
     }
 

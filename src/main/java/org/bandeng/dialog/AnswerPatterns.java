@@ -13,7 +13,7 @@ public final class AnswerPatterns {
     /** The ASCII characters that Unicode classifies as symbols rather than punctuation. */
     private static final String ASCII_SYMBOLS = "$+<=>^`|~";
 
-    private static final TextPattern PARTICLES = TextPattern.compile("[吧啊呀哦呢了的哈嘛]+$");
+    private static final String PARTICLES = "吧啊呀哦呢了的哈嘛";
     private static final Set<String> NOTHING = Set.of(
             "没有", "没", "无", "不用", "不需要", "跳过", "算了", "没有照片", "没照片", "没拍", "没有拍", "不方便", "不方便拍", "拍不了", "不会拍", "没有图",
             "没图", "暂时没有", "没别的", "没有别的", "就这些", "没什么", "no", "不发", "不发了", "没了", "没有了");
@@ -56,7 +56,7 @@ public final class AnswerPatterns {
         StringBuilder plain = new StringBuilder(narrow.length());
         for (int i = 0; i < narrow.length(); ) {
             int sign = narrow.codePointAt(i);
-            if (!isDecoration(sign)) {
+            if ((sign >= '一' && sign <= '龥') || !isDecoration(sign)) {
                 plain.appendCodePoint(sign);
             }
             i += Character.charCount(sign);
@@ -175,6 +175,11 @@ public final class AnswerPatterns {
 
     /** Normalizes the text and removes trailing particles: 谢谢啊 becomes 谢谢. */
     static String withoutParticles(String words) {
-        return PARTICLES.replaceAll(normalize(words), "");
+        String plain = normalize(words);
+        int end = plain.length();
+        while (end > 0 && PARTICLES.indexOf(plain.charAt(end - 1)) >= 0) {
+            end--;
+        }
+        return plain.substring(0, end);
     }
 }

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.chinese.TextPattern;
@@ -46,14 +45,24 @@ public final class NotificationTexts {
     /** Matches the doubled punctuation that results when an inserted value already ends a sentence. */
     private static final TextPattern DOUBLED_PUNCTUATION = TextPattern.compile("([。！？!?])。");
 
+    private static final String WORDS = "-words";
+
     private final Map<String, Template> wording;
 
-    // The notices that are lists of words, split when they are first needed.
-    private final Map<String, WordList> wordLists = new ConcurrentHashMap<>();
-    private final Map<String, List<String>> normalizedLists = new ConcurrentHashMap<>();
+    // The notices that are lists of words, because every message is searched for them.
+    private final Map<String, WordList> wordLists = new HashMap<>();
+    private final Map<String, List<String>> normalizedLists = new HashMap<>();
 
     public NotificationTexts(Map<String, Template> wording) {
         this.wording = Map.copyOf(wording);
+        for (String name : wording.keySet()) {
+            if (name.endsWith(WORDS)) {
+                String list = name.substring(0, name.length() - WORDS.length());
+                String[] words = render(name, Map.of()).split("/");
+                wordLists.put(list, new WordList(Stream.of(words).map(String::strip).toList()));
+                normalizedLists.put(list, Stream.of(words).map(AnswerPatterns::normalize).toList());
+            }
+        }
     }
 
     /** Returns the templates by name. */
@@ -109,17 +118,18 @@ public final class NotificationTexts {
 
     /** Returns the words of the notice {@code LIST-words}. */
     public WordList words(String list) {
-        return wordLists.computeIfAbsent(
-                list, name -> new WordList(split(name).map(String::strip).toList()));
+        return required(wordLists.get(list), list);
     }
 
     private List<String> normalized(String list) {
-        return normalizedLists.computeIfAbsent(
-                list, name -> split(name).map(AnswerPatterns::normalize).toList());
+        return required(normalizedLists.get(list), list);
     }
 
-    private Stream<String> split(String list) {
-        return Stream.of(render(list + "-words", Map.of()).split("/"));
+    private static <T> T required(@Nullable T words, String list) {
+        if (words == null) {
+            throw new IllegalArgumentException("There is no notice \"" + list + WORDS + "\"");
+        }
+        return words;
     }
 
     /** An office's wording from the first release may be meant for one kind of activity or poll. */

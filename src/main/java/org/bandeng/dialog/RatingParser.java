@@ -7,6 +7,7 @@ import java.util.OptionalInt;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import org.bandeng.chinese.TextPattern;
+import org.bandeng.chinese.WordList;
 
 /** Parses a rating from 1 to 5: 5, 五星, 给5分吧, 非常满意, ⭐⭐⭐⭐, 👍. A comment may follow: 5分 师傅辛苦了. */
 public final class RatingParser {
@@ -38,6 +39,7 @@ public final class RatingParser {
             Map.entry("不是很满意", 2),
             Map.entry("没修好", 1));
 
+    private static final WordList PICTURE = new WordList(List.of("⭐", "★", "🌟", "👍", "💯", "👎", "["));
     private static final TextPattern STARS = TextPattern.compile("[⭐★🌟]{1,5}");
 
     /** WeChat sends its own emoticons as text in brackets. */
@@ -86,6 +88,9 @@ public final class RatingParser {
 
     /** Words with a ticket's number may be about another rating. */
     private static final TextPattern MISTAKE = TextPattern.compile("(?s)(?!.*[0-9]{4}).*(?:[按点打选看发搞弄][错反]|我(?:以为|当)|手滑|误会).*");
+
+    /** The longest wording with all its affixes. */
+    private static final int LONGEST_SCORE = 19;
 
     private RatingParser() {}
 
@@ -144,6 +149,9 @@ public final class RatingParser {
     }
 
     private static OptionalInt parseEmoji(String words) {
+        if (!PICTURE.occursIn(words)) {
+            return OptionalInt.empty();
+        }
         String pictures = EMOJI_MODIFIERS.replaceAll(words, "");
         if (STARS.matcher(pictures).matches()) {
             return OptionalInt.of(pictures.codePointCount(0, pictures.length()));
@@ -159,7 +167,11 @@ public final class RatingParser {
         if (pictured.isPresent()) {
             return pictured;
         }
-        String plain = SCORE_AFFIXES.replaceAll(AnswerPatterns.normalize(words), "");
+        String normalized = AnswerPatterns.normalize(words);
+        if (normalized.length() > LONGEST_SCORE) {
+            return OptionalInt.empty();
+        }
+        String plain = SCORE_AFFIXES.replaceAll(normalized, "");
         Integer said = WORDS.get(plain);
         if (said != null) {
             return OptionalInt.of(said);

@@ -20,7 +20,10 @@ final class Categorizer {
     /** Menu keys and other bare numbers have no category. */
     private static final Pattern NUMBER = Pattern.compile("[0-9]*");
 
-    private final Map<String, String> verbatim = new HashMap<>();
+    /** The examples' fingerprints. The sentences themselves would take several megabytes. */
+    private final TermIndex verbatim;
+
+    private final List<String> verbatimCategories;
     private final CharacterModel characters;
     private final NearestExamples meanings;
 
@@ -29,8 +32,11 @@ final class Categorizer {
      * @param characters the model trained on those examples
      */
     Categorizer(Map<String, List<String>> examples, CharacterModel characters) {
+        Map<Long, String> categories = new HashMap<>();
         examples.forEach((category, sentences) ->
-                sentences.forEach(each -> verbatim.put(PlainText.withoutAddress(each), category)));
+                sentences.forEach(each -> categories.put(fingerprint(PlainText.withoutAddress(each)), category)));
+        verbatim = new TermIndex(categories.keySet().stream().mapToLong(Long::longValue).toArray());
+        verbatimCategories = List.copyOf(categories.values());
         this.characters = characters;
         meanings = new NearestExamples(examples);
     }
@@ -51,8 +57,9 @@ final class Categorizer {
             byCharacters.replaceAll((category, probability) -> 1.0 / byCharacters.size());
             return new Guesses(ordered(byCharacters), Analysis.Stage.VERBATIM);
         }
-        String said = verbatim.get(plain);
-        if (said != null) {
+        int example = verbatim.positionOf(fingerprint(plain));
+        if (example >= 0) {
+            String said = verbatimCategories.get(example);
             byCharacters.replaceAll((category, probability) -> category.equals(said) ? 1.0 : 0.0);
             return new Guesses(ordered(byCharacters), Analysis.Stage.VERBATIM);
         }
@@ -66,6 +73,15 @@ final class Categorizer {
                 byCharacters.values().stream().mapToDouble(Double::doubleValue).sum();
         byCharacters.replaceAll((category, probability) -> probability / sum);
         return new Guesses(ordered(byCharacters), Analysis.Stage.MEANING);
+    }
+
+    /** FNV-1a with 64 bits. */
+    private static long fingerprint(String text) {
+        long hash = 0xCBF29CE484222325L;
+        for (int i = 0; i < text.length(); i++) {
+            hash = (hash ^ text.charAt(i)) * 0x100000001B3L;
+        }
+        return hash;
     }
 
     private static List<Analysis.Guess> ordered(Map<String, Double> probabilities) {

@@ -220,12 +220,16 @@ public final class ExampleUnderstanding implements Understanding {
     public PlaceReading place(String words, PlaceDirectory directory, @Nullable Place within) {
         Object input = within == null ? words : List.of(words, within.id());
         return analyses()
-                .once(directory, input, () -> new PlaceReader(withAliases(directory)).read(truncate(words), within));
+                .once(directory, input, () -> placeReader(directory).read(truncate(words), within));
     }
 
     @Override
     public PlaceReading placeAt(Position position, PlaceDirectory directory) {
-        return new PlaceReader(withAliases(directory)).at(position);
+        return placeReader(directory).at(position);
+    }
+
+    private PlaceReader placeReader(PlaceDirectory directory) {
+        return analyses().once(directory, PlaceReader.class, () -> new PlaceReader(withAliases(directory)));
     }
 
     private PlaceDirectory withAliases(PlaceDirectory directory) {
@@ -253,7 +257,7 @@ public final class ExampleUnderstanding implements Understanding {
         return new Analysis(
                 guesses.guesses(),
                 guesses.stage(),
-                new PlaceReader(withAliases(directory)).read(head, within),
+                placeReader(directory).read(head, within),
                 TimeReader.read(now, head).orElse(null),
                 danger.kind(),
                 danger.probability());

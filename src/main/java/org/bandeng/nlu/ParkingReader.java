@@ -3,7 +3,7 @@ package org.bandeng.nlu;
 import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.bandeng.chinese.Excerpt;
 import org.bandeng.chinese.TextPattern;
 import org.bandeng.community.ParkingDetails;
@@ -20,18 +20,18 @@ public final class ParkingReader {
     private static final String SOCKET = "(?:充电)?(桩|插口|插座|插孔|端口|枪|柜)";
 
     /** 3号桩, 12号插口, A03充电桩. */
-    private static final Pattern CHARGER_FIRST =
-            Pattern.compile("(?<![0-9A-Z])([A-Z]?[0-9]{1,4}[号#]|[A-Z][0-9]{1,4})的?(?:那个)?(?:" + SOCKET + "|充电(口))");
+    private static final TextPattern CHARGER_FIRST =
+            TextPattern.compile("(?<![0-9A-Z])([A-Z]?[0-9]{1,4}[号#]|[A-Z][0-9]{1,4})的?(?:那个)?(?:" + SOCKET + "|充电(口))");
 
     /** 桩号是12, 充电桩编号 A03, 充电桩3号. */
-    private static final Pattern CHARGER_LAST = Pattern.compile(
+    private static final TextPattern CHARGER_LAST = TextPattern.compile(
             "(?:桩|插口|插座)的?(?:编?号码?" + IS + "([A-Z]{0,3}[0-9]{1,12}号?)|" + IS + "([0-9]{1,3}号))(?!号|车位|口)" + NO_UNIT);
 
     /** 5号口 is a socket only where something is charged. Elsewhere it is an exit. */
-    private static final Pattern OUTLET = Pattern.compile("(?<![0-9A-Z])[0-9]{1,3}号口");
+    private static final TextPattern OUTLET = TextPattern.compile("(?<![0-9A-Z])[0-9]{1,3}号口");
 
     /** B区23号, 128号车位, 车位号128, 地库B12. A letter with digits needs its context, because E300 is a car too. */
-    private static final Pattern BAY = Pattern.compile("(?<![0-9A-Z])([A-Z] ?区的? ?[0-9]{1,4}号?)(?!号)" + NO_UNIT
+    private static final TextPattern BAY = TextPattern.compile("(?<![0-9A-Z])([A-Z] ?区的? ?[0-9]{1,4}号?)(?!号)" + NO_UNIT
             + "|(?<![0-9A-Z-])([A-Z][0-9]?-?[0-9]{2,4}号?|[0-9]{1,4}号)的?(?:停?车位|充电位)"
             + "|(?:车位编?号?|地库|车库|[0-9]层|^)" + IS + "([A-Z][0-9]?-?[0-9]{2,4}号?)(?!号)" + NO_UNIT
             + "|车位(?:编?号" + IS + "|是| )?([0-9]{2,4}号?|[0-9]号)(?!号)" + NO_UNIT);
@@ -40,7 +40,7 @@ public final class ParkingReader {
     private static final TextPattern NUMBER =
             TextPattern.compile("(?:好像|应该|就)?是?(?:编号)?\\s?([A-Z]?[0-9]{1,3})(号?)(?:那个|的)?[。!~\\s]*");
 
-    private static final Pattern OWN_PLATE = Pattern.compile("(?:我|本人|自己)家?的?车(?:牌号?码?)?" + IS + "$");
+    private static final TextPattern OWN_PLATE = TextPattern.compile("(?:我|本人|自己)家?的?车(?:牌号?码?)?" + IS + "$");
     private static final TextPattern FURTHER = TextPattern.compile("也|还有|另|又");
     private static final TextPattern OTHER_CAR = TextPattern.compile("[占堵挡]");
     private static final TextPattern CHARGER_NAMED = TextPattern.compile("桩|插[口座孔头]|充电[口枪柜]|充不|没充");
@@ -62,8 +62,13 @@ public final class ParkingReader {
      */
     public static ParkingDetails read(String message, String report) {
         String text = narrow(message);
+        String rest = withoutPlates(text);
+        if (!PersonalData.ANY_PLATE.occursIn(text)
+                && Stream.of(CHARGER_FIRST, CHARGER_LAST, OUTLET, BAY).noneMatch(number -> number.occursIn(rest))) {
+            return ParkingDetails.NONE;
+        }
         boolean otherCar = OTHER_CAR.occursIn(report);
-        String plates = ParkingDetails.join(PersonalData.PLATE
+        String plates = ParkingDetails.join(PersonalData.ANY_PLATE
                 .matcher(text)
                 .results()
                 .filter(plate ->
@@ -71,7 +76,6 @@ public final class ParkingReader {
                 .filter(plate -> !otherCar
                         || !OWN_PLATE.matcher(text).region(0, plate.start()).find())
                 .map(plate -> plate.group().replaceAll("[·•.\\s-]", "")));
-        String rest = withoutPlates(text);
         boolean charging = (report + message).contains("充");
         ParkingDetails chargers = new ParkingDetails("", "", values(CHARGER_FIRST, rest))
                 .plus(new ParkingDetails("", "", values(CHARGER_LAST, rest)))
@@ -119,7 +123,7 @@ public final class ParkingReader {
     }
 
     private static String withoutPlates(String text) {
-        return ChineseNumbers.toDigits(PersonalData.PLATE.matcher(text).replaceAll(" "))
+        return ChineseNumbers.toDigits(PersonalData.ANY_PLATE.matcher(text).replaceAll(" "))
                 .toUpperCase(Locale.ROOT);
     }
 
@@ -127,7 +131,7 @@ public final class ParkingReader {
         return CHARGER_LAST.matcher(CHARGER_FIRST.matcher(text).replaceAll(" ")).replaceAll(" ");
     }
 
-    private static String values(Pattern pattern, String text) {
+    private static String values(TextPattern pattern, String text) {
         return ParkingDetails.join(pattern.matcher(text).results().map(ParkingReader::value));
     }
 

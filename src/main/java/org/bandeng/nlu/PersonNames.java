@@ -6,6 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bandeng.chinese.TextPattern;
+import org.bandeng.chinese.WordList;
 
 /** Finds personal names next to cue words (我叫, 联系人, 师傅, 阿姨), and common names anywhere. */
 final class PersonNames {
@@ -44,7 +45,7 @@ final class PersonNames {
             "先生|女士|小姐|阿姨|师傅|大爷|大妈|大叔|大伯|大娘|叔叔|伯伯|叔|婶|老师|书记|主任|医生|大夫|护士|奶奶|爷爷|大姐|大哥|经理|警官|队长|站长|会长|网格员|总";
 
     /** A quick pre-check, because comparing each character with hundreds of surnames is slow. */
-    private static final TextPattern TITLE = TextPattern.compile(TITLES);
+    private static final WordList TITLE = new WordList(List.of(TITLES.split("\\|")));
 
     /** 王师傅, 王建国师傅. */
     private static final TextPattern TITLED = TextPattern.compile("(" + FULL + "|" + SURNAME + ")(?=" + TITLES + ")");
@@ -62,6 +63,10 @@ final class PersonNames {
             + "|(?:户主|业主)(?:是|叫|:|：|\\s)*(?=(" + FULL + "))"
             + "|(?:请联系|联系一下|转告|告诉|感谢|表扬)(?=(" + FULL + "))"
             + "|(?:我是|本人|找|找一下|(?<=[楼栋室元区])的)(?=(" + FULL + "))");
+
+    /** Each of those cues has one of these words, which are quicker to find. */
+    private static final WordList PART_OF_CUE =
+            new WordList(List.of("叫 姓名 联系 户主 业主 转告 告诉 感谢 表扬 我是 本人 找 楼的 栋的 室的 元的 区的".split(" ")));
 
     /** What must follow a name. Otherwise the characters are the start of another word. */
     private static final Pattern ENDS = Pattern.compile(
@@ -153,6 +158,9 @@ final class PersonNames {
     }
 
     private static void cued(String text, List<PersonalData.Found> found) {
+        if (!PART_OF_CUE.occursIn(text)) {
+            return;
+        }
         Matcher cue = SURE_CUE.matcher(text);
         int from = 0;
         while (cue.find(from)) {

@@ -42,7 +42,7 @@ public final class PersonalData {
     public static final Pattern PLATE =
             Pattern.compile("[京津沪渝冀豫云辽黑湘皖鲁新苏浙赣鄂桂甘晋蒙陕吉闽贵粤青藏川宁琼][A-Za-z][·•.\\s-]?[A-Za-z0-9]{5,6}(?![A-Za-z0-9])");
 
-    private static final TextPattern ANY_PLATE = TextPattern.compile(PLATE.pattern());
+    static final TextPattern ANY_PLATE = TextPattern.compile(PLATE.pattern());
 
     /** A room number: 501室, 3-2-501, 5楼501, 2门501, 1502家. */
     private static final TextPattern ROOM = TextPattern.compile(

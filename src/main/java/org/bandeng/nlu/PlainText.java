@@ -21,7 +21,7 @@ public final class PlainText {
 
     /** Removes what is not the resident's own words. */
     static String withoutCodes(String text) {
-        return CODES.replaceAll(text, " ");
+        return hasAny(text, ":.@[") ? CODES.replaceAll(text, " ") : text;
     }
 
     /** Keeps only letters and digits, in half-width lower case. */
@@ -29,9 +29,8 @@ public final class PlainText {
         if (isOnlyHan(text)) {
             return text;
         }
-        // Start-up reads 70,000 examples, so run a pattern only if it can match.
         String narrow = toHalfWidth(text).toLowerCase(Locale.ROOT);
-        String named = hasAny(narrow, "市县省镇区") ? ANONYMOUS.replaceAll(narrow, "") : narrow;
+        String named = ANONYMOUS.replaceAll(narrow, "");
         StringBuilder plain = new StringBuilder(named.length());
         for (int i = 0; i < named.length(); ) {
             int sign = named.codePointAt(i);
@@ -45,8 +44,7 @@ public final class PlainText {
 
     /** Normalizes the text and removes building and room numbers, which do not affect its meaning. */
     public static String withoutAddress(String text) {
-        String plain = of(text);
-        return hasAny(plain, "号栋幢座元") ? ADDRESS.replaceAll(plain, "") : plain;
+        return ADDRESS.replaceAll(of(text), "");
     }
 
     /** Such a text is plain already. Most are, because the models normalize each other's input again. */

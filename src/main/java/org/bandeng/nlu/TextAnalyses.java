@@ -53,8 +53,8 @@ public final class TextAnalyses {
     /**
      * Returns the result of an analysis. It is synchronized because a turn moves between threads.
      *
-     * @param analyser is compared by identity, and always has the same type of result
-     * @param input all else that the result depends on
+     * @param analyser is compared by identity
+     * @param input all else that the result and its type depend on
      */
     @SuppressWarnings("unchecked")
     synchronized <T> T once(Object analyser, Object input, Supplier<T> analysis) {

@@ -66,6 +66,9 @@ record Lattice(List<Span> spans, List<int[]> splits) {
     @SuppressWarnings("ArrayRecordComponent")
     record Target(String name, int[] features) {}
 
+    /** A kind of command with one of its targets; the name is empty for none. */
+    private record Offer(int kind, Verb verb, String name) {}
+
     private record TargetKey(String name, boolean question, boolean assigned) {}
 
     /** @param kinds the verbs and kinds that the model knows */
@@ -82,7 +85,7 @@ record Lattice(List<Span> spans, List<int[]> splits) {
         private final Offers offers;
         private final List<Integer> cuts;
         private final Map<List<Integer>, Part> parts = new HashMap<>();
-        private final Map<Boolean, List<List<String>>> offered = new HashMap<>();
+        private final Map<Boolean, List<Offer>> offered = new HashMap<>();
         private final Map<List<Integer>, Integer> indexes = new HashMap<>();
         private final List<Span> spans = new ArrayList<>();
 
@@ -120,29 +123,25 @@ record Lattice(List<Span> spans, List<int[]> splits) {
             Part part = part(from, to);
             List<Target> targets = new ArrayList<>();
             Map<TargetKey, Integer> positions = new HashMap<>();
-            List<List<String>> byKind = offered.computeIfAbsent(from == 0 && to == last, whole -> kinds.stream()
-                    .map(kind -> offers.targets(kind.verb(), kind.kind(), whole))
-                    .toList());
+            List<Offer> all = offered.computeIfAbsent(from == 0 && to == last, this::offersFor);
             Set<String> numbered = situation.tickets().stream()
                     .map(KnownTicket::number)
                     .filter(number -> part.text().contains(number)
                             && !part.place().places().toString().contains(number))
                     .collect(Collectors.toSet());
-            ShortBuffer options = ShortBuffer.allocate(
-                    2 * byKind.stream().mapToInt(List::size).sum());
-            for (int kind = 0; kind < kinds.size(); kind++) {
-                boolean answers = kinds.get(kind).verb() == Verb.ANSWER;
-                for (String name : byKind.get(kind)) {
-                    if (name.isEmpty()) {
-                        options.put((short) kind).put((short) -1);
-                    } else if (answers ? isAnswerable(part, name) : numbered.isEmpty() || numbered.contains(name)) {
-                        boolean assigned = kinds.get(kind).verb() == Verb.WORK;
-                        int position = positions.computeIfAbsent(new TargetKey(name, answers, assigned), key -> {
-                            targets.add(target(part, name, answers, assigned));
-                            return targets.size() - 1;
-                        });
-                        options.put((short) kind).put((short) position);
-                    }
+            ShortBuffer options = ShortBuffer.allocate(2 * all.size());
+            for (Offer offer : all) {
+                String name = offer.name();
+                boolean answers = offer.verb() == Verb.ANSWER;
+                if (name.isEmpty()) {
+                    options.put((short) offer.kind()).put((short) -1);
+                } else if (answers ? isAnswerable(part, name) : numbered.isEmpty() || numbered.contains(name)) {
+                    boolean assigned = offer.verb() == Verb.WORK;
+                    int position = positions.computeIfAbsent(new TargetKey(name, answers, assigned), key -> {
+                        targets.add(target(part, name, answers, assigned));
+                        return targets.size() - 1;
+                    });
+                    options.put((short) offer.kind()).put((short) position);
                 }
             }
             return new Span(
@@ -152,6 +151,17 @@ record Lattice(List<Span> spans, List<int[]> splits) {
                     part.vector().leadingMeaning(DIMENSIONS),
                     List.copyOf(targets),
                     Arrays.copyOf(options.array(), options.position()));
+        }
+
+        private List<Offer> offersFor(boolean whole) {
+            List<Offer> all = new ArrayList<>();
+            for (int kind = 0; kind < kinds.size(); kind++) {
+                Label label = kinds.get(kind);
+                for (String name : offers.targets(label.verb(), label.kind(), whole)) {
+                    all.add(new Offer(kind, label.verb(), name));
+                }
+            }
+            return all;
         }
 
         /** A feature's question that others have followed needs words that are about it. */

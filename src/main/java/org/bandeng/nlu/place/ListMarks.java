@@ -9,8 +9,10 @@ import org.bandeng.nlu.ChineseNumbers;
 /** Finds the marks of a numbered list, which are no buildings: 二、5号楼, 2.10号楼, ①3号楼. */
 public final class ListMarks {
 
+    private static final String NUMERALS = "123456789一二三四五六七八九";
+    private static final String SIGNS = "、.．,，)）";
     private static final TextPattern MARK =
-            TextPattern.compile("(?<![0-9a-zA-Z一二三四五六七八九十、.．/-])([1-9一二三四五六七八九])([、.．,，)）])(?![0-9]{1,2}[./][0-9])");
+            TextPattern.compile("(?<![0-9a-zA-Z一二三四五六七八九十、.．/-])([" + NUMERALS + "])([" + SIGNS + "])(?![0-9]{1,2}[./][0-9])");
 
     private static final TextPattern CIRCLED = TextPattern.compile("[①-⒛]");
     private static final Pattern BUILDING = Pattern.compile(" ?([0-9]{1,3})(?:号楼|[栋幢座#])( ?[0-9一二三四五六]单元)?");
@@ -25,7 +27,7 @@ public final class ListMarks {
 
     /** Replaces the marks with blanks, so that the rest of the text stays where it is. */
     public static String blankOut(String text) {
-        if (!MARK.occursIn(text)) {
+        if (!hasNumeralBeforeSign(text)) {
             return CIRCLED.replaceAll(text, " ");
         }
         List<MatchResult> marks = MARK.matcher(text).results().limit(MAX_MARKS).toList();
@@ -35,6 +37,16 @@ public final class ListMarks {
                         || marks.stream().anyMatch(other -> precedes(mark, other) || precedes(other, mark)))
                 .forEach(mark -> rest.replace(mark.start(), mark.end(), "  "));
         return rest.toString();
+    }
+
+    /** Much quicker than the pattern, which looks behind every character. */
+    private static boolean hasNumeralBeforeSign(String text) {
+        for (int i = 1; i < text.length(); i++) {
+            if (SIGNS.indexOf(text.charAt(i)) >= 0 && NUMERALS.indexOf(text.charAt(i - 1)) >= 0) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean precedes(MatchResult one, MatchResult next) {

@@ -1,0 +1,105 @@
+package org.bandeng.nlu;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mockStatic;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.bandeng.conversation.Plan;
+import org.bandeng.conversation.release.DialogRelease;
+import org.bandeng.interpreter.ExactCommands;
+import org.bandeng.interpreter.ForcedReadings;
+import org.bandeng.interpreter.Interpretation;
+import org.bandeng.interpreter.Message;
+import org.bandeng.interpreter.MessageReader;
+import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.TodayRules;
+import org.bandeng.interpreter.learned.LearnedInterpreter;
+import org.bandeng.interpreter.learned.TurnSituation;
+import org.bandeng.nlu.place.ListMarks;
+import org.bandeng.nlu.place.PlaceReader;
+import org.bandeng.nlu.time.TimeReader;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.mockito.MockedStatic;
+import org.mockito.invocation.InvocationOnMock;
+
+/** Counts the calls of the analysers themselves, so a rule that goes past the turn's analyses is noticed. */
+class TextAnalysesTest {
+
+    private static final DialogRelease RELEASE = ForcedReadings.RELEASE;
+
+    /** For places and embeddings, it is a static method that each analysis calls once. */
+    private static final Map<Class<?>, String> ANALYSERS = Map.of(
+            PersonalData.class, "find",
+            DangerSigns.class, "in",
+            TimeReader.class, "read",
+            ListMarks.class, "blankOut",
+            SentenceEmbedding.class, "of");
+
+    private static final TurnSituation AFTER_REPORT = new TurnSituation(
+            null,
+            false,
+            false,
+            null,
+            null,
+            List.of(new TurnSituation.Ticket("1", "lighting", "路灯不亮", "东门", "2m", null, null, false, 0, null)),
+            null);
+
+    @ParameterizedTest
+    @CsvSource({
+        "false, 3号楼2单元楼道灯坏了，好几天了，麻烦看一下",
+        "false, 5号楼门禁坏了楼道灯也不亮，另外东门垃圾没人清",
+        "false, 我家马桶堵了，通一下多少钱？",
+        "false, 物业太差了，什么都不管",
+        "false, 居住证怎么办",
+        "false, 6号楼着火了，快来人",
+        "true, 怎么还没人来，什么时候能修好？",
+        "true, 好的，谢谢"
+    })
+    void eachTurnAnalysesEachClauseOnce(boolean hasTicket, String text) {
+        Situation situation = (hasTicket ? AFTER_REPORT : TurnSituation.NONE)
+                .toSituation(RELEASE.scripts(), RELEASE.notices(), ForcedReadings.READER);
+        // This turn loads the models. It would also fill a global cache, and the next turn would then lack a call.
+        plan(situation, text);
+
+        List<String> calls = callsDuring(() -> plan(situation, text));
+
+        assertThat(calls)
+                .doesNotHaveDuplicates()
+                .contains("find[" + text + "]", "in[" + text + "]", "blankOut[" + text + "]");
+    }
+
+    private static void plan(Situation situation, String text) {
+        MessageReader reader = ForcedReadings.READER.forOneTurn();
+        Message message = reader.read(text, "", RELEASE.scripts(), situation.dialog());
+        List<Interpretation> readings = new ArrayList<>(new ExactCommands(situation, message).read(List.of()));
+        readings.addAll(LearnedInterpreter.shipped().read(situation, message));
+        TodayRules later = new TodayRules(situation, reader.read(text, "", RELEASE.scripts(), situation.dialog()));
+        Plan.of(situation, message, readings).decisions().forEach(later::advice);
+    }
+
+    private static List<String> callsDuring(Runnable turn) {
+        List<String> calls = new ArrayList<>();
+        List<MockedStatic<?>> watched = new ArrayList<>();
+        try {
+            ANALYSERS.forEach((type, method) -> watched.add(mockStatic(type, (InvocationOnMock call) -> {
+                if (call.getMethod().getName().equals(method) && (type != ListMarks.class || isReadingPlace())) {
+                    calls.add(method + Arrays.deepToString(call.getArguments()));
+                }
+                return call.callRealMethod();
+            })));
+            turn.run();
+        } finally {
+            watched.forEach(MockedStatic::close);
+        }
+        return calls;
+    }
+
+    private static boolean isReadingPlace() {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.anyMatch(frame -> frame.getClassName().equals(PlaceReader.class.getName())));
+    }
+}

@@ -160,7 +160,7 @@ final class AnswerHandler {
             return null;
         }
         return script.steps().get(top.at()) instanceof Step.Ask ask
-                ? new ScriptRunner(turn, script, top, null, true).match(ask.question(), words)
+                ? new SlotFiller(new ScriptRunner(turn, script, top, null, true)).parseAnswer(ask.question(), words)
                 : null;
     }
 

@@ -1,6 +1,7 @@
 package org.bandeng.dialog;
 
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** One step of a script, executed by a {@link ScriptRunner}. */
@@ -47,7 +48,8 @@ public sealed interface Step {
             if (runner.hasAnswer(question.slot())) {
                 return runner.next();
             }
-            return question.isAsked() ? runner.ask(question) : runner.leaveOpen(question);
+            SlotFiller filler = new SlotFiller(runner);
+            return question.isAsked() ? filler.ask(question) : filler.leaveOpen(question);
         }
     }
 
@@ -59,7 +61,7 @@ public sealed interface Step {
 
         @Override
         public Flow runIn(ScriptRunner runner) {
-            return runner.askAll(this);
+            return new SlotFiller(runner).askAll(this);
         }
     }
 
@@ -67,7 +69,7 @@ public sealed interface Step {
     record Confirm(Prompt text) implements Step {
         @Override
         public Flow runIn(ScriptRunner runner) {
-            return runner.confirm(this);
+            return new AnswerConfirmer(runner).confirm(this);
         }
     }
 

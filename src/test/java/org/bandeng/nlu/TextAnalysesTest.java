@@ -57,7 +57,7 @@ class TextAnalysesTest {
         "false, 居住证怎么办",
         "false, 6号楼着火了，快来人",
         "true, 怎么还没人来，什么时候能修好？",
-        "true, 好的，谢谢"
+        "true, 旁边那盏也在闪，顺便看看"
     })
     void eachTurnAnalysesEachClauseOnce(boolean hasTicket, String text) {
         Situation situation = (hasTicket ? AFTER_REPORT : TurnSituation.NONE)

@@ -33,7 +33,7 @@ public final class TimeReader {
                     + "|(?<=[今明昨前每])[早晚夜])?的?(?<about>大概|大约|差不多|约)?(?:(?<part2>" + PARTS
                     + ")的?)?(?:" + CLOCK + ")?(?<vague>多|过(?!来|去|年)|左右|前后|以后|之后|往后|以前|之前)?");
 
-    /** An expression without one of these is empty, and an empty one matches at every character. */
+    /** Every day, part and clock time must have one of these. The search begins shortly before the first. */
     private static final TextPattern DAY_PART_OR_CLOCK =
             TextPattern.compile("[天日周期拜月早晚夜晨午点时:：]|[0-9]号(?!楼)");
 

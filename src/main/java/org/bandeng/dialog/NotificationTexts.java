@@ -1,20 +1,18 @@
 package org.bandeng.dialog;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bandeng.chinese.TextPattern;
+import org.bandeng.chinese.WordList;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The templates of notifications to residents.
- *
- * @param wording the templates by name
- */
-public record NotificationTexts(Map<String, Template> wording) {
+/** The templates of notifications to residents. */
+public final class NotificationTexts {
 
     /** The placeholders that a notification may use. */
     public static final Set<String> PLACEHOLDERS = Set.of(
@@ -45,10 +43,31 @@ public record NotificationTexts(Map<String, Template> wording) {
     public static final String KIND = "kind";
 
     /** Matches the doubled punctuation that results when an inserted value already ends a sentence. */
-    private static final Pattern DOUBLED_PUNCTUATION = Pattern.compile("([。！？!?])。");
+    private static final TextPattern DOUBLED_PUNCTUATION = TextPattern.compile("([。！？!?])。");
 
-    public NotificationTexts {
-        wording = Map.copyOf(wording);
+    private static final String WORDS = "-words";
+
+    private final Map<String, Template> wording;
+
+    // The notices that are lists of words, because every message is searched for them.
+    private final Map<String, WordList> wordLists = new HashMap<>();
+    private final Map<String, List<String>> normalizedLists = new HashMap<>();
+
+    public NotificationTexts(Map<String, Template> wording) {
+        this.wording = Map.copyOf(wording);
+        for (String name : wording.keySet()) {
+            if (name.endsWith(WORDS)) {
+                String list = name.substring(0, name.length() - WORDS.length());
+                String[] words = render(name, Map.of()).split("/");
+                wordLists.put(list, new WordList(Stream.of(words).map(String::strip).toList()));
+                normalizedLists.put(list, Stream.of(words).map(AnswerPatterns::normalize).toList());
+            }
+        }
+    }
+
+    /** Returns the templates by name. */
+    public Map<String, Template> wording() {
+        return wording;
     }
 
     /** Renders the named notification. */
@@ -57,9 +76,7 @@ public record NotificationTexts(Map<String, Template> wording) {
         if (template == null) {
             throw new IllegalArgumentException("There is no notice \"" + name + "\"");
         }
-        return DOUBLED_PUNCTUATION
-                .matcher(template.fill(key -> values.getOrDefault(key, "")))
-                .replaceAll("$1");
+        return DOUBLED_PUNCTUATION.replaceAll(template.fill(key -> values.getOrDefault(key, "")), "$1");
     }
 
     /** Returns the named text as a part of a reply. */
@@ -87,16 +104,32 @@ public record NotificationTexts(Map<String, Template> wording) {
                                 .isEmpty()))
                 .map(line -> line.fill(blank -> values.getOrDefault(blank, "")))
                 .collect(Collectors.joining("\n"));
-        return DOUBLED_PUNCTUATION.matcher(lines).replaceAll("$1");
+        return DOUBLED_PUNCTUATION.replaceAll(lines, "$1");
     }
 
     /** Returns whether the text is one of the phrases of the notice {@code LIST-words}, and no question. */
     public boolean isListed(String list, String text) {
-        return !AnswerPatterns.hasQuestionMark(text) && listed(list).anyMatch(AnswerPatterns.normalize(text)::equals);
+        return !AnswerPatterns.hasQuestionMark(text) && normalized(list).contains(AnswerPatterns.normalize(text));
     }
 
     Stream<String> listed(String list) {
-        return Stream.of(render(list + "-words", Map.of()).split("/")).map(AnswerPatterns::normalize);
+        return normalized(list).stream();
+    }
+
+    /** Returns the words of the notice {@code LIST-words}. */
+    public WordList words(String list) {
+        return required(wordLists.get(list), list);
+    }
+
+    private List<String> normalized(String list) {
+        return required(normalizedLists.get(list), list);
+    }
+
+    private static <T> T required(@Nullable T words, String list) {
+        if (words == null) {
+            throw new IllegalArgumentException("There is no notice \"" + list + WORDS + "\"");
+        }
+        return words;
     }
 
     /** An office's wording from the first release may be meant for one kind of activity or poll. */

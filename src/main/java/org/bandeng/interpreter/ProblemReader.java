@@ -1,7 +1,6 @@
 package org.bandeng.interpreter;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -23,8 +22,6 @@ record ProblemReader(Situation situation, Message message) {
 
     /** From this probability on, a category counts if the words name one of its subjects. */
     private static final double POSSIBLE_CATEGORY = 0.1;
-
-    private static final double LEAST_PROBABILITY = 0.01;
 
     /** A clause that names a thing and its fault. */
     record Problem(String words, Script script) {
@@ -137,20 +134,16 @@ record ProblemReader(Situation situation, Message message) {
 
     /** Returns the words of the notice {@code LIST-words}. */
     Stream<String> wordsOf(String list) {
-        return Stream.of(situation.texts().render(list + "-words", Map.of()).split("/"))
-                .map(String::strip)
-                .filter(word -> !word.isEmpty());
+        return situation.texts().words(list).words().stream();
     }
 
     /** Returns whether the text holds one of the words of the notice {@code LIST-words}. */
     boolean has(String list, String text) {
-        return wordsOf(list).anyMatch(text::contains);
+        return situation.texts().words(list).occursIn(text);
     }
 
     private double probabilityAlone(String words, Predicate<Label> wanted) {
-        Situation first = TurnSituation.NONE.toSituation(situation.scripts(), situation.texts(), message.reader());
-        Message alone = message.reader().read(words, "", situation.scripts(), first.dialog());
-        return LearnedInterpreter.shipped().labels(first, alone, LEAST_PROBABILITY).stream()
+        return message.readAlone(words, TurnSituation.NONE, situation).stream()
                 .filter(reading -> reading.labels().stream().anyMatch(wanted))
                 .mapToDouble(LearnedInterpreter.Reading::probability)
                 .sum();

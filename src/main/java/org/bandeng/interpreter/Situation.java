@@ -11,6 +11,7 @@ import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
 import org.bandeng.nlu.Helpline;
+import org.bandeng.nlu.TextAnalyses;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,7 +104,7 @@ public record Situation(
 
     /** Returns the tickets that the sender has reported or follows. */
     public List<KnownTicket> reported() {
-        return tickets.stream().filter(ticket -> !ticket.isAssigned()).toList();
+        return tickets.isEmpty() ? tickets : tickets.stream().filter(ticket -> !ticket.isAssigned()).toList();
     }
 
     /** Returns the open ticket that the sender has heard of last, if that was within the given time. */
@@ -122,29 +123,37 @@ public record Situation(
 
     /** Returns the sender's open emergency that only staff can lower, counting the words of a new message too. */
     public Optional<KnownTicket> guardedAlarm(String words) {
+        return guardedAlarm(words, new TextAnalyses());
+    }
+
+    public Optional<KnownTicket> guardedAlarm(String words, TextAnalyses analyses) {
         return ownOpenTickets().stream()
                 .filter(KnownTicket::urgent)
-                .map(ticket -> ticket.withHelpline(ticket.helpline().after(words)))
+                .map(ticket -> ticket.withHelpline(ticket.helpline().after(words, analyses)))
                 .filter(KnownTicket::hasHelpline)
                 .max(Comparator.comparing(KnownTicket::helpline));
     }
 
     /** Returns the helpline for the words that began an emergency which is still being asked about. */
     public Helpline askedHelpline() {
+        return askedHelpline(new TextAnalyses());
+    }
+
+    public Helpline askedHelpline(TextAnalyses analyses) {
         return Helpline.strongest(Stream.concat(
                         dialogQuestion()
                                 .filter(any -> isAskedBy("emergency"))
                                 .map(OpenQuestion.OfDialog::opening)
                                 .stream(),
                         confirmation(Confirmation.Kind.DANGER).map(Confirmation::words).stream())
-                .map(Helpline::of));
+                .map(words -> Helpline.of(words, analyses)));
     }
 
     /** Returns the one ticket whose number the message names. A room can have the same number. */
     Optional<KnownTicket> ticketNamedIn(Message message) {
-        List<String> numbers = List.of(message.text().split("[^0-9]+"));
         List<KnownTicket> named = reported().stream()
-                .filter(ticket -> numbers.contains(ticket.number()))
+                .filter(ticket -> message.text().contains(ticket.number()))
+                .filter(ticket -> List.of(message.text().split("[^0-9]+")).contains(ticket.number()))
                 .filter(ticket -> message.words().analysis().place().places().stream()
                         .noneMatch(place -> place.name().contains(ticket.number())))
                 .toList();

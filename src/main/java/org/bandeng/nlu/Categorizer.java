@@ -1,6 +1,5 @@
 package org.bandeng.nlu;
 
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +20,10 @@ final class Categorizer {
     /** Menu keys and other bare numbers have no category. */
     private static final Pattern NUMBER = Pattern.compile("[0-9]*");
 
-    private final Map<String, String> verbatim = new HashMap<>();
+    /** The examples' fingerprints. The sentences themselves would take several megabytes. */
+    private final TermIndex verbatim;
+
+    private final List<String> verbatimCategories;
     private final CharacterModel characters;
     private final NearestExamples meanings;
 
@@ -30,8 +32,11 @@ final class Categorizer {
      * @param characters the model trained on those examples
      */
     Categorizer(Map<String, List<String>> examples, CharacterModel characters) {
+        Map<Long, String> categories = new HashMap<>();
         examples.forEach((category, sentences) ->
-                sentences.forEach(each -> verbatim.put(PlainText.withoutAddress(each), category)));
+                sentences.forEach(each -> categories.put(fingerprint(PlainText.withoutAddress(each)), category)));
+        verbatim = new TermIndex(categories.keySet().stream().mapToLong(Long::longValue).toArray());
+        verbatimCategories = List.copyOf(categories.values());
         this.characters = characters;
         meanings = new NearestExamples(examples);
     }
@@ -41,21 +46,27 @@ final class Categorizer {
     }
 
     /** All categories, the most probable first. */
-    Guesses guess(String words) {
-        Map<String, Double> byCharacters = characters.probabilities(words);
-        if (NUMBER.matcher(PlainText.of(words)).matches() || characters.knownPairShare(words) < MIN_KNOWN_SHARE) {
+    Guesses guess(String words, TextAnalyses analyses) {
+        return analyses.once(this, PlainText.of(words), () -> classify(words, analyses));
+    }
+
+    private Guesses classify(String words, TextAnalyses analyses) {
+        String plain = analyses.withoutAddress(words);
+        Map<String, Double> byCharacters = new HashMap<>(analyses.probabilities(characters, words));
+        if (NUMBER.matcher(PlainText.of(words)).matches() || characters.knownPairShare(plain) < MIN_KNOWN_SHARE) {
             byCharacters.replaceAll((category, probability) -> 1.0 / byCharacters.size());
             return new Guesses(ordered(byCharacters), Analysis.Stage.VERBATIM);
         }
-        String said = verbatim.get(PlainText.withoutAddress(words));
-        if (said != null) {
+        int example = verbatim.positionOf(fingerprint(plain));
+        if (example >= 0) {
+            String said = verbatimCategories.get(example);
             byCharacters.replaceAll((category, probability) -> category.equals(said) ? 1.0 : 0.0);
             return new Guesses(ordered(byCharacters), Analysis.Stage.VERBATIM);
         }
         if (byCharacters.values().stream().anyMatch(probability -> probability >= CHARACTER_MODEL_THRESHOLD)) {
             return new Guesses(ordered(byCharacters), Analysis.Stage.CHARACTERS);
         }
-        Map<String, Double> byMeaning = meanings.probabilities(words);
+        Map<String, Double> byMeaning = meanings.probabilities(words, analyses);
         byCharacters.replaceAll((category, probability) -> Math.pow(probability, CHARACTER_MODEL_WEIGHT)
                 * Math.pow(byMeaning.getOrDefault(category, 0.0), 1 - CHARACTER_MODEL_WEIGHT));
         double sum =
@@ -64,13 +75,25 @@ final class Categorizer {
         return new Guesses(ordered(byCharacters), Analysis.Stage.MEANING);
     }
 
+    /** FNV-1a with 64 bits. */
+    private static long fingerprint(String text) {
+        long hash = 0xCBF29CE484222325L;
+        for (int i = 0; i < text.length(); i++) {
+            hash = (hash ^ text.charAt(i)) * 0x100000001B3L;
+        }
+        return hash;
+    }
+
     private static List<Analysis.Guess> ordered(Map<String, Double> probabilities) {
         return probabilities.entrySet().stream()
                 .map(entry -> new Analysis.Guess(entry.getKey(), entry.getValue()))
-                .sorted(Comparator.comparingDouble(Analysis.Guess::probability)
-                        .reversed()
-                        .thenComparing(Analysis.Guess::category))
+                .sorted(Categorizer::likelierFirst)
                 .toList();
+    }
+
+    private static int likelierFirst(Analysis.Guess one, Analysis.Guess other) {
+        int order = Double.compare(other.probability(), one.probability());
+        return order != 0 ? order : one.category().compareTo(other.category());
     }
 
     /**

@@ -10,7 +10,6 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -162,14 +161,19 @@ final class CharacterModel {
 
     /** Returns the probability of each label; they sum to 1. All are equal if the text has no known character. */
     Map<String, Double> probabilities(String text) {
-        String plain = PlainText.withoutAddress(text);
+        return probabilitiesOfPlain(PlainText.withoutAddress(text));
+    }
+
+    /** Scores a text that is without addresses already. */
+    Map<String, Double> probabilitiesOfPlain(String plain) {
         float[] outputs = margins.outputs(plain);
         double[] shares = new double[labels.size()];
+        double sum = 0;
         for (int i = 0; i < shares.length; i++) {
             // A model with two labels has only one output.
             shares[i] = Math.exp(i < outputs.length ? outputs[i] : 0);
+            sum += shares[i];
         }
-        double sum = Arrays.stream(shares).sum();
         Map<String, Double> byLabel = new HashMap<>();
         for (int i = 0; i < shares.length; i++) {
             byLabel.put(labels.get(i), shares[i] / sum);
@@ -177,9 +181,9 @@ final class CharacterModel {
         return byLabel;
     }
 
-    /** Returns the share of the text's character pairs that occur in the examples, from 0 to 1. */
-    double knownPairShare(String text) {
-        return margins.knownPairShare(PlainText.withoutAddress(text));
+    /** Returns the share of a plain text's character pairs that occur in the examples, from 0 to 1. */
+    double knownPairShare(String plain) {
+        return margins.knownPairShare(plain);
     }
 
     void write(DataOutputStream out) throws IOException {

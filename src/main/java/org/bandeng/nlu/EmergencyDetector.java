@@ -1,7 +1,5 @@
 package org.bandeng.nlu;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -12,6 +10,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.bandeng.chinese.TextPattern;
 
 /**
  * Detects danger to life in a message. It is trained on thousands of messages: emergencies, and others that use the same words
@@ -43,11 +42,11 @@ final class EmergencyDetector {
     private static final int WINDOW = 12;
 
     /** Polite phrases, as in 好的谢谢 着火了. They must not lower the score. */
-    private static final Pattern COURTESY = Pattern.compile(
+    private static final TextPattern COURTESY = TextPattern.compile(
             "(?<![^，,。.！!\\s])(?:好的?|行|嗯|你好|您好)?(?:谢谢你?们?|多谢|辛苦了?|麻烦(?:了|您了?)?|知道了|收到|师傅(?:已经)?来过?了|不用(?:来|修)了|算了|取消吧?|好的?)(?:[，,。.！!\\s]+|$)");
 
     /** Introductions, greetings and requests for action, which are the same in every report. */
-    private static final Pattern FORMALITIES = Pattern.compile(
+    private static final TextPattern FORMALITIES = TextPattern.compile(
             "我是[^，,。\\s]{0,10}?(?:业主|住户|租户|租客|居民|邻居)|(?:物业|管家|社区|师傅)?(?:[你您]好|在吗)|我?要?反映一?[个下](?:情况|问题|事)?|(?:麻烦|请)(?:尽快)?(?:处理|解决)一?下?|地址[是在：:][^，,。\\s]{0,20}[0-9元室楼栋](?![^，,。\\s])");
 
     /** Above this probability, the character model alone confirms an emergency. */
@@ -61,7 +60,7 @@ final class EmergencyDetector {
 
     private static final int SHORTEST_CLAUSE = 5;
     private static final Pattern SENTENCE_PART = Pattern.compile("[，,。！!？?；;\\s]+");
-    private static final Pattern NOT_NOW = Pattern.compile("上次|上回|昨|去年|那天|后来|原来|结果|以为|万一|要是|如果|演[习练]|新闻|电视|没事|出来了|灭了");
+    private static final TextPattern NOT_NOW = TextPattern.compile("上次|上回|昨|去年|那天|后来|原来|结果|以为|万一|要是|如果|演[习练]|新闻|电视|没事|出来了|灭了");
 
     /** Matches a message that only says that a sign of danger is absent. Examples alone do not outweigh 煤气味. */
     private static final Pattern DENIAL =
@@ -75,23 +74,21 @@ final class EmergencyDetector {
     /** Only below this probability of being a call for help may a long message overrule one of its pieces. */
     private static final double CLEARLY_A_LETTER = 0.25;
 
-    private static final int CACHE_SIZE = 2_000;
-
     private static final Pattern CLAUSE = Pattern.compile("(?<=[，,。！!？?；;\\n])");
 
     /** 没困人 and 里面没人 must not look like 困人 and 里面有人. */
-    private static final Pattern NOBODY = Pattern.compile(
+    private static final TextPattern NOBODY = TextPattern.compile(
             "(?:没有?|无|未)(?:困|夹|伤|压|砸)(?:着|到|住)?人?|(?:里面|里头|里边)(?:也|都)?没有?人|没有?人(?:在)?(?:里面|里头|被困|受伤|困)|没有?困住");
 
     /** Above the threshold for answers in a dialog, and below that for a second emergency. */
     private static final double BY_SIGN = 0.9;
 
     /** The examples are Chinese. A few contain Latin letters, so the model takes any other script for a sign of danger. */
-    private static final Pattern FOREIGN_LETTERS = Pattern.compile("[\\p{L}&&[^\\p{IsHan}]]+");
+    private static final TextPattern FOREIGN_LETTERS = TextPattern.compile("[\\p{L}&&[^\\p{IsHan}]]+");
 
     /** The number of a ticket or a flat that only contains an emergency number: 1120 好的 calls no ambulance. */
-    private static final Pattern OTHER_NUMBER =
-            Pattern.compile("(?<![0-9])(?=[0-9]{0,2}(?:110|119|120))[0-9]{4,5}(?![0-9])");
+    private static final TextPattern OTHER_NUMBER =
+            TextPattern.compile("(?<![0-9])(?=[0-9]{0,2}(?:110|119|120))[0-9]{4,5}(?![0-9])");
 
     /** Shorter text cannot be classified and must equal an example. */
     private static final int MIN_LENGTH = 3;
@@ -102,10 +99,6 @@ final class EmergencyDetector {
 
     private final NearestExamples meanings;
     private final LongMessageModel longMessages;
-
-    /** Caches results, because each message is analysed several times. */
-    private final Cache<String, Danger> recent =
-            Caffeine.newBuilder().maximumSize(CACHE_SIZE).build();
 
     /** @param examples messages by emergency type; {@code -} means no emergency */
     private EmergencyDetector(Map<String, List<String>> examples) {
@@ -141,7 +134,7 @@ final class EmergencyDetector {
 
     /** Removes addresses, which say nothing about danger, and replaces "nobody is trapped" phrases with a neutral character. */
     static String normalized(String words) {
-        return NOBODY.matcher(PlainText.withoutAddress(words)).replaceAll("空");
+        return NOBODY.replaceAll(PlainText.withoutAddress(words), "空");
     }
 
     /** Returns the shared detector for the packaged examples. */
@@ -171,15 +164,19 @@ final class EmergencyDetector {
 
     /** Detects a current emergency in the text. */
     Danger detect(String words) {
-        return recent.get(words, this::detectBySignOrModel);
+        return detect(words, new TextAnalyses());
     }
 
-    private Danger detectBySignOrModel(String message) {
-        String words = OTHER_NUMBER.matcher(PlainText.withoutCodes(message)).replaceAll("");
-        Danger found = inContext(detectInMessage(words), words);
+    Danger detect(String words, TextAnalyses analyses) {
+        return analyses.once(this, words, () -> detectBySignOrModel(words, analyses));
+    }
+
+    private Danger detectBySignOrModel(String message, TextAnalyses analyses) {
+        String words = OTHER_NUMBER.replaceAll(PlainText.withoutCodes(message), "");
+        Danger found = inContext(detectInMessage(words, analyses), words);
         String kind = Confinement.corrected(found.kind(), words);
         Danger model = kind.isEmpty() ? Danger.NONE : new Danger(kind, found.probability());
-        return DangerSigns.in(message)
+        return analyses.dangerSign(message)
                 .filter(sign -> !sign.doubtful() && model.probability() < BY_SIGN)
                 .map(sign -> new Danger(model.kind().isEmpty() ? sign.kind() : model.kind(), BY_SIGN))
                 .orElse(model);
@@ -197,33 +194,32 @@ final class EmergencyDetector {
         return letter ? Danger.NONE : found;
     }
 
-    private Danger detectInMessage(String words) {
+    private Danger detectInMessage(String words, TextAnalyses analyses) {
         if (DENIAL.matcher(words).matches()) {
             return Danger.NONE;
         }
-        Danger whole = detectInText(words);
-        String rest = COURTESY.matcher(
-                        FORMALITIES.matcher(PersonalData.remove(words)).replaceAll(""))
-                .replaceAll("");
-        Danger beside = rest.equals(words) || rest.isBlank() ? Danger.NONE : detectInText(rest);
+        Danger whole = detectInText(words, analyses);
+        String rest = COURTESY.replaceAll(
+                        FORMALITIES.replaceAll(analyses.withoutPersonalData(words), ""), "");
+        Danger beside = rest.equals(words) || rest.isBlank() ? Danger.NONE : detectInText(rest, analyses);
         return beside.probability() > whole.probability() ? beside : whole;
     }
 
-    private Danger detectInText(String words) {
+    private Danger detectInText(String words, TextAnalyses analyses) {
 
         return pieces(words).stream()
-                .map(this::detectInPiece)
+                .map(piece -> detectInPiece(piece, analyses))
                 .filter(found -> !found.kind().isEmpty())
                 .max(Comparator.comparingDouble(Danger::probability))
-                .orElseGet(() -> detectInClause(words));
+                .orElseGet(() -> detectInClause(words, analyses));
     }
 
     /**
      * Detects an emergency that one clause states clearly, unless the message says that it is past or hypothetical:
      * 电梯年检过期了，我被困住了，按钮也不灵.
      */
-    private Danger detectInClause(String words) {
-        if (NOT_NOW.matcher(words).find()) {
+    private Danger detectInClause(String words, TextAnalyses analyses) {
+        if (NOT_NOW.occursIn(words)) {
             return Danger.NONE;
         }
         return SENTENCE_PART
@@ -231,8 +227,8 @@ final class EmergencyDetector {
                 .map(EmergencyDetector::normalized)
                 .filter(clause -> clause.length() >= MIN_LENGTH
                         && (verbatim.containsKey(clause)
-                                || clause.length() >= SHORTEST_CLAUSE && byCharacters(clause) >= CLAUSE_THRESHOLD))
-                .map(this::detectInPiece)
+                                || clause.length() >= SHORTEST_CLAUSE && byCharacters(clause, analyses) >= CLAUSE_THRESHOLD))
+                .map(piece -> detectInPiece(piece, analyses))
                 // Many ordinary complaints start with 救命啊.
                 .filter(found ->
                         found.probability() >= CLAUSE_THRESHOLD && !found.kind().equals("help"))
@@ -260,41 +256,41 @@ final class EmergencyDetector {
      * Combines up to three scores with equal weight: the character model on the whole piece, the same on its highest-scoring
      * window and, in doubt, the embedding.
      */
-    private Danger detectInPiece(String written) {
+    private Danger detectInPiece(String written, TextAnalyses analyses) {
         String piece = verbatim.containsKey(written)
                 ? written
-                : FOREIGN_LETTERS.matcher(written).replaceAll("");
+                : FOREIGN_LETTERS.replaceAll(written, "");
         if (piece.length() < MIN_LENGTH || verbatim.containsKey(piece)) {
             String kind = verbatim.getOrDefault(piece, "");
             return new Danger(kind, kind.isEmpty() ? 0 : 1);
         }
-        String window = worstWindow(piece);
-        double whole = byCharacters(piece);
-        double worst = byCharacters(window);
+        String window = worstWindow(piece, analyses);
+        double whole = byCharacters(piece, analyses);
+        double worst = byCharacters(window, analyses);
         double probability = pooled(whole, worst);
         if (probability >= CERTAINLY_SAFE && probability <= CERTAINLY_DANGER) {
-            probability = pooled(whole, worst, Math.max(byMeaning(piece), byMeaning(window)));
+            probability = pooled(whole, worst, Math.max(byMeaning(piece, analyses), byMeaning(window, analyses)));
         }
         return probability >= ALARM_THRESHOLD ? new Danger(kind(piece, window), probability) : Danger.NONE;
     }
 
-    private String worstWindow(String piece) {
+    private String worstWindow(String piece, TextAnalyses analyses) {
         return IntStream.rangeClosed(0, piece.length() - WINDOW)
                 .mapToObj(from -> piece.substring(from, from + WINDOW))
-                .map(window -> Map.entry(window, byCharacters(window)))
+                .map(window -> Map.entry(window, byCharacters(window, analyses)))
                 .max(Map.Entry.comparingByValue())
                 .map(Map.Entry::getKey)
                 .orElse(piece);
     }
 
     /** Scores the text with the character model. The model returns exactly 0.5 for unknown characters, which counts as 0. */
-    private double byCharacters(String text) {
-        double probability = danger.probabilities(text).getOrDefault(DANGER, 0.0);
+    private double byCharacters(String text, TextAnalyses analyses) {
+        double probability = analyses.probabilities(danger, text).getOrDefault(DANGER, 0.0);
         return probability == 0.5 ? 0 : probability;
     }
 
-    private double byMeaning(String text) {
-        return meanings.probabilities(text).getOrDefault(DANGER, 0.0);
+    private double byMeaning(String text, TextAnalyses analyses) {
+        return meanings.probabilities(text, analyses).getOrDefault(DANGER, 0.0);
     }
 
     /** Combines probabilities by the geometric mean of their odds. */

@@ -14,7 +14,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
+import org.bandeng.chinese.TextPattern;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.Position;
@@ -29,18 +29,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ExampleUnderstanding implements Understanding {
 
-    /** The number of recent sentences cached, because residents often send the same text. */
-    private static final int CACHE_SIZE = 1_000;
-
     /** The most characters analysed, which limits the cost of a message. The request comes first; the rest is detail. */
     private static final int MAX_LENGTH = 300;
 
     /** Matches an opening clause about a solved problem: 灯是修好了 可是包装盒丢在楼道 is not about the lamp. */
-    private static final Pattern SETTLED =
-            Pattern.compile("^.{0,20}(?:[修换弄]好了|没毛病|没问题|没事|没坏|是好的).{0,4}(?:可是|但是|不过|就是)(?=[^又]{8})");
+    private static final TextPattern SETTLED =
+            TextPattern.compile("^.{0,20}(?:[修换弄]好了|没毛病|没问题|没事|没坏|是好的).{0,4}(?:可是|但是|不过|就是)(?=[^又]{8})");
 
     /** Matches an opening that says for whom the resident writes: 帮邻居报个修 is not about a quarrel with a neighbour. */
-    private static final Pattern ON_BEHALF = Pattern.compile(
+    private static final TextPattern ON_BEHALF = TextPattern.compile(
             "^我?是?[帮替给](?:我|家里|楼[上下]|隔壁)?的?(?:妈妈?|爸爸?|爸妈|父母|[父母]亲|婆婆|公公|爷爷|奶奶|姥[姥爷]|外[公婆]|老人|邻居|朋友|别人|儿子|女儿)(?:报个?修|报(?=一?下|的)|反映|问问?)(?:一?下|的)?[，,。\\s]*+(?=.{4})");
 
     private static final Cache<UUID, Models> LEARNED =
@@ -54,15 +51,12 @@ public final class ExampleUnderstanding implements Understanding {
 
     private final Map<String, List<String>> examples;
 
-    private volatile @Nullable Models learned;
+    private final AtomicReference<@Nullable Models> learned;
 
     private final UUID content;
-    private final Cache<String, Categorizer.Guesses> recent =
-            Caffeine.newBuilder().maximumSize(CACHE_SIZE).build();
 
-    /** Caches texts without personal data, because each message is analysed several times. */
-    private final Cache<String, String> impersonal =
-            Caffeine.newBuilder().maximumSize(CACHE_SIZE).build();
+    /** Null in the instance that all turns share. */
+    private final @Nullable TextAnalyses ofTurn;
 
     private final String questions;
     private final Faq faq;
@@ -89,6 +83,8 @@ public final class ExampleUnderstanding implements Understanding {
             Faq faq,
             TodayList todayList,
             LearnedExamples taught) {
+        this.learned = new AtomicReference<>();
+        this.ofTurn = null;
         this.todayList = todayList;
 
         this.questions = questions;
@@ -101,13 +97,35 @@ public final class ExampleUnderstanding implements Understanding {
                 UUID.nameUUIDFromBytes((new TreeMap<>(this.examples) + "" + faq).getBytes(StandardCharsets.UTF_8));
     }
 
+    private ExampleUnderstanding(ExampleUnderstanding shared) {
+        this.ofTurn = new TextAnalyses();
+        this.learned = shared.learned;
+        this.todayList = shared.todayList;
+        this.questions = shared.questions;
+        this.faq = shared.faq;
+        this.taught = shared.taught;
+        this.directories = shared.directories;
+        this.examples = shared.examples;
+        this.content = shared.content;
+    }
+
+    @Override
+    public Understanding forOneTurn() {
+        return ofTurn == null ? new ExampleUnderstanding(this) : this;
+    }
+
+    @Override
+    public TextAnalyses analyses() {
+        return ofTurn == null ? new TextAnalyses() : ofTurn;
+    }
+
     /** Returns the training sentences by category. */
     Map<String, List<String>> examples() {
         return examples;
     }
 
     private Models learned() {
-        Models known = learned;
+        Models known = learned.get();
         return known != null ? known : learn(() -> TrainedModels.shipped().get(examples, false));
     }
 
@@ -119,7 +137,7 @@ public final class ExampleUnderstanding implements Understanding {
                 return learned(training.get());
             });
             LATEST.set(known);
-            learned = known;
+            learned.set(known);
             return known;
         }
     }
@@ -142,17 +160,17 @@ public final class ExampleUnderstanding implements Understanding {
 
     @Override
     public Optional<Faq.Entry> findFaqEntry(String words) {
-        return learned().answers().find(classifierInput(words));
+        return learned().answers().find(classifierInput(words), analyses());
     }
 
     /** Truncates the text and removes personal data, which is irrelevant to classification. */
     private String classifierInput(String words) {
-        return impersonal.get(words, each -> PersonalData.remove(truncate(each)));
+        return analyses().withoutPersonalData(truncate(words));
     }
 
     @Override
     public Map<String, Double> categoriesByCharacters(String words) {
-        return learned().characters().probabilities(words);
+        return analyses().probabilities(learned().characters(), words);
     }
 
     @Override
@@ -167,13 +185,13 @@ public final class ExampleUnderstanding implements Understanding {
 
     @Override
     public String detectEmergency(String words, double certainty) {
-        EmergencyDetector.Danger danger = EmergencyDetector.shipped().detect(words);
+        EmergencyDetector.Danger danger = EmergencyDetector.shipped().detect(words, analyses());
         return danger.probability() >= certainty ? danger.kind() : "";
     }
 
     @Override
     public double emergencyProbability(String words) {
-        return EmergencyDetector.shipped().detect(words).probability();
+        return EmergencyDetector.shipped().detect(words, analyses()).probability();
     }
 
     private static String truncate(String words) {
@@ -186,26 +204,32 @@ public final class ExampleUnderstanding implements Understanding {
     }
 
     private Categorizer.Guesses guesses(String words) {
-        return recent.get(classifierInput(words), this::guess);
+        return analyses().once(this, words, () -> guess(classifierInput(words)));
     }
 
     private Categorizer.Guesses guess(String text) {
         String words = ON_BEHALF.matcher(text).replaceFirst("");
         String rest = SETTLED.matcher(words).replaceFirst("");
-        Categorizer.Guesses ofRest = categorizer().guess(rest);
+        Categorizer.Guesses ofRest = categorizer().guess(rest, analyses());
         return rest.equals(words) || ofRest.guesses().get(0).isSure()
                 ? ofRest
-                : categorizer().guess(words);
+                : categorizer().guess(words, analyses());
     }
 
     @Override
     public PlaceReading place(String words, PlaceDirectory directory, @Nullable Place within) {
-        return new PlaceReader(withAliases(directory)).read(truncate(words), within);
+        Object input = within == null ? words : List.of(words, within.id());
+        return analyses()
+                .once(directory, input, () -> placeReader(directory).read(truncate(words), within));
     }
 
     @Override
     public PlaceReading placeAt(Position position, PlaceDirectory directory) {
-        return new PlaceReader(withAliases(directory)).at(position);
+        return placeReader(directory).at(position);
+    }
+
+    private PlaceReader placeReader(PlaceDirectory directory) {
+        return analyses().once(directory, PlaceReader.class, () -> new PlaceReader(withAliases(directory)));
     }
 
     private PlaceDirectory withAliases(PlaceDirectory directory) {
@@ -229,11 +253,11 @@ public final class ExampleUnderstanding implements Understanding {
     public Analysis understand(String words, PlaceDirectory directory, @Nullable Place within, LocalDateTime now) {
         String head = truncate(words);
         Categorizer.Guesses guesses = guesses(words);
-        EmergencyDetector.Danger danger = EmergencyDetector.shipped().detect(words);
+        EmergencyDetector.Danger danger = EmergencyDetector.shipped().detect(words, analyses());
         return new Analysis(
                 guesses.guesses(),
                 guesses.stage(),
-                new PlaceReader(withAliases(directory)).read(head, within),
+                placeReader(directory).read(head, within),
                 TimeReader.read(now, head).orElse(null),
                 danger.kind(),
                 danger.probability());
@@ -242,7 +266,7 @@ public final class ExampleUnderstanding implements Understanding {
     /** Loads the models that do not depend on the scripts. The first call takes about two seconds. */
     public static void loadShippedModels() {
         EmergencyDetector.shipped();
-        DeadlineProtest.in("");
-        AlarmDenial.isIn("");
+        DeadlineProtest.in("", new TextAnalyses());
+        AlarmDenial.isIn("", new TextAnalyses());
     }
 }

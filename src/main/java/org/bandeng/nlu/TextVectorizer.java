@@ -3,7 +3,6 @@ package org.bandeng.nlu;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.stream.LongStream;
 
 /**
  * Converts texts to comparable vectors. Term rarity comes from the general examples, not from the compared texts. A vector
@@ -23,7 +22,7 @@ public final class TextVectorizer {
     TextVectorizer(Collection<List<String>> sentences) {
         long[] all = sentences.stream()
                 .flatMap(List::stream)
-                .flatMapToLong(sentence -> Arrays.stream(distinct(grams(sentence))))
+                .flatMapToLong(sentence -> Arrays.stream(distinct(grams(PlainText.withoutAddress(sentence)))))
                 .sorted()
                 .toArray();
         long[] grams = distinct(all);
@@ -39,7 +38,16 @@ public final class TextVectorizer {
 
     /** The vector of a text; takes some microseconds. */
     public TextVector vector(String text) {
-        long[] all = grams(text);
+        return vector(text, new TextAnalyses());
+    }
+
+    /** Returns the vector of a text, which a turn computes once. */
+    public TextVector vector(String text, TextAnalyses analyses) {
+        String plain = analyses.withoutAddress(text);
+        return analyses.once(this, plain, () -> weighed(grams(plain), analyses.meaning(text)));
+    }
+
+    private TextVector weighed(long[] all, SentenceEmbedding meaning) {
         long[] distinct = distinct(all);
         float[] weights = new float[distinct.length];
         double square = 0;
@@ -57,7 +65,7 @@ public final class TextVectorizer {
         for (int i = 0; i < weights.length; i++) {
             weights[i] /= length;
         }
-        return new TextVector(distinct, weights, SentenceEncoder.shipped().encode(PlainText.withoutAddress(text)));
+        return new TextVector(distinct, weights, meaning);
     }
 
     /** Removes duplicates without a stream, which would box half a million numbers at every start-up. */
@@ -78,16 +86,17 @@ public final class TextVectorizer {
     }
 
     /** Every pair and triple of characters, as often as it occurs, ascending. */
-    private static long[] grams(String text) {
-        String plain = PlainText.withoutAddress(text);
-        LongStream.Builder grams = LongStream.builder();
+    private static long[] grams(String plain) {
+        long[] grams = new long[Math.max(0, 2 * plain.length() - 3)];
+        int count = 0;
         for (int i = 1; i < plain.length(); i++) {
             long pair = (long) plain.charAt(i - 1) << Character.SIZE | plain.charAt(i);
-            grams.add(pair);
+            grams[count++] = pair;
             if (i > 1) {
-                grams.add((long) plain.charAt(i - 2) << 2 * Character.SIZE | pair);
+                grams[count++] = (long) plain.charAt(i - 2) << 2 * Character.SIZE | pair;
             }
         }
-        return grams.build().sorted().toArray();
+        Arrays.sort(grams);
+        return grams;
     }
 }

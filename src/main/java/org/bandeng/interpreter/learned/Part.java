@@ -35,7 +35,7 @@ record Part(
     static Part of(String text, Message message) {
         Set<PersonalData.Kind> personal = EnumSet.noneOf(PersonalData.Kind.class);
         StringBuilder impersonal = new StringBuilder(text);
-        for (PersonalData.Found found : PersonalData.find(text)) {
+        for (PersonalData.Found found : message.analyses().personalData(text)) {
             personal.add(found.kind());
             // The asterisks keep the offsets, and are no letters.
             impersonal.replace(found.from(), found.to(), "*".repeat(found.to() - found.from()));
@@ -75,7 +75,7 @@ record Part(
                 letters,
                 categories,
                 likeliestOf(categories),
-                understanding.vectorizer().vector(letters),
+                understanding.vectorizer().vector(letters, message.analyses()),
                 personal);
     }
 
@@ -93,9 +93,15 @@ record Part(
 
     /** Returns the most probable script; the first by name if several are. */
     private static String likeliestOf(Map<String, Double> categories) {
-        return categories.entrySet().stream()
-                .min(Map.Entry.<String, Double>comparingByValue().reversed().thenComparing(Map.Entry.comparingByKey()))
-                .map(Map.Entry::getKey)
-                .orElse("");
+        String likeliest = "";
+        double highest = -1;
+        for (Map.Entry<String, Double> each : categories.entrySet()) {
+            double probability = each.getValue();
+            if (probability > highest || (probability == highest && each.getKey().compareTo(likeliest) < 0)) {
+                likeliest = each.getKey();
+                highest = probability;
+            }
+        }
+        return likeliest;
     }
 }

@@ -29,7 +29,7 @@ public class ParticipationService implements ChatFeature {
     private final NotificationService notifications;
     private final PublicAddress address;
     private final WeChatLogin weChatLogin;
-    private final ChatLinks links;
+    private final SignedLinkService links;
 
     /**
      * One entry of a resident's participation history.

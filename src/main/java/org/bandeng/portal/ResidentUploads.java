@@ -13,7 +13,7 @@ class ResidentUploads implements UploadPermission {
 
     private static final String TICKET = "/r/t/";
 
-    private final TicketLinkService links;
+    private final SignedLinkService links;
     private final WorkLinkService workLinks;
     private final ResidentLoginService login;
 
@@ -30,7 +30,7 @@ class ResidentUploads implements UploadPermission {
                     path.substring(WorkLinkService.PAGE.length()).replaceFirst("/.*", "")));
         }
         boolean known = path.startsWith(TICKET)
-                ? links.verify(path.substring(TICKET.length()).replaceFirst("/.*", ""))
+                ? links.ticketOf(path.substring(TICKET.length()).replaceFirst("/.*", ""))
                         .isPresent()
                 : login.currentOpenId(exchange).isPresent();
         return Mono.just(known);

@@ -3,8 +3,8 @@ package org.bandeng.portal.web;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.media.MediaService;
-import org.bandeng.portal.ChatLinks;
 import org.bandeng.portal.ResidentLoginService;
+import org.bandeng.portal.SignedLinkService;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.core.io.Resource;
 import org.springframework.http.HttpStatus;
@@ -18,12 +18,12 @@ import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
-/** Opens the signed links of {@link ChatLinks}. */
+/** Opens the login and picture links of {@link SignedLinkService}. */
 @Controller
 @RequiredArgsConstructor
 class ChatLinkController {
 
-    private final ChatLinks links;
+    private final SignedLinkService links;
     private final ResidentLoginService login;
     private final ResidentRepository residents;
     private final MediaService media;

@@ -9,7 +9,7 @@ import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.live.ChangeFeed;
 import org.bandeng.community.settings.OfficeSettings;
-import org.bandeng.portal.ReferralLinkService;
+import org.bandeng.portal.SignedLinkService;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.referral.Referral;
 import org.bandeng.ticket.referral.ReferralService;
@@ -35,7 +35,7 @@ class OutsidePartyController {
     private static final int MAX_ANSWER_LENGTH = 500;
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("M月d日 HH:mm");
 
-    private final ReferralLinkService links;
+    private final SignedLinkService links;
     private final ReferralService referrals;
     private final PlaceRepository places;
     private final OfficeSettings office;
@@ -51,7 +51,7 @@ class OutsidePartyController {
 
     @GetMapping
     Mono<String> page(@PathVariable String token, ServerHttpResponse response, Model model) {
-        return Mono.justOrEmpty(links.verify(token))
+        return Mono.justOrEmpty(links.referralOf(token))
                 .flatMap(referrals::find)
                 .zipWith(places.directory(), this::view)
                 .doOnNext(view -> model.addAttribute("sheet", view).addAttribute("token", token))
@@ -69,7 +69,7 @@ class OutsidePartyController {
             model.addAttribute("rejected", words);
             return page(token, response, model);
         }
-        return Mono.justOrEmpty(links.verify(token))
+        return Mono.justOrEmpty(links.referralOf(token))
                 .flatMap(id -> referrals.answer(id, words, form.done() != null))
                 .delayUntil(ticket -> live.publish(ticket.resident()))
                 .map(ticket -> "redirect:/r/referrals/" + token)

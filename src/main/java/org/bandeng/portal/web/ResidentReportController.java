@@ -6,7 +6,7 @@ import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.portal.PictureUploadService;
 import org.bandeng.portal.ResidentLoginService;
-import org.bandeng.portal.TicketLinkService;
+import org.bandeng.portal.SignedLinkService;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.chat.WebComments;
 import org.bandeng.ticket.chat.WebReports;
@@ -26,7 +26,7 @@ import reactor.core.publisher.Mono;
 class ResidentReportController {
 
     private final ResidentLoginService login;
-    private final TicketLinkService links;
+    private final SignedLinkService links;
     private final ResidentRepository residents;
     private final PlaceRepository places;
     private final WebReports reports;

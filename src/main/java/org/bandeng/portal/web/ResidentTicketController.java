@@ -14,8 +14,8 @@ import org.bandeng.media.MediaService;
 import org.bandeng.portal.ParticipationService;
 import org.bandeng.portal.PictureUploadService;
 import org.bandeng.portal.ResidentLoginService;
+import org.bandeng.portal.SignedLinkService;
 import org.bandeng.portal.SubscriptionOffer;
-import org.bandeng.portal.TicketLinkService;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.Helplines;
 import org.bandeng.ticket.IllegalTicketActionException;
@@ -57,7 +57,7 @@ class ResidentTicketController {
 
     private static final int MAX_TICKETS = 30;
 
-    private final TicketLinkService links;
+    private final SignedLinkService links;
     private final ResidentLoginService login;
     private final TicketViews sheets;
     private final TicketRepository tickets;
@@ -292,7 +292,7 @@ class ResidentTicketController {
      * resident was erased.
      */
     private Mono<Ticket> findLinkedTicket(String token) {
-        return Mono.justOrEmpty(links.verify(token)).flatMap(linked -> tickets.byNumber(linked.ticket())
+        return Mono.justOrEmpty(links.ticketOf(token)).flatMap(linked -> tickets.byNumber(linked.ticket())
                 .filter(ticket -> ticket.resident().equals(linked.resident()))
                 .filterWhen(ticket -> residents.find(ticket.resident()).map(resident -> !resident.isErased())));
     }

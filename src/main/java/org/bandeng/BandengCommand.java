@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import org.bandeng.community.importer.DirectoryCommands;
 import org.bandeng.community.importer.DirectoryMistakesException;
+import org.bandeng.dialog.yaml.DialogFileStore;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.ops.AccountCommands;
 import org.bandeng.ops.BackupCommands;
@@ -120,8 +121,8 @@ public final class BandengCommand implements Callable<Integer> {
     private static Set<String> routedRoles() {
         Path folder = Path.of("dialogs");
         String name = new RoutingFeatureFile().name();
-        String text = DialogFiles.names(folder).contains(name)
-                ? DialogFiles.texts(folder).getOrDefault(name, "")
+        String text = DialogFileStore.names(folder).contains(name)
+                ? DialogFileStore.texts(folder).getOrDefault(name, "")
                 : DialogFiles.shippedText(name);
         return RoutingFile.read(name, text, List.of(), new ArrayList<>()).roles();
     }

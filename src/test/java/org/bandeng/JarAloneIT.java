@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.bandeng.dialog.yaml.DialogFiles;
+import org.bandeng.dialog.yaml.DialogFileStore;
 import org.bandeng.dialog.yaml.DialogFolder;
 import org.bandeng.support.PackagedProgram;
 import org.bandeng.support.TestEnvironment;
@@ -39,7 +39,7 @@ class JarAloneIT {
         String backup = first.resolve("bandeng.zip").toString();
         try (PackagedProgram server = PackagedProgram.launchIn(first, "--server.port=0", BINARIES)) {
             server.address();
-            assertThat(DialogFiles.texts(first.resolve("dialogs"))).isEqualTo(DialogFiles.texts(Path.of("dialogs")));
+            assertThat(DialogFileStore.texts(first.resolve("dialogs"))).isEqualTo(DialogFileStore.texts(Path.of("dialogs")));
 
             Path lighting = DialogFolder.at(first.resolve("dialogs")).path("lighting.yaml");
             Files.writeString(lighting, Files.readString(lighting).replace("是几号楼几单元", "灯在咱们哪个楼门"));
@@ -49,7 +49,7 @@ class JarAloneIT {
         }
 
         run(second, 0, "restore", backup, BINARIES);
-        assertThat(DialogFiles.texts(second.resolve("dialogs"))).isEqualTo(DialogFiles.texts(first.resolve("dialogs")));
+        assertThat(DialogFileStore.texts(second.resolve("dialogs"))).isEqualTo(DialogFileStore.texts(first.resolve("dialogs")));
 
         // Even a lost folder does not bring the shipped texts back.
         FileSystemUtils.deleteRecursively(second.resolve("dialogs"));

@@ -23,6 +23,7 @@ import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.check.ScriptCheckReport;
 import org.bandeng.dialog.check.ScriptChecker;
+import org.bandeng.dialog.yaml.DialogFileStore;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.dialog.yaml.DialogFolder;
 import org.bandeng.dialog.yaml.DialogSchema;
@@ -158,7 +159,7 @@ public final class DialogCommands {
     }
 
     private static ScriptCheckReport checkFolder(Path folder) {
-        requireNone(DialogFiles.misnamed(folder));
+        requireNone(DialogFileStore.misnamed(folder));
         DialogRelease release = DialogRelease.read(folder);
         return withWarnings(
                 CheckReport.withExamples(ScriptChecker.check(release.scripts()), release), release, script -> true);
@@ -167,10 +168,10 @@ public final class DialogCommands {
     private static ScriptCheckReport checkFile(Path file) {
         Path folder = DialogFolder.rootOf(Objects.requireNonNull(file.getParent()));
         String name = String.valueOf(file.getFileName());
-        requireNone(DialogFiles.misnamed(folder).stream()
+        requireNone(DialogFileStore.misnamed(folder).stream()
                 .filter(problem -> problem.file().endsWith("/" + name))
                 .toList());
-        if (!DialogFiles.isContent(file)) {
+        if (!DialogFileStore.isContent(file)) {
             throw new ProblemsException(
                     List.of(new Problem(name, 1, 1, "this is no script; give a script or its folder")));
         }

@@ -23,6 +23,7 @@ import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Step;
 import org.bandeng.dialog.check.ScriptCheckReport;
 import org.bandeng.dialog.check.ScriptChecker;
+import org.bandeng.dialog.yaml.DialogFileStore;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.ProblemsException;
@@ -182,7 +183,7 @@ public class DraftService {
         List<Story> others = stories(story.file()).stream()
                 .filter(each -> !each.title().equals(story.title()))
                 .toList();
-        return DialogFiles.save(
+        return DialogFileStore.save(
                 dialogs.updatedFolder(),
                 story.dialog() + ".test.yaml",
                 StoryWriter.toYaml(

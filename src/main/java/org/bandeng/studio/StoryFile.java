@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.bandeng.community.Utility;
 import org.bandeng.data.Coded;
-import org.bandeng.dialog.yaml.DialogFiles;
+import org.bandeng.dialog.yaml.DialogFileStore;
 import org.bandeng.dialog.yaml.DialogFolder;
 import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.ProblemsException;
@@ -53,7 +53,7 @@ final class StoryFile {
         List<Path> files = DialogFolder.files(folder).stream()
                 .filter(each -> names.test(String.valueOf(each.getFileName())))
                 .toList();
-        List<Problem> problems = new ArrayList<>(DialogFiles.duplicates(folder, files));
+        List<Problem> problems = new ArrayList<>(DialogFileStore.duplicates(folder, files));
         try {
             for (Path file : files) {
                 String name = String.valueOf(file.getFileName());

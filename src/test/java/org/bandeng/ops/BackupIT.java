@@ -24,7 +24,7 @@ import org.bandeng.community.ResidentId;
 import org.bandeng.community.importer.DirectoryImportService;
 import org.bandeng.community.settings.StoredSettings;
 import org.bandeng.conversation.release.PublishedDialogs;
-import org.bandeng.dialog.yaml.DialogFiles;
+import org.bandeng.dialog.yaml.DialogFileStore;
 import org.bandeng.support.ShippedDialogs;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestEnvironment;
@@ -86,7 +86,7 @@ class BackupIT {
                         bought,
                         "--bandeng.community.import=" + places,
                         "--spring.flyway.locations=classpath:db/migration,classpath:db/next-release"))) {
-            assertThat(program.bean(PublishedDialogs.class).release().texts()).isEqualTo(DialogFiles.texts(scripts));
+            assertThat(program.bean(PublishedDialogs.class).release().texts()).isEqualTo(DialogFileStore.texts(scripts));
             assertThat(program.value("select aliases[1] || ' ' || office from place where name = '幸福里'"))
                     .as("a start keeps what staff changed, and takes what changed in the file")
                     .isEqualTo("幸福家园 新物业");
@@ -124,7 +124,7 @@ class BackupIT {
         FileSystemUtils.deleteRecursively(bought.resolve("dialogs"));
         Files.createDirectory(bought.resolve("dialogs"));
         assertThat(run("restore", bought, "--replace")).as(said()).isZero();
-        assertThat(DialogFiles.texts(bought.resolve("dialogs"))).isEqualTo(DialogFiles.texts(scripts));
+        assertThat(DialogFileStore.texts(bought.resolve("dialogs"))).isEqualTo(DialogFileStore.texts(scripts));
     }
 
     @Test

@@ -9,7 +9,7 @@ import java.util.Set;
 import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.dialog.check.ScriptChecker;
-import org.bandeng.dialog.yaml.DialogFiles;
+import org.bandeng.dialog.yaml.DialogFileStore;
 import org.bandeng.nlu.Analysis;
 import org.bandeng.support.TestProgram;
 import org.junit.jupiter.api.Test;
@@ -95,15 +95,15 @@ class FormerScriptsIT {
             sample.revertCommonFiles(stores);
             Map<String, String> shipped = sample.shipped();
             for (String name : CHANGED) {
-                DialogFiles.save(
+                DialogFileStore.save(
                         stores.dialogs(),
                         name + ".yaml",
                         shipped.get(name + ".yaml")
                                 .replace("owner: 社区服务中心", "owner: 居委会")
                                 .replace("\"{bench.reply}", "\"居委会：{bench.reply}"));
             }
-            DialogFiles.save(stores.dialogs(), "whats-on.yaml", OWN);
-            DialogFiles.save(stores.dialogs(), "vote-again.yaml", ASKS_BACK);
+            DialogFileStore.save(stores.dialogs(), "whats-on.yaml", OWN);
+            DialogFileStore.save(stores.dialogs(), "vote-again.yaml", ASKS_BACK);
 
             try (TestProgram program = EarlierReleasesIT.start(sample, stores)) {
                 DialogRelease release = program.bean(PublishedDialogs.class).release();

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.bandeng.dialog.yaml.DialogFiles;
+import org.bandeng.dialog.yaml.DialogFileStore;
 
 /** What one release has written and offered: a folder in {@code src/test/resources/releases}. */
 record ReleaseSample(Path folder) {
@@ -95,7 +95,7 @@ record ReleaseSample(Path folder) {
                     assertThat(texts.get(edit[0])).contains(edit[1]);
                     texts.put(edit[0], texts.get(edit[0]).replace(edit[1], edit[2]));
                 });
-        texts.forEach((file, text) -> DialogFiles.save(dialogs, file, text));
+        texts.forEach((file, text) -> DialogFileStore.save(dialogs, file, text));
     }
 
     /** Puts everything into empty stores as the release left it. */
@@ -111,16 +111,16 @@ record ReleaseSample(Path folder) {
                 PreparedStatement fill = connection.prepareStatement(
                         "update dialog_version set content = ? where file = ? and content = ''")) {
             for (Map.Entry<String, String> file : shipped().entrySet()) {
-                DialogFiles.save(stores.dialogs(), file.getKey(), file.getValue());
-                if (DialogFiles.isContent(Path.of(file.getKey()))) {
+                DialogFileStore.save(stores.dialogs(), file.getKey(), file.getValue());
+                if (DialogFileStore.isContent(Path.of(file.getKey()))) {
                     fill.setString(1, file.getValue());
                     fill.setString(2, file.getKey());
                     fill.execute();
                 }
             }
         }
-        DialogFiles.texts(folder.resolve("dialogs"))
-                .forEach((file, text) -> DialogFiles.save(stores.dialogs(), file, text));
+        DialogFileStore.texts(folder.resolve("dialogs"))
+                .forEach((file, text) -> DialogFileStore.save(stores.dialogs(), file, text));
         pairs(STATES).forEach(stores.redis()::set);
     }
 
@@ -128,7 +128,7 @@ record ReleaseSample(Path folder) {
     void revertCommonFiles(SampleStores stores) throws IOException {
         Map<String, String> shipped = shipped();
         for (String file : List.of("cancel.yaml", "phrases.yaml")) {
-            DialogFiles.save(stores.dialogs(), file, shipped.get(file));
+            DialogFileStore.save(stores.dialogs(), file, shipped.get(file));
         }
     }
 

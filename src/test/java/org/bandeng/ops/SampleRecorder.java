@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.bandeng.dialog.yaml.DialogFiles;
+import org.bandeng.dialog.yaml.DialogFileStore;
 import org.springframework.util.FileSystemUtils;
 
 /** Runs a release's own jar through a sample's story and stores what it wrote. {@code bin/add-release} calls it. */
@@ -135,7 +135,7 @@ public final class SampleRecorder {
         FileSystemUtils.deleteRecursively(edited);
         Files.createDirectories(edited);
         for (Map.Entry<String, String> file :
-                DialogFiles.texts(stores.dialogs()).entrySet()) {
+                DialogFileStore.texts(stores.dialogs()).entrySet()) {
             String ours = shipped.getOrDefault(file.getKey(), "");
             stores.execute(
                     "update dialog_version set content = '' where file = ? and content = ?", file.getKey(), ours);

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.dialog.check.ScriptCheckReport;
 import org.bandeng.dialog.check.ScriptChecker;
-import org.bandeng.dialog.yaml.DialogFiles;
+import org.bandeng.dialog.yaml.DialogFileStore;
 import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.ProblemsException;
 import org.bandeng.yaml.YamlFile;
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Typical mistakes of script authors are reported in Chinese with their line number. */
 class AuthorMistakesTest {
 
-    private static final Map<String, String> SHIPPED = DialogFiles.texts(Path.of("dialogs"));
+    private static final Map<String, String> SHIPPED = DialogFileStore.texts(Path.of("dialogs"));
 
     private static List<Problem> findings(String text) {
         Map<String, String> texts = new HashMap<>(SHIPPED);
@@ -90,7 +90,7 @@ class AuthorMistakesTest {
     @Test
     void aFileWithTheWrongExtensionIsReported(@TempDir Path folder) throws IOException {
         Files.createFile(folder.resolve("locker.yml"));
-        assertThat(DialogFiles.misnamed(folder)).singleElement().asString().contains("locker.yml", "must end in .yaml");
+        assertThat(DialogFileStore.misnamed(folder)).singleElement().asString().contains("locker.yml", "must end in .yaml");
     }
 
     @ParameterizedTest

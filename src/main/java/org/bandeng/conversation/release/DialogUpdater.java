@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.dialog.check.ScriptChecker;
+import org.bandeng.dialog.yaml.DialogFileStore;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.dialog.yaml.DialogFolder;
 import org.bandeng.dialog.yaml.ReleaseArchive;
@@ -47,7 +48,7 @@ public class DialogUpdater {
      * @throws ProblemsException if the folder would be invalid after the update
      */
     public UpdatePlan plan(Consumer<DialogRelease> check, boolean always) {
-        Map<String, String> office = DialogFiles.texts(folder);
+        Map<String, String> office = DialogFileStore.texts(folder);
         Map<String, String> shipped = ShippedDialogs.texts();
         // A folder that cannot be written stays as it is, which is enough as long as it is valid.
         boolean writable = Files.isWritable(folder)
@@ -120,7 +121,7 @@ public class DialogUpdater {
         // New files come first, because the others may call them.
         Set<String> added = new TreeSet<>(plan.after().keySet());
         added.removeAll(plan.before().keySet());
-        added.forEach(file -> DialogFiles.save(layout.path(file), plan.after().getOrDefault(file, "")));
+        added.forEach(file -> DialogFileStore.save(layout.path(file), plan.after().getOrDefault(file, "")));
         Set<String> replaced = new TreeSet<>(plan.before().keySet());
         replaced.removeIf(
                 file -> plan.before().getOrDefault(file, "").equals(plan.after().get(file)));
@@ -131,7 +132,7 @@ public class DialogUpdater {
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot update the scripts in " + folder, e);
         }
-        DialogFiles.save(folder, DialogFolder.SCHEMA, ShippedDialogs.text(DialogFolder.SCHEMA));
+        DialogFileStore.save(folder, DialogFolder.SCHEMA, ShippedDialogs.text(DialogFolder.SCHEMA));
         log.info(
                 "The scripts in {} are up to date: {} files are new, {} changed, {} of them merged with your changes {}",
                 folder,
@@ -143,12 +144,12 @@ public class DialogUpdater {
 
     private void replace(String file, UpdatePlan plan, DialogFolder layout) throws IOException {
         Path earlier = Files.createDirectories(folder.resolve(EARLIER));
-        DialogFiles.save(earlier.resolve(file), plan.before().getOrDefault(file, ""));
+        DialogFileStore.save(earlier.resolve(file), plan.before().getOrDefault(file, ""));
         String next = plan.after().get(file);
         if (next == null) {
             Files.delete(layout.path(file));
         } else {
-            DialogFiles.save(layout.path(file), next);
+            DialogFileStore.save(layout.path(file), next);
         }
         // Our stories of the old script would fail with the new one. The office's own stories stay.
         String name = file.replace(".yaml", ".test.yaml");

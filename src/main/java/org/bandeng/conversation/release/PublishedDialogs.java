@@ -12,6 +12,7 @@ import lombok.extern.slf4j.Slf4j;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
+import org.bandeng.dialog.yaml.DialogFileStore;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.dialog.yaml.DialogFolder;
 import org.bandeng.nlu.LearnedExamples;
@@ -75,9 +76,9 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
      */
     private DialogRelease loadInitialRelease(DialogVersionRepository versions, Clock clock) {
         Map<String, String> published =
-                versions.latest(DialogFiles.names(folder)).blockOptional().orElse(Map.of());
+                versions.latest(DialogFileStore.names(folder)).blockOptional().orElse(Map.of());
         try {
-            Map<String, String> texts = DialogFiles.texts(folder);
+            Map<String, String> texts = DialogFileStore.texts(folder);
             DialogRelease inFolder = DialogRelease.of(layout(), texts);
             if (published.isEmpty() || published.equals(texts) || ShippedDialogs.areUnmodified(texts)) {
                 return inFolder;
@@ -146,7 +147,7 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
      */
     public Scripts scriptsOfFolder() {
         try {
-            Map<String, String> texts = DialogFiles.texts(folder);
+            Map<String, String> texts = DialogFileStore.texts(folder);
             return texts.equals(release().texts())
                     ? scripts()
                     : DialogFiles.of(layout(), texts).scripts();

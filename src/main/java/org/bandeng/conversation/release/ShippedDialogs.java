@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.bandeng.dialog.yaml.DialogFileStore;
 import org.bandeng.dialog.yaml.DialogFiles;
 
 /** The scripts that come with the program. They were checked when it was built, and need not be checked again. */
@@ -34,7 +35,7 @@ public final class ShippedDialogs {
     static Map<String, String> texts() {
         Map<String, String> texts = new TreeMap<>();
         DialogFiles.shippedNames().stream()
-                .filter(file -> DialogFiles.isContent(Path.of(file)))
+                .filter(file -> DialogFileStore.isContent(Path.of(file)))
                 .forEach(file -> texts.put(file, text(file)));
         return texts;
     }

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.bandeng.dialog.yaml.DialogFiles;
+import org.bandeng.dialog.yaml.DialogFileStore;
 
 /** The file in a dialog folder that names, for each file, the revision of the shipped text whose changes it contains. */
 final class ShippedRevisions {
@@ -35,7 +35,7 @@ final class ShippedRevisions {
     }
 
     static void write(Path folder, Map<String, String> revisions) {
-        DialogFiles.save(
+        DialogFileStore.save(
                 folder,
                 FILE,
                 new TreeMap<>(revisions)

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.dialog.yaml.DialogFileStore;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.dialog.yaml.ReleaseArchive;
 import org.eclipse.jgit.diff.Edit;
@@ -39,7 +40,7 @@ public class UpdateConflicts {
     }
 
     public List<Conflict> conflicts() {
-        Map<String, String> office = DialogFiles.texts(updater.folder());
+        Map<String, String> office = DialogFileStore.texts(updater.folder());
         Map<String, String> shipped = ShippedDialogs.texts();
         MergeBases bases =
                 new MergeBases(office, ShippedRevisions.read(updater.folder()), shipped, ReleaseArchive::read);
@@ -72,7 +73,7 @@ public class UpdateConflicts {
         Map<String, String> revisions = ShippedRevisions.read(updater.folder());
         return revisions.isEmpty()
                 ? List.of()
-                : DialogFiles.names(updater.folder()).stream()
+                : DialogFileStore.names(updater.folder()).stream()
                         .filter(ShippedDialogs::contains)
                         .filter(file ->
                                 !DialogFiles.revision(ShippedDialogs.text(file)).equals(revisions.get(file)))

@@ -52,7 +52,7 @@ public final class NotificationFiles {
                         .filter(top::has)
                         .forEach(each -> wording.put(
                                 each,
-                                DialogFiles.checkedTemplate(
+                                PhrasesFile.checkedTemplate(
                                         top, each, top.text(each), NotificationTexts.PLACEHOLDERS, "a notice")));
             });
             problems.addAll(file.problems());

@@ -29,6 +29,7 @@ import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
 import org.bandeng.dialog.Variable;
 import org.bandeng.dialog.slot.ChoiceSlot;
+import org.bandeng.dialog.yaml.DialogFileStore;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.dialog.yaml.DialogSchema;
 import org.bandeng.nlu.PersonalData;
@@ -132,7 +133,7 @@ class DialogController {
                                         file.endsWith(".yaml") && DialogFiles.isScript(file) && !files.contains(file)))
                 .addAttribute(
                         "warnings",
-                        Mono.fromCallable(() -> DialogFiles.misnamed(dialogs.updatedFolder()))
+                        Mono.fromCallable(() -> DialogFileStore.misnamed(dialogs.updatedFolder()))
                                 .subscribeOn(Schedulers.boundedElastic()))
                 .addAttribute(
                         "conflictCount", Mono.fromCallable(conflicts::count).subscribeOn(Schedulers.boundedElastic()))

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import org.bandeng.dialog.Script;
+import org.bandeng.dialog.yaml.DialogFileStore;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +35,7 @@ class Open311PropertiesTest {
         Open311Properties properties = new Binder(new MapConfigurationPropertySource(
                         hidden == null ? Map.of() : Map.of("bandeng.open311.hidden", hidden)))
                 .bindOrCreate("bandeng.open311", Open311Properties.class);
-        Map<String, String> texts = new HashMap<>(DialogFiles.texts(Path.of("dialogs")));
+        Map<String, String> texts = new HashMap<>(DialogFileStore.texts(Path.of("dialogs")));
         texts.merge(name + ".yaml", line == null ? "" : line + "\n", String::concat);
         Script script = DialogFiles.of("dialogs", texts).scripts().named(name).orElseThrow();
 

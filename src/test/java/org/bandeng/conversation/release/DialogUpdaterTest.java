@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.bandeng.dialog.yaml.DialogFileStore;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.dialog.yaml.DialogFolder;
 import org.bandeng.dialog.yaml.ReleaseArchive;
@@ -35,10 +36,10 @@ class DialogUpdaterTest {
     void anEmptyFolderGetsEverything() {
         update();
 
-        assertThat(DialogFiles.texts(folder)).isEqualTo(ShippedDialogs.texts());
+        assertThat(DialogFileStore.texts(folder)).isEqualTo(ShippedDialogs.texts());
         assertThat(folder.resolve("dialog.schema.json")).exists();
         Path ours = Path.of("dialogs");
-        assertThat(DialogFolder.files(ours)).filteredOn(DialogFiles::isContent).allSatisfy(file -> assertThat(
+        assertThat(DialogFolder.files(ours)).filteredOn(DialogFileStore::isContent).allSatisfy(file -> assertThat(
                         folder.resolve(ours.relativize(file)))
                 .exists());
     }
@@ -62,7 +63,7 @@ class DialogUpdaterTest {
 
         update();
 
-        assertThat(DialogFiles.texts(folder)).isEqualTo(ShippedDialogs.texts());
+        assertThat(DialogFileStore.texts(folder)).isEqualTo(ShippedDialogs.texts());
         assertThat(conflicts().count()).isZero();
         assertThat(DialogFolder.files(folder)).as("it stays flat").allMatch(file -> folder.equals(file.getParent()));
     }
@@ -153,7 +154,7 @@ class DialogUpdaterTest {
 
         update();
 
-        assertThat(DialogFiles.names(folder))
+        assertThat(DialogFileStore.names(folder))
                 .contains("first-aid.yaml", "emergency-reply.yaml")
                 .doesNotContain("advertising.yaml");
     }
@@ -204,14 +205,14 @@ class DialogUpdaterTest {
     void aFolderWithAnErrorIsNotTouched() throws IOException {
         install(0);
         Files.writeString(folder.resolve("laundry.yaml"), "dialog: laundry\n");
-        Map<String, String> before = DialogFiles.texts(folder);
+        Map<String, String> before = DialogFileStore.texts(folder);
 
         assertThatThrownBy(this::update).isInstanceOf(ProblemsException.class).hasMessageContaining("laundry.yaml");
-        assertThat(DialogFiles.texts(folder)).isEqualTo(before);
+        assertThat(DialogFileStore.texts(folder)).isEqualTo(before);
     }
 
     private void install(int release) {
-        ReleaseArchive.read().get(release).forEach((file, text) -> DialogFiles.save(folder, file, text));
+        ReleaseArchive.read().get(release).forEach((file, text) -> DialogFileStore.save(folder, file, text));
     }
 
     private String edit(String file, String words, String replacement) throws IOException {

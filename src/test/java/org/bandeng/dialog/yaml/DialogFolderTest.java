@@ -28,14 +28,14 @@ class DialogFolderTest {
         write("a.yaml reports/b.yaml conversation/c.yaml notices/d.yaml office/e.yaml");
         write("earlier/a.yaml drafts/f.yaml reports/old/g.yaml reports/b.test.yaml");
 
-        assertThat(DialogFiles.texts(folder)).containsOnlyKeys("a.yaml", "b.yaml", "c.yaml", "d.yaml", "e.yaml");
+        assertThat(DialogFileStore.texts(folder)).containsOnlyKeys("a.yaml", "b.yaml", "c.yaml", "d.yaml", "e.yaml");
     }
 
     @Test
     void twoFilesOfOneNameAreAnError() throws IOException {
         write("a.yaml reports/a.yaml");
 
-        assertThatThrownBy(() -> DialogFiles.texts(folder))
+        assertThatThrownBy(() -> DialogFileStore.texts(folder))
                 .isInstanceOfSatisfying(ProblemsException.class, error -> assertThat(error.problems())
                         .map(problem -> problem.translated(Locale.CHINA).toString())
                         .containsExactly("dialogs/reports/a.yaml:1:1: 这个文件和 dialogs/a.yaml 重名了，请只留一份"));
@@ -51,7 +51,7 @@ class DialogFolderTest {
                         "dialogs/a.examples.yaml:",
                         "dialogs/office/phrases.yaml:",
                         "dialogs/notices/notices.yaml:");
-        assertThat(DialogFiles.misnamed(folder)).singleElement().asString().startsWith("dialogs/office/b.yml:");
+        assertThat(DialogFileStore.misnamed(folder)).singleElement().asString().startsWith("dialogs/office/b.yml:");
     }
 
     @ParameterizedTest
@@ -67,7 +67,7 @@ class DialogFolderTest {
     void aFileIsWrittenWhereItIsOrBelongs(String present, String file, String expected) throws IOException {
         write(present);
 
-        DialogFiles.save(folder, file, "new");
+        DialogFileStore.save(folder, file, "new");
 
         assertThat(folder.resolve(expected)).hasContent("new");
     }

@@ -4,6 +4,7 @@
             "chinese",
             "community",
             "community :: live",
+            "community :: settings",
             "community :: spreadsheet",
             "conversation",
             "conversation :: command",

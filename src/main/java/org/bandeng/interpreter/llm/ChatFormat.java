@@ -23,12 +23,10 @@ final class ChatFormat {
 
     private static final Pattern CODE_FENCE = Pattern.compile("^```[a-z]*|```$");
 
-    private final LlmProperties properties;
     private final JsonNode extraFields;
 
     /** @throws IllegalArgumentException if the extra fields are no JSON object */
     ChatFormat(LlmProperties properties) {
-        this.properties = properties;
         this.extraFields = parse(properties.extraFields().isBlank() ? "{}" : properties.extraFields());
         if (!extraFields.isObject()) {
             throw new IllegalArgumentException(
@@ -45,7 +43,7 @@ final class ChatFormat {
         }
     }
 
-    String body(ChatRequest request) {
+    String body(ChatRequest request, LlmProperties properties) {
         ObjectNode body = JSON.createObjectNode()
                 .put("model", properties.modelName())
                 .put("temperature", 0)

@@ -6,16 +6,20 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.bandeng.community.settings.Settings;
 import org.bandeng.data.outside.CallResult;
+import org.bandeng.data.outside.ConfigurableService;
 import org.bandeng.data.outside.DailyBudget;
-import org.bandeng.data.outside.OutsideService;
 import org.bandeng.data.outside.ServiceCalls;
+import org.bandeng.data.outside.ServiceConnection;
 import org.springframework.http.MediaType;
 import org.springframework.stereotype.Component;
 import org.springframework.web.reactive.function.client.WebClient;
@@ -25,7 +29,7 @@ import reactor.core.publisher.Mono;
 
 /** Calls a service with OpenAI's chat API. It leaves a service that is unavailable alone for a while. */
 @Component
-class HttpChatClient implements ChatClient, OutsideService {
+class HttpChatClient implements ChatClient, ConfigurableService {
 
     /** Few tokens, so that a model which still thinks fails the test. */
     private static final ChatRequest TEST = ChatRequest.of("Answer in json.", "Return {\"ok\": true}.", 20)
@@ -33,7 +37,12 @@ class HttpChatClient implements ChatClient, OutsideService {
 
     private static final Set<Integer> REFUSES_EVERY_REQUEST = Set.of(401, 403, 429);
 
-    private final LlmProperties properties;
+    private static final List<ServiceConnection> PRESETS = Stream.of(Provider.values())
+            .map(provider -> ServiceConnection.preset(provider.name(), provider.url(), provider.model()))
+            .toList();
+
+    private final LlmProperties configured;
+    private final Settings settings;
     private final ChatFormat format;
     private final DailyBudget budget;
     private final WebClient http;
@@ -42,29 +51,45 @@ class HttpChatClient implements ChatClient, OutsideService {
     private final AtomicReference<Instant> pausedUntil = new AtomicReference<>(Instant.MIN);
     private volatile Instant lastAnswer = Instant.MIN;
 
-    HttpChatClient(LlmProperties properties, WebClient.Builder http, ServiceCalls calls, Clock clock) {
-        this.properties = properties;
-        this.format = new ChatFormat(properties);
-        this.budget = new DailyBudget(properties.dailyCalls(), properties.dailyTokens());
+    HttpChatClient(
+            LlmProperties configured, Settings settings, WebClient.Builder http, ServiceCalls calls, Clock clock) {
+        this.configured = configured;
+        this.settings = settings;
+        this.format = new ChatFormat(configured);
+        this.budget = new DailyBudget(configured.dailyCalls(), configured.dailyTokens());
         this.calls = calls;
         this.clock = clock;
-        this.http = http.baseUrl(properties.baseUrl())
-                .defaultHeaders(headers -> {
-                    if (!properties.apiKey().isEmpty()) {
-                        headers.setBearerAuth(properties.apiKey());
-                    }
-                })
-                .build();
+        this.http = http.build();
+    }
+
+    /** Returns the settings of the moment. That costs no query. */
+    LlmProperties properties() {
+        return isSetOnServer()
+                ? configured
+                : ServiceConnection.parse(settings.get(setting()))
+                        .completedBy(PRESETS)
+                        .map(configured::with)
+                        .orElse(configured);
+    }
+
+    @Override
+    public List<ServiceConnection> presets() {
+        return PRESETS;
+    }
+
+    @Override
+    public boolean isSetOnServer() {
+        return !configured.baseUrl().isEmpty();
     }
 
     @Override
     public boolean isConfigured() {
-        return !properties.baseUrl().isEmpty();
+        return !properties().baseUrl().isEmpty();
     }
 
     @Override
     public Duration timeLimit() {
-        return properties.timeout();
+        return configured.timeout();
     }
 
     @Override
@@ -100,7 +125,7 @@ class HttpChatClient implements ChatClient, OutsideService {
                         })
                         .doOnError(
                                 HttpChatClient::isUnavailable,
-                                problem -> pausedUntil.set(clock.instant().plus(properties.rest()))));
+                                problem -> pausedUntil.set(clock.instant().plus(configured.rest()))));
     }
 
     /** A refusal of one request, such as a content filter's 400, must not take the model from everybody else. */
@@ -121,10 +146,22 @@ class HttpChatClient implements ChatClient, OutsideService {
     }
 
     private Mono<CallResult> post(ChatRequest request) {
-        return http.post()
+        LlmProperties service = properties();
+        if (service.baseUrl().isEmpty()) {
+            return Mono.just(CallResult.failure("switched off", 0));
+        }
+        return http.mutate()
+                .baseUrl(service.baseUrl())
+                .build()
+                .post()
                 .uri("/chat/completions")
+                .headers(headers -> {
+                    if (!service.apiKey().isEmpty()) {
+                        headers.setBearerAuth(service.apiKey());
+                    }
+                })
                 .contentType(MediaType.APPLICATION_JSON)
-                .bodyValue(format.body(request).getBytes(StandardCharsets.UTF_8))
+                .bodyValue(format.body(request, service).getBytes(StandardCharsets.UTF_8))
                 .retrieve()
                 .bodyToMono(String.class)
                 .map(response -> ChatFormat.read(response, request));
@@ -140,11 +177,11 @@ class HttpChatClient implements ChatClient, OutsideService {
     public String description() {
         String host;
         try {
-            host = Objects.requireNonNullElse(URI.create(properties.baseUrl()).getHost(), "?");
+            host = Objects.requireNonNullElse(URI.create(properties().baseUrl()).getHost(), "?");
         } catch (IllegalArgumentException e) {
             host = "?";
         }
-        return (properties.modelName() + " @ " + host).strip();
+        return (properties().modelName() + " @ " + host).strip();
     }
 
     @Override

@@ -1,27 +1,27 @@
 package org.bandeng.interpreter.llm;
 
 import java.time.Clock;
-import java.util.concurrent.CompletableFuture;
 import org.bandeng.interpreter.learned.LabelledTurn;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.util.function.SingletonSupplier;
 
-/** The parts that exist only if a language model is configured. */
+/** The parts that use the language model. They do nothing while it is off. */
 @Configuration(proxyBeanMethods = false)
-@ConditionalOnExpression("!'${bandeng.llm.url:}${bandeng.llm.provider:}'.isBlank()")
 class LlmConfiguration {
 
-    /** Reading the examples takes seconds, so it goes on beside the start-up. */
+    /** The examples are read beside the start-up, or at the first call of a model that is set up later. */
     @Bean
-    ModelInterpreter llmInterpreter(ChatClient model, LlmProperties properties) {
-        CompletableFuture<TurnExamples> examples = CompletableFuture.supplyAsync(
-                () -> new TurnExamples(LabelledTurn.shipped()), work -> new Thread(work, "llm-examples").start());
-        return new LlmInterpreter(model, properties, examples::join);
+    ModelInterpreter llmInterpreter(HttpChatClient model) {
+        SingletonSupplier<TurnExamples> examples = SingletonSupplier.of(() -> new TurnExamples(LabelledTurn.shipped()));
+        if (model.isConfigured()) {
+            new Thread(examples::obtain, "llm-examples").start();
+        }
+        return new LlmInterpreter(model, model::properties, examples::obtain);
     }
 
     @Bean
-    ModelWarmUp modelWarmUp(HttpChatClient model, LlmProperties properties, Clock clock) {
-        return new ModelWarmUp(model, properties, clock);
+    ModelWarmUp modelWarmUp(HttpChatClient model, Clock clock) {
+        return new ModelWarmUp(model, clock);
     }
 }

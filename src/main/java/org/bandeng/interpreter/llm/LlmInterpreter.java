@@ -26,11 +26,11 @@ import reactor.core.scheduler.Schedulers;
 final class LlmInterpreter implements ModelInterpreter {
 
     private final ChatClient model;
-    private final LlmProperties properties;
+    private final Supplier<LlmProperties> properties;
     private final Supplier<TurnExamples> examples;
     private final LearnedInterpreter learned = LearnedInterpreter.shipped();
 
-    LlmInterpreter(ChatClient model, LlmProperties properties, Supplier<TurnExamples> examples) {
+    LlmInterpreter(ChatClient model, Supplier<LlmProperties> properties, Supplier<TurnExamples> examples) {
         this.model = model;
         this.properties = properties;
         this.examples = examples;
@@ -38,11 +38,14 @@ final class LlmInterpreter implements ModelInterpreter {
 
     @Override
     public Duration timeLimit() {
-        return properties.timeout();
+        return model.isConfigured() ? model.timeLimit() : Duration.ZERO;
     }
 
     @Override
     public Mono<List<Interpretation>> interpret(Situation situation, Message message, String senderName) {
+        if (!model.isConfigured()) {
+            return Mono.just(List.of());
+        }
         // The first call may have to wait for the examples.
         return Mono.defer(() -> Mono.justOrEmpty(inquiry(situation, message, senderName)))
                 .subscribeOn(Schedulers.boundedElastic())
@@ -76,7 +79,7 @@ final class LlmInterpreter implements ModelInterpreter {
         }
         List<Interpretation> own = learned.read(situation, message);
         if (own.stream().limit(1).anyMatch(best -> isFinal(best.commands(), situation))
-                || (properties.use() == LlmProperties.Use.WHEN_UNSURE
+                || (properties.get().use() == LlmProperties.Use.WHEN_UNSURE
                         && !new CommandPolicy(situation, message, own).isUnsure())) {
             return Optional.empty();
         }

@@ -1,6 +1,7 @@
 package org.bandeng.interpreter.llm;
 
 import java.time.Duration;
+import org.bandeng.data.outside.ServiceConnection;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -38,6 +39,23 @@ record LlmProperties(
     enum Use {
         WHEN_UNSURE,
         ALWAYS
+    }
+
+    /** Returns these limits with the service that was entered on the page. */
+    LlmProperties with(ServiceConnection entered) {
+        Provider chosen = Provider.valueOf(entered.provider());
+        return new LlmProperties(
+                chosen == Provider.OTHER ? null : chosen,
+                entered.url(),
+                entered.model(),
+                entered.apiKey(),
+                extraFields,
+                entered.always() ? Use.ALWAYS : Use.WHEN_UNSURE,
+                timeout,
+                rest,
+                dailyCalls,
+                dailyTokens,
+                warmUp);
     }
 
     Provider preset() {

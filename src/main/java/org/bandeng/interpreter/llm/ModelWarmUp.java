@@ -21,7 +21,6 @@ class ModelWarmUp {
             .withTimeout(Duration.ofMinutes(5));
 
     private final HttpChatClient model;
-    private final LlmProperties properties;
     private final Clock clock;
     private volatile Instant lastAttempt = Instant.MIN;
 
@@ -30,7 +29,7 @@ class ModelWarmUp {
         return Mono.defer(() -> {
             Instant now = clock.instant();
             Instant idleSince = now.minus(IDLE);
-            if (!properties.warmsUp()
+            if (!model.properties().warmsUp()
                     || !model.isConfigured()
                     || model.lastAnswer().isAfter(idleSince)
                     || lastAttempt.isAfter(idleSince)) {

@@ -30,7 +30,7 @@ enum Provider {
         if (url.contains("//api.deepseek.com")) {
             return DEEPSEEK;
         }
-        if (url.contains("//dashscope")) {
+        if (url.contains("//dashscope") || url.contains(".maas.aliyuncs.com/")) {
             return QWEN;
         }
         return url.contains(":11434/") ? OLLAMA : OTHER;

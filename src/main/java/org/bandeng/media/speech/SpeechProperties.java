@@ -1,6 +1,7 @@
 package org.bandeng.media.speech;
 
 import java.time.Duration;
+import org.bandeng.data.outside.ServiceConnection;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -47,6 +48,19 @@ record SpeechProperties(
         if (dailyCalls < 0) {
             throw new IllegalArgumentException("bandeng.speech.daily-calls cannot be negative; 0 means no limit");
         }
+    }
+
+    /** Returns these limits with the service that was entered on the page. That one hears nothing confidential. */
+    SpeechProperties with(ServiceConnection entered) {
+        return new SpeechProperties(
+                entered.url(),
+                SpeechProvider.valueOf(entered.provider()),
+                entered.model(),
+                entered.apiKey(),
+                timeout,
+                rest,
+                dailyCalls,
+                false);
     }
 
     String modelOr(String usual) {

@@ -14,13 +14,11 @@ import org.bandeng.conversation.command.ConfidentialMessages;
 import org.bandeng.data.outside.CallResult;
 import org.bandeng.media.MediaSource;
 import org.bandeng.media.speech.SpeechRecognizer.Audio;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
 /** Downloads a voice message and has it transcribed, unless it may be confidential. */
 @Component
-@ConditionalOnExpression(SpeechConfiguration.ENABLED)
 @RequiredArgsConstructor
 @Slf4j
 class VoiceTranscriber implements SpeechToText {
@@ -29,23 +27,24 @@ class VoiceTranscriber implements SpeechToText {
     private static final int SHARES_OF_TIME = 3;
 
     private final SpeechService service;
-    private final SpeechRecognizer recognizer;
     private final MediaSource media;
     private final ResidentRepository residents;
     private final ConfidentialMessages confidential;
     private final PlaceRepository places;
-    private final SpeechProperties properties;
 
     /** What is sent to the service. */
     private record Request(Audio audio, String hints) {}
 
     @Override
     public Duration timeLimit() {
-        return properties.timeout();
+        return service.isConfigured() ? service.properties().timeout() : Duration.ZERO;
     }
 
     @Override
     public Mono<String> transcribe(OpenId sender, Voice voice, StoredConversation state) {
+        if (!service.isConfigured()) {
+            return Mono.empty();
+        }
         return mayBeSent(sender, state)
                 .filter(allowed -> allowed && service.isAvailable())
                 .flatMap(allowed -> download(voice))
@@ -60,7 +59,7 @@ class VoiceTranscriber implements SpeechToText {
     }
 
     private Mono<Boolean> mayBeSent(OpenId sender, StoredConversation state) {
-        return properties.sameServer()
+        return service.properties().sameServer()
                 ? Mono.just(true)
                 : residents
                         .findByOpenId(sender)
@@ -87,7 +86,7 @@ class VoiceTranscriber implements SpeechToText {
     }
 
     private Mono<String> hints() {
-        return places.directory().map(directory -> PlaceHints.of(directory, recognizer.hintLength()));
+        return places.directory().map(directory -> PlaceHints.of(directory, service.hintLength()));
     }
 
     private Mono<String> recognize(Request request, Duration left) {

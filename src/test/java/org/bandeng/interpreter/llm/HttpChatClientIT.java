@@ -81,6 +81,7 @@ class HttpChatClientIT {
     @CsvSource({
         "https://api.deepseek.com/v1, DEEPSEEK",
         "https://dashscope.aliyuncs.com/compatible-mode/v1, QWEN",
+        "https://ws-example.cn-beijing.maas.aliyuncs.com/compatible-mode/v1, QWEN",
         "http://localhost:11434/v1, OLLAMA",
         "https://gateway.example.org/v1, OTHER"
     })
@@ -190,12 +191,12 @@ class HttpChatClientIT {
 
     @Test
     void onlyAnIdleLocalModelIsWarmedUp() {
-        new ModelWarmUp(client("provider=qwen"), settings("provider=qwen"), clock)
+        new ModelWarmUp(client("provider=qwen"), clock)
                 .warmUp()
                 .block();
         assertThat(MODEL.requests()).isEmpty();
 
-        ModelWarmUp local = new ModelWarmUp(client("provider=ollama"), settings("provider=ollama"), clock);
+        ModelWarmUp local = new ModelWarmUp(client("provider=ollama"), clock);
         local.warmUp().then(local.warmUp()).block();
 
         assertThat(MODEL.requests()).hasSize(1);
@@ -216,7 +217,7 @@ class HttpChatClientIT {
     }
 
     private HttpChatClient client(String... settings) {
-        return new HttpChatClient(settings(settings), WebClient.builder(), calls(), clock);
+        return new HttpChatClient(settings(settings), name -> "", WebClient.builder(), calls(), clock);
     }
 
     private ServiceCalls calls() {

@@ -56,7 +56,8 @@ record OfflineTurn(Situation situation, Message message) {
                 return Mono.fromSupplier(() -> answers.apply(request));
             }
         };
-        return new LlmInterpreter(model, FakeModel.settings("use=" + use), () -> examples);
+        LlmProperties settings = FakeModel.settings("use=" + use);
+        return new LlmInterpreter(model, () -> settings, () -> examples);
     }
 
     List<Interpretation> read(LlmInterpreter interpreter) {

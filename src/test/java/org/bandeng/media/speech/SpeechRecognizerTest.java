@@ -136,7 +136,7 @@ class SpeechRecognizerTest {
     }
 
     private static CallResult recognize(SpeechProvider provider, String key, String hints) {
-        return SpeechConfiguration.speechRecognizer(properties(SERVICE.url(), provider, key), WebClient.builder())
+        return provider.recognizer(properties(SERVICE.url(), provider, key), WebClient.builder())
                 .recognize(AUDIO, hints)
                 .block(Duration.ofSeconds(30));
     }

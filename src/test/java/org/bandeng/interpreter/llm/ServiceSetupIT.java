@@ -1,0 +1,141 @@
+package org.bandeng.interpreter.llm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.net.http.HttpResponse;
+import java.time.Clock;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.bandeng.community.settings.Settings;
+import org.bandeng.conversation.SpeechToText;
+import org.bandeng.data.outside.ServiceConnection;
+import org.bandeng.support.Browser;
+import org.bandeng.support.Clerk;
+import org.bandeng.support.Staff;
+import org.bandeng.support.TestEnvironment;
+import org.bandeng.support.TestProgram;
+import org.bandeng.support.TestResident;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.web.reactive.function.client.WebClient;
+
+/** An administrator sets up both services on their page. Qwen's speech service has the chat route, so one fake serves both. */
+class ServiceSetupIT {
+
+    private static final FakeModel MODEL = new FakeModel();
+    private static final String KEY = "sk-of-the-office";
+
+    private final TestProgram program = TestEnvironment.program();
+    private final Clerk admin = new Clerk(program);
+
+    @BeforeEach
+    void logIn() throws Exception {
+        MODEL.reset();
+        MODEL.chooses("{'do':'Start','script':'elevator'}");
+        admin.logIn("admin", Staff.PASSWORD);
+    }
+
+    @AfterEach
+    void switchOff() throws Exception {
+        save("llm", "provider", "");
+        save("speech", "provider", "");
+        for (TestProgram each : List.of(program, TestEnvironment.secondInstance())) {
+            await().until(() -> each.bean(ModelInterpreter.class).timeLimit().isZero()
+                    && each.bean(SpeechToText.class).timeLimit().isZero());
+        }
+    }
+
+    @AfterAll
+    static void stop() {
+        MODEL.close();
+    }
+
+    @Test
+    void anotherInstanceAsksTheNewModel() throws Exception {
+        TestProgram other = TestEnvironment.secondInstance();
+        save("llm", "password", KEY, "always", "on");
+        await().until(other.bean(ChatClient.class)::isConfigured);
+
+        TestResident.of(other).says("铁疙瘩又罢工了");
+
+        await().until(() -> !MODEL.requests().isEmpty());
+        assertThat(MODEL.lastPrompt()).contains("铁疙瘩", " => ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"llm", "speech"})
+    void theKeyGoesOnlyToItsOwnAddress(String service) throws Exception {
+        save(service, "password", KEY);
+        save(service, "model", "larger", "url", MODEL.url() + "chat/completions");
+        assertThat(testedKey(service)).isEqualTo("Bearer " + KEY);
+        assertThat(page().html()).doesNotContain(KEY);
+        assertThat(program.rows("select encode(value, 'escape') from setting").toString())
+                .doesNotContain(KEY);
+
+        save(service, "url", MODEL.url().replace("localhost", "127.0.0.1"));
+        assertThat(testedKey(service)).isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"url, 不知道", "url, http://", "provider, NOBODY", "password, 密钥"})
+    void aMistakeIsRefusedWithoutShowingTheKey(String field, String value) throws Exception {
+        HttpResponse<String> answer = save("llm", "password", KEY, field, value);
+
+        assertThat(answer.statusCode()).isLessThan(500);
+        assertThat(answer.body() + answer.headers().map() + page().html()).doesNotContain(KEY);
+        assertThat(program.bean(ChatClient.class).isConfigured()).isFalse();
+    }
+
+    @Test
+    void theServersOwnSettingWins() {
+        LlmProperties configured = FakeModel.settings("url=" + MODEL.url());
+        Settings stored = name -> new ServiceConnection("QWEN", MODEL.url(), "", KEY, true).toJson();
+
+        assertThat(new HttpChatClient(configured, stored, WebClient.builder(), null, Clock.systemUTC()).properties())
+                .isEqualTo(configured);
+    }
+
+    @Test
+    void theFormSaysWhatIsMissing() {
+        try (Browser browser = Browser.open(Browser.DESKTOP)) {
+            browser.go(program.address() + "/inbox/services").logIn("admin");
+            browser.fill("#llm [name=provider]", "OTHER");
+            browser.fill("#llm [name=url]", MODEL.url());
+            browser.click("#llm .stack button");
+            browser.awaitWords("body", "请填模型名");
+            browser.fill("#llm [name=model]", "small");
+            browser.click("#llm .stack button");
+            browser.awaitWords("#llm", "保存了");
+            browser.photograph("service-setup-desktop");
+            assertThat(browser.resize(Browser.PHONE).overflow()).isZero();
+            assertThat(browser.seriousViolations()).isEmpty();
+            browser.photograph("service-setup-phone");
+        }
+    }
+
+    private String testedKey(String service) throws Exception {
+        admin.submit(page(), "/inbox/services/" + service + "/test", Map.of());
+        return MODEL.requests().get(MODEL.requests().size() - 1).getHeader("Authorization");
+    }
+
+    private HttpResponse<String> save(String service, String... typed) throws Exception {
+        Map<String, String> fields = new HashMap<>(Map.of("provider", "QWEN", "url", MODEL.url()));
+        for (int i = 0; i < typed.length; i += 2) {
+            fields.put(typed[i], typed[i + 1]);
+        }
+        return admin.submit(page(), "/inbox/services/" + service, fields);
+    }
+
+    private Document page() throws Exception {
+        return Jsoup.parse(admin.get("/inbox/services").body());
+    }
+}

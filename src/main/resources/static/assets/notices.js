@@ -11,6 +11,11 @@ window.wx?.error(() => {
 window.wx?.ready(() => {
   unavailable.hidden = !failed;
 });
+// WeChat has accepted the page, but this phone cannot draw the buttons.
+document.addEventListener("WeixinOpenTagsError", () => {
+  document.getElementById("prompts").hidden = true;
+  document.getElementById("outdated").hidden = false;
+});
 window.wx?.config({ appId, timestamp: Number(timestamp), nonceStr: nonce, signature, jsApiList: [], openTagList: ["wx-open-subscribe"] });
 
 for (const button of document.querySelectorAll("wx-open-subscribe")) {

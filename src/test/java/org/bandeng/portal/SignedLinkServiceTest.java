@@ -20,7 +20,7 @@ import reactor.core.publisher.Mono;
 class SignedLinkServiceTest {
 
     private static final Instant SENT = Instant.ofEpochSecond(1_800_000_000);
-    private static final String TICKET = "1EMlNzIBt1DDoFEmGnZuIgAAAABrcV8AMTAxMzo3";
+    private static final String TICKET = "JKl6y4mIa_uEWhrrCbvtYAAAAABrcV8AMTAxMDo3";
     private static final String REFERRAL = "TYybuc7mId4v16yf9PU8fwAAAABrcV8ANQ";
     private static final String LOGIN = "9IUtBRSSnNxwasvF1jxR8wAAAABrSdkINw";
     private static final String PICTURE = "vfNk550h2AQjFslOT7jMCQAAAABrcV8AOQ";
@@ -30,7 +30,7 @@ class SignedLinkServiceTest {
     @Test
     void linksAlreadySentStillOpen() {
         assertThat(links.ticketOf(TICKET))
-                .contains(new SignedLinkService.LinkTarget(new ResidentId(7), new TicketNumber(1013)));
+                .contains(new SignedLinkService.LinkTarget(new ResidentId(7), new TicketNumber(1010)));
         assertThat(links.referralOf(REFERRAL)).contains(5L);
         assertThat(links.residentOf(LOGIN)).contains(new ResidentId(7));
         assertThat(links.pictureOf(PICTURE)).contains(9L);

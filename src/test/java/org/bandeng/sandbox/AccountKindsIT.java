@@ -289,6 +289,9 @@ class AccountKindsIT {
         browser.photograph("portal-notices-phone");
         assertThat(browser.accessibility()).isEmpty();
         assertThat(browser.complaints()).isEmpty();
+        browser.script("document.dispatchEvent(new Event('WeixinOpenTagsError'))");
+        assertThat(browser.text("main")).contains("升级以后").doesNotContain("以后一直能收到");
+        browser.photograph("portal-notices-outdated-phone");
         ResidentId resident = new ResidentId((long) program.value("select resident_id from template_consent"));
         program.rows("delete from service_window where resident_id = " + resident.value());
         // An earlier release has counted the consent down.

@@ -23,15 +23,22 @@ final class ChatFormat {
 
     private static final Pattern CODE_FENCE = Pattern.compile("^```[a-z]*|```$");
 
+    private final LlmProperties properties;
     private final JsonNode extraFields;
 
     /** @throws IllegalArgumentException if the extra fields are no JSON object */
     ChatFormat(LlmProperties properties) {
+        this.properties = properties;
         this.extraFields = parse(properties.extraFields().isBlank() ? "{}" : properties.extraFields());
         if (!extraFields.isObject()) {
             throw new IllegalArgumentException(
                     "\"bandeng.llm.extra-fields\" must be a JSON object, such as {\"enable_thinking\": false}");
         }
+    }
+
+    /** Returns the format for these settings, which may have changed since the start. */
+    ChatFormat with(LlmProperties current) {
+        return current.equals(properties) ? this : new ChatFormat(current);
     }
 
     /** Returns a missing node for a text that is no JSON. */
@@ -43,7 +50,7 @@ final class ChatFormat {
         }
     }
 
-    String body(ChatRequest request, LlmProperties properties) {
+    String body(ChatRequest request) {
         ObjectNode body = JSON.createObjectNode()
                 .put("model", properties.modelName())
                 .put("temperature", 0)

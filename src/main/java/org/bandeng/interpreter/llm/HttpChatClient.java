@@ -161,7 +161,7 @@ class HttpChatClient implements ChatClient, ConfigurableService {
                     }
                 })
                 .contentType(MediaType.APPLICATION_JSON)
-                .bodyValue(format.body(request, service).getBytes(StandardCharsets.UTF_8))
+                .bodyValue(format.with(service).body(request).getBytes(StandardCharsets.UTF_8))
                 .retrieve()
                 .bodyToMono(String.class)
                 .map(response -> ChatFormat.read(response, request));

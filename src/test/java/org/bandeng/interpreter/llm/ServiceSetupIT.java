@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 import java.net.http.HttpResponse;
 import java.time.Clock;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.bandeng.community.settings.Settings;
+import org.bandeng.community.settings.StoredSettings;
 import org.bandeng.conversation.SpeechToText;
 import org.bandeng.data.outside.ServiceConnection;
 import org.bandeng.support.Browser;
@@ -48,10 +48,8 @@ class ServiceSetupIT {
     void switchOff() throws Exception {
         save("llm", "provider", "");
         save("speech", "provider", "");
-        for (TestProgram each : List.of(program, TestEnvironment.secondInstance())) {
-            await().until(() -> each.bean(ModelInterpreter.class).timeLimit().isZero()
-                    && each.bean(SpeechToText.class).timeLimit().isZero());
-        }
+        assertThat(program.bean(ModelInterpreter.class).timeLimit()).isZero();
+        assertThat(program.bean(SpeechToText.class).timeLimit()).isZero();
     }
 
     @AfterAll
@@ -59,16 +57,22 @@ class ServiceSetupIT {
         MODEL.close();
     }
 
+    /** Only the first instance of the tests polls, so the second one saves. */
     @Test
-    void anotherInstanceAsksTheNewModel() throws Exception {
-        TestProgram other = TestEnvironment.secondInstance();
-        save("llm", "password", KEY, "always", "on");
-        await().until(other.bean(ChatClient.class)::isConfigured);
+    void anotherInstanceAsksTheNewModel() {
+        StoredSettings elsewhere = TestEnvironment.secondInstance().bean(StoredSettings.class);
+        HttpChatClient model = program.bean(HttpChatClient.class);
+        String connection = new ServiceConnection("QWEN", MODEL.url(), "", KEY, true).toJson();
+        try {
+            elsewhere.save(Map.of(model.setting(), connection)).block();
+            await().until(model::isConfigured);
 
-        TestResident.of(other).says("铁疙瘩又罢工了");
+            TestResident.of(program).says("铁疙瘩又罢工了");
 
-        await().until(() -> !MODEL.requests().isEmpty());
-        assertThat(MODEL.lastPrompt()).contains("铁疙瘩", " => ");
+            assertThat(MODEL.lastPrompt()).contains("铁疙瘩", " => ");
+        } finally {
+            elsewhere.save(Map.of(model.setting(), "")).block();
+        }
     }
 
     @ParameterizedTest

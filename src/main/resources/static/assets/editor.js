@@ -17,14 +17,16 @@ const kept = JSON.parse(localStorage.getItem(key));
 if (kept && kept.text !== editor.getValue() ) {
   editor.setValue(kept.text);
   form.elements.base.value = kept.base;
+  form.elements.stories.checked = kept.stories;
   one('#restored').hidden = false;
 }
 on('click', '#discard', () => { localStorage.removeItem(key); location.reload(); });
 
-async function post(action, target) {
+async function post(action, target, fields = []) {
   editor.save();
   const body = new FormData(form);
   body.set('said', said.join('\n'));
+  for (const [name, value] of fields) { body.set(name, value); }
   const own = target.request = {};
   const hint = create('p', { className: 'hint', textContent: busy });
   const slow = action !== '/check' && setTimeout(() => { target.append(hint); hint.scrollIntoView({ block: 'nearest' }); }, 800);
@@ -71,7 +73,7 @@ function checkSoon() {
   pause = setTimeout(check, 700);
 }
 editor.on('change', () => {
-  localStorage.setItem(key, JSON.stringify({ text: editor.getValue(), base: form.elements.base.value, title: one('h1').firstChild.textContent, href: location.href }));
+  localStorage.setItem(key, JSON.stringify({ text: editor.getValue(), base: form.elements.base.value, stories: form.elements.stories.checked, title: one('h1').firstChild.textContent, href: location.href }));
   one('#status').replaceChildren();
   checkSoon();
 });
@@ -88,6 +90,32 @@ on('click', '[data-action]', async button => {
   one('#status').scrollIntoView({ block: 'nearest' });
   button.disabled = false;
 });
+
+// The forms get the changed draft from the server. Typing meanwhile would be lost, so the editor waits.
+on('submit', '[data-edit]', async (fields, event) => {
+  event.preventDefault();
+  if (editor.isReadOnly()) { return; }
+  editor.setOption('readOnly', true);
+  one('#status').replaceChildren();
+  await post(fields.dataset.edit, one('#status'), new FormData(fields));
+  editor.setOption('readOnly', false);
+  const result = one('#status [data-edited]');
+  if (result) {
+    const line = result.dataset.edited.split('\n').findIndex((text, number) => text !== editor.getLine(number));
+    form.elements.stories.checked = true;
+    editor.setValue(result.dataset.edited);
+    editor.scrollTo(0, editor.heightAtLine(line - 2, 'local'));
+    one('#status').append(result);
+    fields.reset();
+    all('.script-forms details').forEach(each => { each.open = false; });
+  }
+  one('#status').scrollIntoView({ block: 'center' });
+});
+one('#reword')?.addEventListener('toggle', ({ target }) => {
+  one('form', target).replaceChildren();
+  if (target.open) { post('/sentences', one('form', target)); }
+});
+on('change', '#reword select', select => { select.form.elements.wording.value = select.value; });
 
 // The server keeps nothing: each message plays the whole conversation with the draft as it is now.
 let playing = Promise.resolve();

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
+import org.bandeng.community.importer.FileDirectory;
 import org.bandeng.conversation.release.DialogPublisher;
 import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.conversation.release.PublishedDialogs;
@@ -30,6 +31,7 @@ import org.bandeng.yaml.ProblemsException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /** Checks a draft script and simulates conversations with it. Never contacts a resident or opens a ticket. */
 @Service
@@ -54,12 +56,13 @@ public class DraftService {
                     Optional<Script> script =
                             release.scripts().named(nameOf(file)).filter(found -> DialogFiles.isScript(file));
                     ScriptCheckReport report = ScriptChecker.checkChanged(release.scripts(), Set.of(nameOf(file)));
+                    List<Problem> unfinished = unfinished(file, text, release);
                     return new ScriptCheckReport(
-                            Stream.concat(report.problems().stream(), placeholders(file, text).stream())
+                            Stream.concat(report.problems().stream(), unfinished.stream())
                                     .toList(),
                             Stream.concat(
                                             report.notes().stream()
-                                                    .filter(note -> note.file().endsWith("/" + file)),
+                                                    .filter(note -> note.file().endsWith("/" + file) && !unfinished.contains(note)),
                                             script.stream()
                                                     .flatMap(found -> ScriptWarnings.of(found, release).stream()))
                                     .toList(),
@@ -70,7 +73,22 @@ public class DraftService {
                         broken -> Mono.just(new ScriptCheckReport(broken.problems(), List.of(), List.of())));
     }
 
-    public static List<Problem> placeholders(String file, String text) {
+    /** Fails with a {@link ProblemsException} if a draft has a template's placeholder, or newly throws an answer away. */
+    public Mono<Void> requireFinished(String file, String text) {
+        return publisher
+                .parseDraft(file, text)
+                .map(release -> unfinished(file, text, release))
+                .flatMap(problems -> problems.isEmpty() ? Mono.empty() : Mono.error(new ProblemsException(problems)));
+    }
+
+    private List<Problem> unfinished(String file, String text, DialogRelease draft) {
+        return Stream.concat(
+                        placeholders(file, text).stream(),
+                        UnusedAnswers.addedBy(draft.scripts(), dialogs.scripts()).stream())
+                .toList();
+    }
+
+    static List<Problem> placeholders(String file, String text) {
         return text.lines()
                 .filter(line -> line.contains(PLACEHOLDER))
                 .map(line -> Problem.at(file, text, line, "replace the template's placeholder with your own words"))
@@ -190,6 +208,19 @@ public class DraftService {
                         Stream.concat(others.stream(), Stream.of(story)).toList(),
                         Stream.concat(others.stream().map(Story::turns), Stream.of(played))
                                 .toList()));
+    }
+
+    /** Rewrites the stories of all scripts that went as written with the earlier release, and no longer do. */
+    public Mono<Void> updateStories(DialogRelease before) {
+        return places.directory()
+                .publishOn(Schedulers.boundedElastic())
+                .doOnNext(own -> rewrite(new StoryUpdater(before, dialogs.release(), List.of(FileDirectory.demo(), own))))
+                .then();
+    }
+
+    private synchronized void rewrite(StoryUpdater updater) {
+        Path folder = dialogs.updatedFolder();
+        updater.update(StoryFile.readAll(folder)).forEach((file, text) -> DialogFileStore.save(folder, file, text));
     }
 
     /** Reads a script's stories. Blocks on file I/O, so call it on a worker thread. */

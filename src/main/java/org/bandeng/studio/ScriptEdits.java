@@ -87,17 +87,21 @@ public final class ScriptEdits {
                 .toString();
     }
 
-    private static String replace(String text, Node node, String replacement) {
-        return text.substring(0, text.offsetByCodePoints(0, node.getStartMark().getIndex()))
+    /** A block scalar ends after its line breaks, which must stay. */
+    static String replace(String text, Node node, String replacement) {
+        int start = text.offsetByCodePoints(0, node.getStartMark().getIndex());
+        String old = text.substring(
+                start, text.offsetByCodePoints(0, node.getEndMark().getIndex()));
+        return text.substring(0, start)
                 + replacement
-                + text.substring(text.offsetByCodePoints(0, node.getEndMark().getIndex()));
+                + text.substring(start + old.stripTrailing().length());
     }
 
-    private static Node parse(String text) {
+    static Node parse(String text) {
         return new Yaml(new SafeConstructor(new LoaderOptions())).compose(new StringReader(text));
     }
 
-    private static Stream<Node> children(Node node, String key) {
+    static Stream<Node> children(Node node, String key) {
         return node instanceof MappingNode map
                 ? map.getValue().stream()
                         .filter(each -> each.getKeyNode() instanceof ScalarNode name
@@ -106,7 +110,7 @@ public final class ScriptEdits {
                 : Stream.empty();
     }
 
-    private static Stream<Node> descendants(Node node) {
+    static Stream<Node> descendants(Node node) {
         Stream<Node> children = node instanceof MappingNode map
                 ? map.getValue().stream().map(NodeTuple::getValueNode)
                 : node instanceof SequenceNode list ? list.getValue().stream() : Stream.empty();

@@ -21,6 +21,7 @@ final class ScriptWarnings {
         String file = script.head().file();
         String text = release.texts().getOrDefault(script.name() + ".yaml", "");
         List<Problem> warnings = new ArrayList<>(YamlLinter.warnings(file, text));
+        warnings.addAll(UnusedAnswers.onlyEchoed(script, text));
         if (!script.hasFewExamples() || ShippedDialogs.contains(script.name() + ".yaml")) {
             return warnings;
         }

@@ -6,17 +6,22 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.DialogAction;
+import org.bandeng.dialog.DialogFrame;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Script;
 import org.jspecify.annotations.Nullable;
 
 /** Plays stories and compares the actual results with the expected ones. */
 public final class StoryPlayer {
+
+    /** Ends a story's attempts at a question that does not take its answer. */
+    private static final int MAX_ADDED_TURNS = 10;
 
     private final DialogRelease release;
     private final PlaceDirectory directory;
@@ -42,13 +47,18 @@ public final class StoryPlayer {
 
     /** Plays a story and returns the mismatches. */
     List<Mismatch> play(Story story) {
-        return new Play(story).run();
+        return new Play(story).run(waiting -> Optional.empty());
     }
 
     /** Plays a story and returns its turns with the actual results. */
     List<Story.Turn> record(Story story) {
+        return record(story, waiting -> Optional.empty());
+    }
+
+    /** Like {@link #record(Story)}, with one more turn wherever the function answers the waiting question. */
+    List<Story.Turn> record(Story story, Function<DialogFrame, Optional<String>> answers) {
         Play play = new Play(story);
-        play.run();
+        play.run(answers);
         return play.found;
     }
 
@@ -70,7 +80,7 @@ public final class StoryPlayer {
             simulator.setOffice(story.office());
         }
 
-        List<Mismatch> run() {
+        List<Mismatch> run(Function<DialogFrame, Optional<String>> answers) {
             checkOffice();
             if (!mismatches.isEmpty()) {
                 return mismatches;
@@ -78,8 +88,23 @@ public final class StoryPlayer {
             if (!story.known().isEmpty()) {
                 beginInTheMiddle();
             }
-            story.turns().forEach(turn -> compare(turn, playTurn(turn)));
+            for (Story.Turn turn : story.turns()) {
+                compare(turn, playTurn(turn));
+                addAnswers(turn, answers);
+            }
             return mismatches;
+        }
+
+        private void addAnswers(Story.Turn last, Function<DialogFrame, Optional<String>> answers) {
+            for (int i = 0; i < MAX_ADDED_TURNS; i++) {
+                Optional<String> answer =
+                        Optional.ofNullable(simulator.state().top()).flatMap(answers);
+                if (answer.isEmpty()) {
+                    return;
+                }
+                Story.Turn added = new Story.Turn(0, answer.get(), false, null, null, last.bot(), List.of(), null);
+                compare(added, playTurn(added));
+            }
         }
 
         private void checkOffice() {

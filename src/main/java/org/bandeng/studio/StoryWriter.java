@@ -1,6 +1,7 @@
 package org.bandeng.studio;
 
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -30,6 +31,11 @@ final class StoryWriter {
         map(yaml, "    ", "offered", story.offered());
         map(yaml, "    ", "known", story.known());
         map(yaml, "    ", "outcome", story.outcome());
+        Map<String, String> outages = new LinkedHashMap<>();
+        story.office().outages().forEach((utility, place) -> outages.put(utility.code(), place));
+        map(yaml, "    ", "outages", outages);
+        map(yaml, "    ", "documents", story.office().documents());
+        map(yaml, "    ", "features", story.office().features());
         yaml.append("    turns:\n");
         turns.forEach(turn -> yaml.append(turn(turn)));
         return yaml.toString();
@@ -55,7 +61,9 @@ final class StoryWriter {
 
     private static String turn(Story.Turn turn) {
         StringBuilder yaml = new StringBuilder("      - " + inputLine(turn) + "\n");
-        if (turn.opens() != null) {
+        if (Map.of().equals(turn.opens())) {
+            yaml.append("        opens: {}\n");
+        } else if (turn.opens() != null) {
             map(yaml, "        ", "opens", turn.opens());
         }
         if (!turn.does().isEmpty()) {

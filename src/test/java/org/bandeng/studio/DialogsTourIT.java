@@ -234,6 +234,57 @@ class DialogsTourIT {
         }
     }
 
+    @Test
+    void aSecretaryChangesAScriptWithTheForms() throws IOException {
+        try (Browser desk = Browser.open(Browser.DESKTOP)) {
+            desk.waitUpTo(SOON.multipliedBy(2));
+            desk.go(program.address() + "/inbox/dialogs").logIn("admin");
+            desk.awaitWords("main", "居民反映的事");
+            photographBothWidths(desk, "script-groups");
+            desk.type("[name=search]", "绿化工 最近的楼号\n");
+            await().until(() -> desk.text(".script-group a").equals("绿化"));
+            desk.click(".script-group a");
+            desk.find(".CodeMirror");
+
+            desk.press("加一个问题");
+            desk.fill("#add-question [name=wording]", "有多久了？");
+            desk.fill("#add-question [name=label]", "多久");
+            desk.fill("#add-question [name=kind]", "choice");
+            desk.press("写进草稿");
+            desk.awaitWords("#status", "2 到 9 个");
+            desk.fill("#add-question [name=options]", "刚发现\n好几天");
+            photographBothWidths(desk, "script-question");
+            desk.press("写进草稿");
+            desk.awaitWords("#status", "写进草稿了");
+            desk.press("改一句话");
+            desk.fill("#reword textarea", "花草树木怎么了？");
+            photographBothWidths(desk, "script-sentence");
+            desk.press("写进草稿");
+            desk.awaitWords(".CodeMirror", "花草树木怎么了？");
+            desk.press("发布");
+            desk.awaitWords("main", "已发布");
+            assertThat(Files.readString(FOLDER.resolve("greening.test.yaml"))).contains("多久：刚发现", "花草树木怎么了？");
+
+            writes(desk, Files.readString(FOLDER.resolve("greening.yaml")).replace("{extra1}", ""));
+            desk.press("发布");
+            desk.awaitWords("#status #problems", "谁也看不到答案");
+
+            desk.go(program.address() + "/simulator").says("东门的草坪没人修剪");
+            desk.awaitWords("#chat", "有多久了？");
+            desk.says("好几天");
+            desk.awaitWords("#chat", "登记好了");
+            assertThat(program.rows("select 1 from ticket where summary like '%多久：好几天'")).hasSize(1);
+            assertThat(desk.complaints()).isEmpty();
+        }
+    }
+
+    private static void photographBothWidths(Browser desk, String name) {
+        desk.photograph(name + "-desktop");
+        assertThat(desk.resize(Browser.PHONE).overflow()).isZero();
+        desk.photograph(name + "-phone");
+        desk.resize(Browser.DESKTOP);
+    }
+
     private static void writes(Browser desk, String text) {
         desk.find(".CodeMirror");
         desk.script("document.querySelector('.CodeMirror').CodeMirror.setValue(arguments[0])", text);

@@ -3,7 +3,8 @@ package org.bandeng.studio.web;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -37,8 +38,10 @@ import org.bandeng.studio.DraftService;
 import org.bandeng.studio.Flowchart;
 import org.bandeng.studio.ScriptEdits;
 import org.bandeng.studio.Svg;
+import org.bandeng.studio.UnusedAnswers;
 import org.bandeng.ui.Form;
 import org.bandeng.ui.Times;
+import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.ProblemsException;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
@@ -106,24 +109,17 @@ class DialogController {
     }
 
     @GetMapping("/inbox/dialogs")
-    String list(Model model) {
+    String list(@RequestParam(defaultValue = "") String search, Model model) {
         Set<String> files = dialogs.release().texts().keySet();
-        model.addAttribute("rows", history.endings(since()).map(endings -> dialogs.scripts().all().stream()
-                        .sorted(Comparator.comparing(
-                                        (Script script) -> ShippedDialogs.contains(script.name() + ".yaml"))
-                                .thenComparing(script -> !script.opensTicket()))
-                        .map(script -> new Statistics(
-                                script.name(),
-                                script.title(),
-                                script.head().purpose(),
-                                endings.getOrDefault(script.name(), Map.of())))
-                        .toList()))
+        model.addAttribute("search", search)
+                .addAttribute("groups", history.endings(since()).map(endings -> groups(search, endings)))
                 .addAttribute(
                         "others",
                         files.stream()
                                 .filter(file -> !DialogFiles.isScript(file)
                                         && !file.endsWith(DialogFiles.EXAMPLES)
-                                        && !ACCOUNT_FILES.contains(file))
+                                        && !ACCOUNT_FILES.contains(file)
+                                        && matches(file, search))
                                 .sorted()
                                 .toList())
                 .addAttribute(
@@ -133,12 +129,41 @@ class DialogController {
                                         file.endsWith(".yaml") && DialogFiles.isScript(file) && !files.contains(file)))
                 .addAttribute(
                         "warnings",
-                        Mono.fromCallable(() -> DialogFileStore.misnamed(dialogs.updatedFolder()))
+                        Mono.fromCallable(this::warnings)
                                 .subscribeOn(Schedulers.boundedElastic()))
                 .addAttribute(
                         "conflictCount", Mono.fromCallable(conflicts::count).subscribeOn(Schedulers.boundedElastic()))
                 .addAttribute("misses", misses(miss -> miss.step().isEmpty()));
         return "studio/list";
+    }
+
+    private Map<ScriptGroup, List<Statistics>> groups(String search, Map<String, Map<String, Long>> endings) {
+        Map<ScriptGroup, List<Statistics>> groups = new EnumMap<>(ScriptGroup.class);
+        for (Script script : dialogs.scripts().all()) {
+            if (matches(script.name() + ".yaml", search)) {
+                groups.computeIfAbsent(ScriptGroup.of(script), group -> new ArrayList<>())
+                        .add(new Statistics(
+                                script.name(),
+                                script.title(),
+                                script.head().purpose(),
+                                endings.getOrDefault(script.name(), Map.of())));
+            }
+        }
+        return groups;
+    }
+
+    /** Searches the whole text, because an author often knows only what the bot has said. */
+    private boolean matches(String file, String search) {
+        String text = (file + "\n" + dialogs.release().texts().get(file)).toLowerCase(Locale.ROOT);
+        return Stream.of(search.toLowerCase(Locale.ROOT).split("[^\\p{L}\\p{N}]", -1))
+                .allMatch(text::contains);
+    }
+
+    private List<Problem> warnings() {
+        return Stream.concat(
+                        DialogFileStore.misnamed(dialogs.updatedFolder()).stream(),
+                        UnusedAnswers.in(dialogs.scripts()).stream())
+                .toList();
     }
 
     /**
@@ -310,7 +335,7 @@ class DialogController {
                 .onErrorReturn(UncheckedIOException.class, "redirect:/inbox/dialogs?said=locked")
                 .onErrorResume(
                         ProblemsException.class,
-                        broken -> Mono.just(list(model.addAttribute("problems", broken.problems()))));
+                        broken -> Mono.just(list("", model.addAttribute("problems", broken.problems()))));
     }
 
     private Instant since() {

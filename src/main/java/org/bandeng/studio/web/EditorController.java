@@ -10,12 +10,12 @@ import org.bandeng.account.StaffUser;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.conversation.history.DialogHistory;
 import org.bandeng.conversation.release.DialogPublisher;
+import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.conversation.release.ShippedDialogs;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.studio.DraftService;
 import org.bandeng.studio.Replay;
-import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.ProblemsException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -54,13 +54,15 @@ class EditorController {
      * @param base the revision that the draft is based on
      * @param said the messages in the simulator, one per line
      * @param act the button of the first release's form, which posted every action to one address
+     * @param stories set if the stories are to follow the change
      */
     record Draft(
             String text,
             @Nullable String base,
             @Nullable String note,
             @Nullable String said,
-            @Nullable String act) {
+            @Nullable String act,
+            @Nullable String stories) {
 
         Draft {
             text = Objects.requireNonNullElse(text, "").replace("\r\n", "\n").stripTrailing() + "\n";
@@ -135,17 +137,21 @@ class EditorController {
             model.addAttribute("newer", present).addAttribute("base", DialogFiles.revision(present));
             return Mono.just(REPORT);
         }
-        List<Problem> placeholders = DraftService.placeholders(file, draft.text);
-        return !placeholders.isEmpty()
-                ? Mono.error(new ProblemsException(placeholders))
-                : publisher
-                        .publish(
-                                file,
-                                String.valueOf(base),
-                                draft.text,
-                                user.id(),
-                                Objects.requireNonNullElse(draft.note, "").strip())
-                        .thenReturn("redirect:/inbox/dialogs/" + file + "?said=published");
+        DialogRelease before = dialogs.release();
+        String note = Objects.requireNonNullElse(draft.note, "").strip();
+        return drafts.requireFinished(file, draft.text)
+                .then(publisher.publish(file, String.valueOf(base), draft.text, user.id(), note))
+                .then(draft.stories == null ? Mono.just("published") : updateStories(before))
+                .map(said -> "redirect:/inbox/dialogs/" + file + "?said=" + said)
+                // It all continues if the author leaves the page.
+                .cache();
+    }
+
+    private Mono<String> updateStories(DialogRelease before) {
+        return drafts.updateStories(before)
+                .thenReturn("published")
+                .doOnError(problem -> log.warn("The stories could not be updated", problem))
+                .onErrorReturn("stories-kept");
     }
 
     @PostMapping("/unpublish")

@@ -11,7 +11,7 @@
 
   <groupId>org.bandeng</groupId>
   <artifactId>bandeng</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.4.0</version>
   <name>Bandeng</name>
   <description>The back end of a community's WeChat official account: from a resident's words to a job done and rated.</description>
   <licenses>
@@ -662,6 +662,24 @@
             </configuration>
           </execution>
           <execution>
+            <!-- Records the commit that the program prints with its version. Without git or .git the file is blank. -->
+            <id>commit</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <exec executable="git" dir="${project.basedir}" outputproperty="git.head" errorproperty="git.error"
+                      resultproperty="git.result" failifexecutionfails="false">
+                  <arg line="--git-dir=.git rev-parse --verify --short=8 HEAD"/>
+                </exec>
+                <property name="git.head" value=""/>
+                <echo file="${project.build.outputDirectory}/org/bandeng/commit.txt" message="${git.head}"/>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
             <!-- Checkstyle, Error Prone and NullAway. Only Ant's tasks read a list of exempt files. -->
             <id>lint</id>
             <phase>process-test-classes</phase>
@@ -819,6 +837,25 @@
                     <exclude>com/google/zxing/pdf417/**</exclude>
                     <exclude>com/google/zxing/datamatrix/**</exclude>
                     <exclude>com/google/zxing/aztec/**</exclude>
+                    <!-- Only training and tests read the labelled turns. -->
+                    <exclude>understanding/turns/**</exclude>
+                    <!-- Pinyin is looked up for single characters only. -->
+                    <exclude>nlp/word_freq_dict.txt</exclude>
+                    <exclude>pinyin_dict_phrase.txt</exclude>
+                    <!-- For Kotlin. -->
+                    <exclude>io/lettuce/**/coroutines/**</exclude>
+                    <!-- No class outside Guava and Commons leads to these packages. -->
+                    <exclude>com/google/common/eventbus/**</exclude>
+                    <exclude>com/google/common/graph/**</exclude>
+                    <exclude>com/google/common/util/concurrent/**</exclude>
+                    <exclude>org/apache/commons/collections4/bag/**</exclude>
+                    <exclude>org/apache/commons/collections4/bloomfilter/**</exclude>
+                    <exclude>org/apache/commons/collections4/list/**</exclude>
+                    <exclude>org/apache/commons/collections4/map/**</exclude>
+                    <exclude>org/apache/commons/collections4/multimap/**</exclude>
+                    <exclude>org/apache/commons/collections4/multiset/**</exclude>
+                    <exclude>org/apache/commons/collections4/trie/**</exclude>
+                    <exclude>org/apache/commons/codec/language/**</exclude>
                   </excludes>
                 </filter>
               </filters>

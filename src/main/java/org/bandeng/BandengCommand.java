@@ -1,8 +1,11 @@
 package org.bandeng;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,7 +109,7 @@ public final class BandengCommand implements Callable<Integer> {
                 .addSubcommand(new EvalCommand(out))
                 .addSubcommand(new AccountCommands.MenuCommands(startup, out))
                 .addSubcommand(new AccountCommands.QrCommands(startup, out));
-        line.getCommandSpec().version("Bandeng " + implementationVersion());
+        line.getCommandSpec().version("Bandeng " + implementationVersion() + commit());
         PrintWriter writer = CommandLineErrors.writerFor(out);
         return line.setOut(writer)
                 .setErr(writer)
@@ -130,6 +133,16 @@ public final class BandengCommand implements Callable<Integer> {
     private static String implementationVersion() {
         return Objects.requireNonNullElse(
                 BandengCommand.class.getPackage().getImplementationVersion(), "(not packaged)");
+    }
+
+    /** Returns an empty string for a build outside a git checkout. */
+    private static String commit() {
+        try (InputStream file = BandengCommand.class.getResourceAsStream("commit.txt")) {
+            String commit = file == null ? "" : new String(file.readAllBytes(), StandardCharsets.UTF_8).strip();
+            return commit.isEmpty() ? "" : "+" + commit;
+        } catch (IOException e) {
+            throw new UncheckedIOException("The packaged commit.txt cannot be read", e);
+        }
     }
 
     /** A command's options may stand before its name, but picocli would give those to the top-level command. */

@@ -1,7 +1,6 @@
 package org.bandeng.interpreter.llm;
 
 import java.time.Clock;
-import org.bandeng.interpreter.learned.LabelledTurn;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.util.function.SingletonSupplier;
@@ -13,7 +12,7 @@ class LlmConfiguration {
     /** The examples are read beside the start-up, or at the first call of a model that is set up later. */
     @Bean
     ModelInterpreter llmInterpreter(HttpChatClient model) {
-        SingletonSupplier<TurnExamples> examples = SingletonSupplier.of(() -> new TurnExamples(LabelledTurn.shipped()));
+        SingletonSupplier<TurnExamples> examples = SingletonSupplier.of(TurnExamples::shipped);
         if (model.isConfigured()) {
             new Thread(examples::obtain, "llm-examples").start();
         }

@@ -1,5 +1,8 @@
 package org.bandeng.interpreter.llm;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -17,9 +20,13 @@ import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.learned.LabelledTurn;
 import org.bandeng.interpreter.learned.TurnSituation;
 import org.bandeng.nlu.PlainText;
+import org.springframework.core.io.ClassPathResource;
 
 /** Finds the labelled turns that resemble a message, by their characters and pairs. The same message always gets the same turns. */
 final class TurnExamples {
+
+    /** A sample of the labelled turns, which {@code bin/train} draws. */
+    static final String FILE = "llm/examples.jsonl";
 
     private static final int SHOWN = 8;
 
@@ -47,11 +54,7 @@ final class TurnExamples {
     TurnExamples(List<LabelledTurn> turns) {
         Map<String, IntStream.Builder> found = new HashMap<>();
         for (LabelledTurn turn : turns) {
-            TurnSituation around = turn.situation();
-            if (around.emergency() == null
-                    && !around.staff()
-                    && !around.withStaff()
-                    && turn.message().length() <= LONGEST_MESSAGE) {
+            if (isUsable(turn)) {
                 grams(turn.message()).forEach(gram -> found.computeIfAbsent(gram, key -> IntStream.builder())
                         .add(examples.size()));
                 examples.add(example(turn));
@@ -63,6 +66,24 @@ final class TurnExamples {
                         .mapToDouble(this::weight)
                         .sum()))
                 .toArray();
+    }
+
+    static TurnExamples shipped() {
+        try {
+            String lines = new ClassPathResource(FILE).getContentAsString(StandardCharsets.UTF_8);
+            return new TurnExamples(LabelledTurn.parseAll(FILE, lines));
+        } catch (IOException e) {
+            throw new UncheckedIOException("The packaged examples cannot be read", e);
+        }
+    }
+
+    /** Returns whether a turn is short, and in a situation in which the model may be asked. */
+    static boolean isUsable(LabelledTurn turn) {
+        TurnSituation around = turn.situation();
+        return around.emergency() == null
+                && !around.staff()
+                && !around.withStaff()
+                && turn.message().length() <= LONGEST_MESSAGE;
     }
 
     private static Example example(LabelledTurn turn) {

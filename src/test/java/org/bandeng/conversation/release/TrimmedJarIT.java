@@ -15,6 +15,7 @@ import java.util.function.Function;
 import org.apache.poi.hssf.usermodel.HSSFSheet;
 import org.apache.poi.hssf.usermodel.HSSFWorkbook;
 import org.bandeng.BandengCommand;
+import org.bandeng.chinese.FuzzyPinyin;
 import org.bandeng.conversation.document.reader.PdfProcess;
 import org.bandeng.ui.QrPicture;
 import org.junit.jupiter.api.Test;
@@ -37,7 +38,8 @@ class TrimmedJarIT {
                     TextMerge.merge("a: 1\n", "a: 2\n", "a: 3\n").orElse("conflict"),
                     TextMerge.mergeLists("- a\n", "- a\n- b\n", "- a\n- c\n"),
                     String.valueOf(TextMerge.difference("a\nb\n", "a\nc\n").size()),
-                    String.valueOf(QrPicture.of("https://example.org/")));
+                    String.valueOf(QrPicture.of("https://example.org/")),
+                    FuzzyPinyin.spell("快递柜") + FuzzyPinyin.of("楼道"));
         }
     }
 
@@ -85,6 +87,9 @@ class TrimmedJarIT {
             assertThat(results.get(3)).contains("- a", "- b", "- c");
             assertThat(results.get(4)).isEqualTo("1");
             assertThat(results.get(5)).contains("QrPicture");
+            assertThat(results.get(6)).isEqualTo("kuaidigui lou dao ");
+            assertThat(jar.getResource("llm/examples.jsonl")).isNotNull();
+            assertThat(jar.getResource("understanding/turns/matters.jsonl")).isNull();
         }
     }
 }

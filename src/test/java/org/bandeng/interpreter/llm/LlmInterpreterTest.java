@@ -11,7 +11,6 @@ import org.bandeng.interpreter.DialogCommand;
 import org.bandeng.interpreter.FollowUpCommand;
 import org.bandeng.interpreter.GeneralCommand;
 import org.bandeng.interpreter.Interpretation;
-import org.bandeng.interpreter.learned.LabelledTurn;
 import org.bandeng.interpreter.learned.LearnedInterpreter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,7 +20,7 @@ import tools.jackson.databind.JsonNode;
 
 class LlmInterpreterTest {
 
-    private static final TurnExamples EXAMPLES = new TurnExamples(LabelledTurn.shipped());
+    private static final TurnExamples EXAMPLES = TurnExamples.shipped();
 
     private static final String LAMP =
             "{'ref':'1013','script':'lighting','words':'3号楼2单元楼道灯坏了','place':'3号楼2单元','told':'2m'}";

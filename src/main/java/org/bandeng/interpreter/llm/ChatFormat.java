@@ -36,6 +36,11 @@ final class ChatFormat {
         }
     }
 
+    /** Returns the format for these settings, which may have changed since the start. */
+    ChatFormat with(LlmProperties current) {
+        return current.equals(properties) ? this : new ChatFormat(current);
+    }
+
     /** Returns a missing node for a text that is no JSON. */
     static JsonNode parse(String text) {
         try {

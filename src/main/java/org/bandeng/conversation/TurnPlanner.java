@@ -106,6 +106,7 @@ class TurnPlanner {
     private Mono<List<Interpretation>> secondOpinion(MessageContext context, Situation situation, Message message) {
         ModelInterpreter asked = outside;
         if (asked == null
+                || asked.timeLimit().isZero()
                 || !message.alarm().isEmpty()
                 || situation.emergency() != null
                 || context.resident().isWithStaff()) {

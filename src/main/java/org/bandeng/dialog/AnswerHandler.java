@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.bandeng.dialog.slot.PlaceSlot;
 import org.bandeng.dialog.slot.SlotMatch;
 import org.bandeng.dialog.slot.SlotType;
+import org.bandeng.dialog.slot.TextSlot;
 import org.jspecify.annotations.Nullable;
 
 /** Handles what a resident says to the waiting question: an answer, a detail, a correction, or no answer. */
@@ -40,6 +41,7 @@ final class AnswerHandler {
                 : DialogEngine.pendingQuestion(scripts, turn.result().state())
                                 .filter(question -> question.kind().type() == ValueType.FLAG)
                                 .isPresent()
+                        && !YesNo.isNo(words.text())
                         && AnswerPatterns.describesProblem(words.text());
         if (saysMore && script.opensTicket() && !top.opening().text().isEmpty()) {
             turn.replaceTop(withDetail(top, words));
@@ -68,7 +70,10 @@ final class AnswerHandler {
 
     void addDetail(Input.Words words, Script script, DialogFrame top) {
         // Whoever says the same again means it as the answer.
-        if (script.isFallback() || top.opening().text().contains(words.text()) || !turn.hasOpenReport()) {
+        if (script.isFallback()
+                || top.opening().text().contains(words.text())
+                || !turn.hasOpenReport()
+                || takesAnyDetail(script, top)) {
             answer(words, script, top);
             return;
         }
@@ -268,6 +273,14 @@ final class AnswerHandler {
         }
         PlaceMatch place = new PlaceMatch(List.of(new Candidate(building.value(), building.text())), false, true);
         return new Input.Words(words.text(), words.tapped(), words.analysis().withPlace(place));
+    }
+
+    /** No model knows an office's own question, so it takes the answer for a detail of the report. */
+    private static boolean takesAnyDetail(Script script, DialogFrame state) {
+        return script.opensTicket()
+                && script.question(script.nameOf(state.at()))
+                        .filter(question -> question.optional() && question.kind() instanceof TextSlot)
+                        .isPresent();
     }
 
     private static boolean isClosedQuestion(Script script, DialogFrame state) {

@@ -20,7 +20,9 @@ record PhoneRule(Situation situation, Message message, Readings readings) {
             return decision;
         }
         return numbers.toCall()
-                .map(number -> withNumber(decision, number, numbers.standsAlone()))
+                .map(number -> numbers.standsAlone() && awaitsOptionalText(decision)
+                        ? asAnswer(decision, number)
+                        : withNumber(decision, number, numbers.standsAlone()))
                 .orElseGet(() -> withoutNumber(decision));
     }
 
@@ -38,6 +40,24 @@ record PhoneRule(Situation situation, Message message, Readings readings) {
                                 || (exact && command instanceof GeneralCommand.Feature)
                                 || (command instanceof GeneralCommand.AnswerFeature
                                         && (exact || !numbers.standsAlone())));
+    }
+
+    /** An office's own question may be for this number, and would otherwise be asked without end. */
+    private boolean awaitsOptionalText(Decision decision) {
+        return situation.isTakingReport()
+                && decision.commands().stream().noneMatch(this::mustRun)
+                && situation
+                        .dialogQuestion()
+                        .filter(asked -> asked.slot() instanceof TextSlot
+                                && asked.context().optional())
+                        .isPresent();
+    }
+
+    /** The summary gets the masked number, and the contact card the whole one. */
+    private Decision asAnswer(Decision decision, Answer number) {
+        return new Decision.Execute(List.of(
+                new GeneralCommand.SetContact(nameIn(decision), number.value(), "", message.words()),
+                new DialogCommand.Answer(message.words().withText(number.text()))));
     }
 
     private Decision withNumber(Decision decision, Answer number, boolean alone) {

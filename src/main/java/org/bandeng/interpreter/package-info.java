@@ -7,6 +7,7 @@
             "chinese",
             "chinese :: text",
             "community",
+            "community :: settings",
             "data",
             "data :: outside",
             "dialog",

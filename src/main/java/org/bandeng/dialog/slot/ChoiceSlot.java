@@ -14,6 +14,7 @@ import org.bandeng.dialog.Answer;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.ValueType;
+import org.bandeng.dialog.YesNo;
 
 /**
  * A slot for one of a few options. Matches by number, label, synonym, substring or pronunciation.
@@ -122,9 +123,15 @@ public record ChoiceSlot(Map<String, Option> options) implements SlotType {
     public Optional<Answer> extractMentioned(Input.Words words) {
         String plain = AnswerPatterns.normalize(words.text());
         return uniqueMatch(String::equals, plain)
-                .or(() -> uniqueMatch((name, said) -> mentions(said, name), plain))
+                .or(() -> uniqueMatch((name, said) -> mentions(said, name) && isDistinctive(name), plain))
                 .filter(key -> !CATCH_ALL_KEYS.contains(key))
                 .map(this::answer);
+    }
+
+    /** A label such as 有 or 小 stands in many messages by chance. It counts unasked only if it is also a listed word. */
+    private boolean isDistinctive(String name) {
+        return (name.length() > 1 && !YesNo.isYes(name) && !YesNo.isNo(name))
+                || options.values().stream().anyMatch(option -> option.words().contains(name));
     }
 
     /** Returns the key of the option that the text selects, or empty if none or several match. */

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import org.bandeng.TownStories;
 import org.bandeng.conversation.release.DialogPublisher;
-import org.bandeng.portal.TicketLinkService;
+import org.bandeng.portal.SignedLinkService;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketNumber;
@@ -71,7 +71,7 @@ class AlarmLoweringIT extends TownStories {
     @Test
     void theTicketsPageWithdrawsNoSuchAlarm() throws Exception {
         TicketNumber number = TestResident.numberIn(resident.says("6号楼1单元家里有煤气味"));
-        String path = "/r/t/" + program.bean(TicketLinkService.class).token(ticket(number));
+        String path = "/r/t/" + program.bean(SignedLinkService.class).token(ticket(number));
         Clerk phone = new Clerk(program);
         Document before = shown(phone, path);
 
@@ -198,7 +198,7 @@ class AlarmLoweringIT extends TownStories {
         edit("notices-emergency.yaml", "\"12356\"", "\"962525\"");
         try {
             TicketNumber number = TestResident.numberIn(resident.says("我在8号楼2单元，不想活了"));
-            String path = "/r/t/" + program.bean(TicketLinkService.class).token(ticket(number));
+            String path = "/r/t/" + program.bean(SignedLinkService.class).token(ticket(number));
             assertThat(shown(new Clerk(program), path)
                             .select("a[href=tel:962525]")
                             .text())

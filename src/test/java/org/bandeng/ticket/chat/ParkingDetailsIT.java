@@ -9,7 +9,7 @@ import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.Scope;
 import org.bandeng.community.StaffMember;
-import org.bandeng.portal.TicketLinkService;
+import org.bandeng.portal.SignedLinkService;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.Ticket;
@@ -73,7 +73,7 @@ class ParkingDetailsIT extends TownStories {
     @Test
     void theTicketsPageTakesThemToo() throws Exception {
         TicketNumber number = resident.reports("西门有辆车停了半年没动");
-        String path = "/r/t/" + program.bean(TicketLinkService.class).token(ticket(number));
+        String path = "/r/t/" + program.bean(SignedLinkService.class).token(ticket(number));
 
         program.bean(WebComments.class)
                 .add(ticket(number).resident(), ticket(number).id(), "车牌是蒙C55120", null)

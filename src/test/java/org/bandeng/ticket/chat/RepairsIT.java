@@ -3,7 +3,7 @@ package org.bandeng.ticket.chat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.bandeng.TownStories;
-import org.bandeng.portal.TicketLinkService;
+import org.bandeng.portal.SignedLinkService;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketAction;
@@ -78,7 +78,7 @@ class RepairsIT extends TownStories {
     @Test
     void theTicketsPageOffersTheSame() throws Exception {
         TicketNumber number = resident.reports("8号楼1单元楼道灯坏了");
-        String path = "/r/t/" + program.bean(TicketLinkService.class).token(ticket(number));
+        String path = "/r/t/" + program.bean(SignedLinkService.class).token(ticket(number));
         Clerk phone = new Clerk(program);
 
         assertThat(repair(phone, path, "/place", "words=月亮上")).contains("地点先没改");

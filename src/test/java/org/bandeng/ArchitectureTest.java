@@ -124,6 +124,9 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("java.util.regex", "org.bandeng.nlu..")
+                .orShould()
+                .dependOnClassesThat()
+                .haveNameMatching(".*\\.chinese\\.(TextPattern|WordList)")
                 .check(MAIN);
     }
 

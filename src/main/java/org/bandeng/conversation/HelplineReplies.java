@@ -8,6 +8,7 @@ import org.bandeng.dialog.ReplyPart;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.nlu.Helpline;
+import org.bandeng.nlu.TextAnalyses;
 
 /** Keeps the helpline in every reply to somebody who may harm themselves, whichever script or feature has answered. */
 public final class HelplineReplies {
@@ -23,11 +24,11 @@ public final class HelplineReplies {
      *
      * @param words the message; empty if it is no text
      */
-    public static TurnResult keepInView(TurnResult result, Situation situation, String words) {
+    public static TurnResult keepInView(TurnResult result, Situation situation, String words, MessageContext context) {
         if (result.reply().isEmpty()) {
             return result;
         }
-        Helpline helpline = helplineOf(result, situation, words);
+        Helpline helpline = helplineOf(result, situation, words, context.reader().understanding().analyses());
         if (!helpline.isCrisis()) {
             return result;
         }
@@ -50,7 +51,7 @@ public final class HelplineReplies {
     /** Returns the result with kind words and the helpline, for somebody whom staff have left waiting. */
     static TurnResult insteadOfSilence(TurnResult result, Situation situation, String words) {
         NotificationTexts texts = situation.texts();
-        Helpline helpline = helplineOf(result, situation, words);
+        Helpline helpline = helplineOf(result, situation, words, new TextAnalyses());
         List<ReplyPart> parts = List.of(
                 texts.part(ReplyPart.Kind.DANGER, "support-with-staff", Map.of()),
                 ReplyPart.Kind.DANGER.of(line(helpline, result.after().hasCalledRescuers(), texts)));
@@ -71,17 +72,17 @@ public final class HelplineReplies {
 
     /** Returns whether the sender may harm themselves. */
     static boolean isCrisis(TurnResult result, Situation situation, String words) {
-        return helplineOf(result, situation, words).isCrisis();
+        return helplineOf(result, situation, words, new TextAnalyses()).isCrisis();
     }
 
-    private static Helpline helplineOf(TurnResult result, Situation situation, String words) {
+    private static Helpline helplineOf(TurnResult result, Situation situation, String words, TextAnalyses analyses) {
         StoredConversation.Emergency stored = result.after().emergency();
         boolean raised = stored != null && situation.ticket(stored.ticket()).isEmpty();
         Helpline known = Helpline.strongest(Stream.of(
-                situation.guardedAlarm(words).map(KnownTicket::helpline).orElse(Helpline.NONE),
-                situation.askedHelpline(),
+                situation.guardedAlarm(words, analyses).map(KnownTicket::helpline).orElse(Helpline.NONE),
+                situation.askedHelpline(analyses),
                 hasLoweredCrisis(situation) ? Helpline.CRISIS : Helpline.NONE));
-        return raised || known.isCrisis() ? known.after(words) : known;
+        return raised || known.isCrisis() ? known.after(words, analyses) : known;
     }
 
     /** Staff who lower the alarm have ruled out the danger, but not the despair. */

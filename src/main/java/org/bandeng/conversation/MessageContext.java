@@ -132,7 +132,7 @@ public record MessageContext(
 
     /** Returns whether a text sounds like an emergency. */
     public boolean isEmergency(String words) {
-        return !release.understanding().detectEmergency(words, 0).isEmpty();
+        return !reader.understanding().detectEmergency(words, 0).isEmpty();
     }
 
     /** Returns whether a dialog is waiting for an answer. */

@@ -31,7 +31,7 @@ class MessageContexts {
         return places.directory().map(directory -> {
             DialogRelease release = dialogs.release();
             HomeAddress home = HomeAddress.at(resident.home(), resident.homeRoom(), directory).orElse(null);
-            MessageReader reader = new MessageReader(release.understanding(), directory, home, LocalDateTime.now(clock));
+            MessageReader reader = new MessageReader(release.understanding().forOneTurn(), directory, home, LocalDateTime.now(clock));
             return new MessageContext(resident, state, content.forAnalysis(), messageId, media, subjects, release, reader, MessageContext.Understood.NOTHING);
         });
     }

@@ -57,7 +57,7 @@ public class MessageHandler {
     private Mono<TurnResult> withHelpline(TurnResult result, MessageContext context) {
         return context.before().emergency() == null
                 ? Mono.just(result)
-                : situations.load(context).map(situation -> HelplineReplies.keepInView(result, situation, ""));
+                : situations.load(context).map(situation -> HelplineReplies.keepInView(result, situation, "", context));
     }
 
 

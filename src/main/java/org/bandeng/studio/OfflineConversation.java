@@ -164,7 +164,7 @@ final class OfflineConversation {
     }
 
     MessageReader reader(@Nullable HomeAddress home, LocalDateTime now) {
-        return new MessageReader(release.understanding(), directory, home, now);
+        return new MessageReader(release.understanding().forOneTurn(), directory, home, now);
     }
 
     private DialogRunner dialogs(Surroundings around) {

@@ -52,7 +52,7 @@ public final class AnswerChoice {
 
     private Optional<Faq.Entry> entryFor(String question) {
         Variables variables = context.variables(office);
-        return context.release()
+        return context.reader()
                 .understanding()
                 .findFaqEntry(question)
                 .flatMap(found ->

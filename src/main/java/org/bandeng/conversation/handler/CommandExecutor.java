@@ -47,7 +47,7 @@ public class CommandExecutor {
                         .map(result -> result.withInterpretation(StoredInterpretation.of(plan, decision))))
                 .next()
                 .switchIfEmpty(Mono.defer(() -> dialogs.runEvent("not-understood", context)))
-                .map(result -> HelplineReplies.keepInView(result, plan.situation(), plan.text()));
+                .map(result -> HelplineReplies.keepInView(result, plan.situation(), plan.text(), context));
     }
 
     private static TurnResult withAdvice(TurnResult result, Decision decision, Plan plan, MessageContext context) {

@@ -137,6 +137,7 @@ class RedisConversationLock implements ConversationLock {
     public Mono<Void> renew(Acquired turn, Duration limit) {
         return Flux.interval(RENEW_INTERVAL)
                 .take(limit.dividedBy(RENEW_INTERVAL))
+                .onBackpressureDrop()
                 .concatMap(tick -> scripts.runForBoolean(
                         RENEW,
                         List.of(new Keys(turn.openId()).lock()),

@@ -218,9 +218,10 @@ public final class ExampleUnderstanding implements Understanding {
 
     @Override
     public PlaceReading place(String words, PlaceDirectory directory, @Nullable Place within) {
-        Object input = within == null ? words : List.of(words, within.id());
-        return analyses()
-                .once(directory, input, () -> placeReader(directory).read(truncate(words), within));
+        PlaceReader reader = placeReader(directory);
+        String text = analyses().once(reader, words, () -> reader.normalize(truncate(words)));
+        Object input = within == null ? text : List.of(text, within.id());
+        return analyses().once(directory, input, () -> reader.resolve(text, within));
     }
 
     @Override

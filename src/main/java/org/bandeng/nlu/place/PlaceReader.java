@@ -43,9 +43,18 @@ public final class PlaceReader {
 
     /** @param within the place mentioned earlier in the conversation, or null */
     public PlaceReading read(String words, @Nullable Place within) {
+        return resolve(normalize(words), within);
+    }
+
+    /** Returns the words in the directory's spelling, which is the same in every context. */
+    public String normalize(String words) {
         String plain = PlaceText.normalize(ListMarks.blankOut(words));
         String numbered = names.withBuildingsNumbered(plain);
-        String normalized = numbered.equals(plain) ? plain : PlaceText.normalize(numbered);
+        return numbered.equals(plain) ? plain : PlaceText.normalize(numbered);
+    }
+
+    /** Looks up words that are {@linkplain #normalize normalized} already. */
+    public PlaceReading resolve(String normalized, @Nullable Place within) {
         String text = Corrections.apply(normalized);
         PlaceReading meant = readText(text, within);
         if (meant.named()) {

@@ -31,7 +31,7 @@ public record QueueEntry(
         Reason reason,
         @With(AccessLevel.PACKAGE) String title,
         @Nullable Long quotedId,
-        String subject,
+        @With(AccessLevel.PACKAGE) String subject,
         String place,
         String owner,
         @Nullable StaffId ownerId,

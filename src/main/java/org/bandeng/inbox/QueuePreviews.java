@@ -6,6 +6,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
+import org.bandeng.community.household.HouseholdService;
+import org.bandeng.community.household.RegisteredNames;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ticket.search.TicketQueries;
@@ -21,6 +23,8 @@ public class QueuePreviews {
     private final QueueRepository queue;
     private final TicketQueries tickets;
     private final ConversationAccess conversations;
+    private final HouseholdService households;
+    private final RegisteredNames register;
 
     /** Masks the rows for a viewer, and empties a title that quotes a hidden message. */
     public Mono<List<QueueEntry>> asSeenBy(TicketVisibility visibility, List<QueueEntry> rows) {
@@ -28,7 +32,24 @@ public class QueuePreviews {
                 ? Flux.fromIterable(rows)
                         .concatMap(row -> withoutHiddenQuote(visibility, row))
                         .collectList()
+                        .flatMap(seen -> withRegisteredNames(visibility, seen))
                 : masked(visibility, rows);
+    }
+
+    /** The name on a contact card comes first, as on the resident's page. */
+    private Mono<List<QueueEntry>> withRegisteredNames(TicketVisibility visibility, List<QueueEntry> rows) {
+        List<ResidentId> nameless = rows.stream()
+                .filter(row -> row.subject().isEmpty())
+                .map(row -> new ResidentId(row.residentId()))
+                .toList();
+        if (nameless.isEmpty()) {
+            return Mono.just(rows);
+        }
+        return households.registeredNames(nameless, visibility.scope()).map(names -> rows.stream()
+                .map(row -> row.subject().isEmpty()
+                        ? row.withSubject(names.getOrDefault(new ResidentId(row.residentId()), ""))
+                        : row)
+                .toList());
     }
 
     /** A viewer has no rows but those of tickets. */
@@ -80,6 +101,8 @@ public class QueuePreviews {
                                 .toList()))
                 .take(limit)
                 .collectList()
-                .flatMapMany(messages -> queue.search(reader, text, phoneHash, messages, limit));
+                .flatMapMany(messages -> register.find(text, reader.visibility().scope())
+                        .collectList()
+                        .flatMapMany(named -> queue.search(reader, text, phoneHash, named, messages, limit)));
     }
 }

@@ -207,20 +207,23 @@ public class QueueRepository {
                 Match.class, reader, """
                 select resident_id, ids as message_ids from (
                     select resident_id, array_agg(id order by id desc) as ids, max(id) as latest from message
-                    where $4 and id > (select max(id) from message) - $7 and author in ('resident', 'staff') and kind in ('text', 'voice') and content ~* $6
+                    where $4 and id > (select max(id) from message) - $7 and author in ('resident', 'staff') and kind in ('text', 'voice')
+                        and case when content like any($10::text[]) then content ~* $6 end
                     group by resident_id) found join residents r on r.id = resident_id
-                where not starts_with(open_id, $8) order by latest desc limit $9""", SearchText.regex(text), SEARCHED_MESSAGES, OpenId.OFFICE, MATCHED_RESIDENTS);
+                where not starts_with(open_id, $8) order by latest desc limit $9""", SearchText.regex(text), SEARCHED_MESSAGES, OpenId.OFFICE, MATCHED_RESIDENTS, SearchText.likePatterns(text));
     }
 
-    /** Finds residents by name or telephone number, and the senders of these messages. Such a message is the title of its row. */
-    Flux<QueueEntry> search(Reader reader, String text, String phoneHash, List<Long> messages, int limit) {
+    /** Finds residents by name or telephone number, the registered ones, and the senders of these messages. Such a message is the title of its row. */
+    Flux<QueueEntry> search(
+            Reader reader, String text, String phoneHash, List<ResidentId> registered, List<Long> messages, int limit) {
         return query(
                 QueueEntry.class,
                 reader,
                 """
                 , found as (
                     select resident_id, content, created_at as at from message where id = any($8::bigint[])
-                    union all select id, '', coalesce(last_message_at, $5) from resident where name <> '' and name ~* $6 or phone_hash = $7),
+                    union all select id, '', coalesce(last_message_at, $5) from resident where name <> '' and name ~* $6 or phone_hash = $7
+                    union all select id, '', coalesce(last_message_at, $5) from resident where id = any($11::bigint[])),
                 page as (select null::bigint as ticket_id, resident_id, 'none' as reason, at as since, at as began, content as title,
                         null::bigint as owner_id, row_number() over (order by at desc) as position
                     from (select distinct on (resident_id) * from found order by resident_id, at desc) latest join residents r on r.id = resident_id
@@ -230,7 +233,8 @@ public class QueueRepository {
                 phoneHash,
                 messages,
                 limit,
-                OpenId.OFFICE);
+                OpenId.OFFICE,
+                registered);
     }
 
     /** A resident in the list of residents. */

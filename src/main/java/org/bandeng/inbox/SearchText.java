@@ -1,6 +1,7 @@
 package org.bandeng.inbox;
 
 import java.text.Normalizer;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bandeng.chinese.CharacterVariants;
@@ -37,6 +38,27 @@ public final class SearchText {
                 .mapToObj(Character::toString)
                 .map(SearchText::variants)
                 .collect(Collectors.joining("[-·. ]?"));
+    }
+
+    /**
+     * Returns LIKE patterns of which every match of {@link #regex} fits one. They cost a fraction of it, and spare it most
+     * rows. They ask for the Chinese characters that have one form, else for one character in all its forms.
+     */
+    static List<String> likePatterns(String text) {
+        List<List<String>> characters = text.codePoints()
+                .filter(each -> Character.isIdeographic(each) || (each >= '0' && each <= '9'))
+                .mapToObj(each -> each <= '9'
+                        ? List.of(Character.toString(each), Character.toString(each - '0' + '０'))
+                        : CharacterVariants.of(each))
+                .toList();
+        String fixed = characters.stream()
+                .filter(forms -> forms.size() == 1)
+                .map(forms -> forms.get(0))
+                .collect(Collectors.joining("%"));
+        // Telephone numbers and plates begin alike, so the last character says more than the first.
+        List<String> wanted =
+                fixed.isEmpty() && !characters.isEmpty() ? characters.get(characters.size() - 1) : List.of(fixed);
+        return wanted.stream().map(part -> "%" + part + "%").toList();
     }
 
     /** Residents type full-width digits, too. */

@@ -29,4 +29,10 @@ class SearchTextTest {
     void separatorsAreIgnoredAndRegexCharactersAreLiteral(String typed, String written) {
         assertThat(written).matches(SearchText.regex(typed));
     }
+
+    @ParameterizedTest
+    @CsvSource({"3号楼 电梯,３號樓電梯", "电话,電話", "湘a12345,湘A·12345", "138 1234,１３８１２３４", "wifi,WiFi", "%_\\,%_\\"})
+    void likePatternsLoseNoMatch(String typed, String written) {
+        assertThat(SearchText.likePatterns(typed)).anyMatch(pattern -> written.matches(pattern.replace("%", ".*")));
+    }
 }

@@ -78,6 +78,7 @@ public record ListFilter(
                 .withUntil(last)
                 .withTag(text(tag))
                 .withText(searchText())
+                .withInRegister(true)
                 .withByDeadline(DUE.equals(order));
     }
 

@@ -12,10 +12,9 @@ final class SearchTerms {
 
     private SearchTerms() {}
 
-    /** Returns a query that needs every pair of the words, each in simplified or traditional characters. */
-    static String tsquery(List<String> words) {
-        return words.stream()
-                .flatMap(SearchTerms::terms)
+    /** Returns a query that needs every pair of the word, each in simplified or traditional characters. */
+    static String tsquery(String word) {
+        return terms(word)
                 .distinct()
                 .map(variants -> variants.stream().map(SearchTerms::quote).collect(Collectors.joining(" | ", "(", ")")))
                 .collect(Collectors.joining(" & "));

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param until the latest opening time, exclusive
  * @param text space-separated words that must all occur in the number, place or summary as the user sees them; for
  *     users who see residents also a reporter's name, or 居民 plus a reporter's id
+ * @param inRegister whether a reporter's name in the household register counts; the API does not reveal it
  * @param byDeadline whether to sort by deadline; otherwise urgent tickets come first, then the most recently changed
  */
 @With
@@ -38,7 +39,7 @@ public record TicketFilter(
         @Nullable Instant until,
         String tag,
         String text,
-
+        boolean inRegister,
         boolean byDeadline) {
 
     public TicketFilter {
@@ -73,6 +74,6 @@ public record TicketFilter(
 
     /** Starts a filter for a view of the tickets that a user may see. */
     public static TicketFilter in(View view, TicketVisibility visibility) {
-        return new TicketFilter(view, visibility, null, "", null, null, null, null, null, null, "", "", false);
+        return new TicketFilter(view, visibility, null, "", null, null, null, null, null, null, "", "", false, false);
     }
 }

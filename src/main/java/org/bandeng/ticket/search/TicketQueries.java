@@ -7,21 +7,21 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.CharacterVariants;
 import org.bandeng.community.PhoneContacts;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.community.Scope;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
+import org.bandeng.community.household.RegisteredNames;
 import org.bandeng.data.Sql;
 import org.bandeng.data.SqlParameters;
 import org.bandeng.ticket.Ticket;
@@ -52,6 +52,8 @@ public class TicketQueries {
 
     private final Clock clock;
     private final PhoneContacts contacts;
+    private final RegisteredNames register;
+    private final PlaceRepository places;
     private final ResidentRepository residents;
     private final StaffRepository staff;
     private final Sql sql;
@@ -73,18 +75,15 @@ public class TicketQueries {
      * @param after the cursor; null for the first page
      */
     public Mono<Page> page(TicketFilter filter, @Nullable TicketCursor after, int size) {
-        return people(filter)
-                .flatMapMany(people -> rows(filter, people, after, size + 1))
+        return resolve(filter).flatMap(resolved -> rows(filter, resolved, after, size + 1)
                 .collectList()
                 .map(rows -> {
                     boolean more = rows.size() > size;
                     List<Ticket> shown = more ? rows.subList(0, size) : rows;
                     return new Page(
-                            shown.stream()
-                                    .filter(ticket -> matchesAfterMasking(ticket, filter))
-                                    .toList(),
+                            matchingAfterMasking(shown, filter, resolved.text),
                             more ? TicketCursor.after(shown.get(size - 1), filter.byDeadline()) : null);
-                });
+                }));
     }
 
     /**
@@ -92,18 +91,15 @@ public class TicketQueries {
      * bytes each: paging would miss a ticket that changes meanwhile, because a change moves it to the front.
      */
     public Flux<List<Ticket>> all(TicketFilter filter) {
-        return people(filter)
-                .flatMapMany(people -> {
-                    SqlParameters values = new SqlParameters();
-                    List<String> conditions = conditions(filter, people, values);
-                    conditions.addAll(textConditions(filter.text(), people, values));
-                    return sql.stream(Long.class, "select id from ticket" + where(conditions) + order(filter), values);
-                })
-                .collect(LongStream::builder, LongStream.Builder::add)
-                .flatMapMany(ids -> inBatches(ids.build().toArray(), filter.visibility()))
-                .map(batch -> batch.stream()
-                        .filter(ticket -> matchesAfterMasking(ticket, filter))
-                        .toList());
+        return resolve(filter).flatMapMany(resolved -> {
+            SqlParameters values = new SqlParameters();
+            List<String> conditions = conditions(filter, resolved, values);
+            conditions.add(resolved.text.matches(values));
+            return sql.stream(Long.class, "select id from ticket" + where(conditions) + order(filter), values)
+                    .collect(LongStream::builder, LongStream.Builder::add)
+                    .flatMapMany(ids -> inBatches(ids.build().toArray(), filter.visibility()))
+                    .map(batch -> matchingAfterMasking(batch, filter, resolved.text));
+        });
     }
 
     /**
@@ -127,54 +123,59 @@ public class TicketQueries {
     }
 
     /**
-     * Returns whether the search still matches after masking. Without this check, a viewer could guess a masked number digit by
+     * Returns the tickets that still match after masking. Without this check, a viewer could guess a masked number digit by
      * digit.
      */
-    private static boolean matchesAfterMasking(Ticket ticket, TicketFilter filter) {
-        if ((filter.text().isBlank() && filter.tag().isEmpty())
+    private static List<Ticket> matchingAfterMasking(List<Ticket> tickets, TicketFilter filter, TextSearch text) {
+        if ((text.words().isEmpty() && filter.tag().isEmpty())
                 || filter.visibility().seesResidents()) {
-            return true;
+            return tickets;
         }
-        Ticket seen = filter.visibility().mask(ticket);
-        String shown = String.join(
-                        " ",
-                        seen.number().toString(),
-                        seen.placeText(),
-                        seen.summary(),
-                        seen.parking().describe((name, value) -> value))
-                .toLowerCase(Locale.ROOT);
-        return (filter.tag().isEmpty() || seen.labels().tags().contains(filter.tag()))
-                && Stream.of(filter.text().toLowerCase(Locale.ROOT).split("\\s+"))
-                        .allMatch(shown::contains);
+        return tickets.stream()
+                .filter(ticket -> {
+                    Ticket seen = filter.visibility().mask(ticket);
+                    return (filter.tag().isEmpty() || seen.labels().tags().contains(filter.tag()))
+                            && text.isShownBy(seen);
+                })
+                .toList();
     }
 
-    private Mono<People> people(TicketFilter filter) {
-        String name = filter.visibility().seesResidents() ? filter.text() : "";
+    private Mono<Resolved> resolve(TicketFilter filter) {
+        String name = filter.visibility().seesResidents() ? filter.text().strip() : "";
         Flux<ResidentId> waiting =
                 filter.view() == TicketFilter.View.TO_ANSWER ? residents.findWithStaff() : Flux.empty();
-        return reporters(name.strip()).collectList().flatMap(reporters -> assignees(name)
-                .zipWith(waiting.collectList(), (assignees, withStaff) -> new People(reporters, assignees, withStaff)));
+        return Mono.zip(places.directory(), reporters(name, filter).collectList(), assignees(name))
+                .map(found ->
+                        new TextSearch(TextSearch.wordsOf(filter.text(), found.getT1()), found.getT2(), found.getT3()))
+                .zipWith(waiting.collectList(), Resolved::new);
     }
 
     /** Finds residents by name, phone number or id (居民 17). */
-    private Flux<ResidentId> reporters(String words) {
+    private Flux<ResidentId> reporters(String words, TicketFilter filter) {
         Matcher number = RESIDENT.matcher(words);
         if (number.matches()) {
             return Flux.just(new ResidentId(Long.parseLong(number.group(1))));
         }
-        return words.length() < MIN_NAME_LENGTH ? Flux.empty() : contacts.search(CharacterVariants.regex(words), words);
+        if (words.length() < MIN_NAME_LENGTH) {
+            return Flux.empty();
+        }
+        Flux<ResidentId> byCard = contacts.search(CharacterVariants.regex(words), words);
+        return filter.inRegister()
+                ? byCard.concatWith(register.find(words, filter.visibility().scope()))
+                : byCard;
     }
 
     private Mono<List<StaffId>> assignees(String name) {
+        Pattern wanted = Pattern.compile("(?iu)" + CharacterVariants.regex(name));
         return (name.length() < MIN_NAME_LENGTH ? Flux.<StaffMember>empty() : staff.all())
-                .filter(member -> CharacterVariants.contains(member.name(), name))
+                .filter(member -> wanted.matcher(member.name()).find())
                 .map(StaffMember::id)
                 .collectList();
     }
 
-    private Flux<Ticket> rows(TicketFilter filter, People people, @Nullable TicketCursor after, int limit) {
+    private Flux<Ticket> rows(TicketFilter filter, Resolved resolved, @Nullable TicketCursor after, int limit) {
         SqlParameters values = new SqlParameters();
-        List<String> conditions = conditions(filter, people, values);
+        List<String> conditions = conditions(filter, resolved, values);
         if (after != null) {
             conditions.add(
                     filter.byDeadline()
@@ -186,23 +187,24 @@ public class TicketQueries {
                 values.with("afterFirst", after.first());
             }
         }
-        List<String> text = textConditions(filter.text(), people, values);
         String rest = order(filter) + "limit :limit";
         values.with("limit", limit);
-        if (text.isEmpty()) {
+        if (resolved.text.words().isEmpty()) {
             return select("ticket" + where(conditions) + rest, values);
         }
-        // Frequent words fill a page from the head of the list, and the text index is fast for all others. Left to
-        // choose, the
-        // planner walks the whole list for a word that was frequent years ago. "offset 0" keeps it from that.
-        String head = "(select * from ticket" + where(conditions) + order(filter) + "limit " + HEAD_SIZE + ") ticket"
-                + where(text);
-        conditions.addAll(text);
-        String indexed = "(select * from ticket" + where(conditions) + " offset 0) ticket";
+        // Frequent words fill a page from the head of the list, and the text index is fast for all others.
+        // Without "offset 0", the planner walks the whole list for a word that was frequent years ago.
+        String matching = " ticket where " + resolved.text.matches(values);
+        String head = "(select * from ticket" + where(conditions) + order(filter) + "limit " + HEAD_SIZE + ")" + matching;
+        conditions.add(resolved.text.candidates(values));
+        // The candidates are sorted first, so the exact check stops when the page is full.
+        String indexed = """
+                unnest(array(select id from (select * from ticket%s offset 0) ticket%s)) with ordinality found (found_id, position),
+                lateral (select * from ticket where id = found_id offset 0)%s order by position limit :limit""".formatted(where(conditions), order(filter), matching);
         return select(head + rest, values)
                 .collectList()
                 .flatMapMany(
-                        found -> found.size() == limit ? Flux.fromIterable(found) : select(indexed + rest, values));
+                        found -> found.size() == limit ? Flux.fromIterable(found) : select(indexed, values));
     }
 
     private Flux<Ticket> select(String from, SqlParameters values) {
@@ -258,7 +260,7 @@ public class TicketQueries {
     }
 
     /** Builds SQL conditions only for the criteria that are set, so each list can use its own index. Leaves the text out. */
-    private List<String> conditions(TicketFilter filter, People people, SqlParameters values) {
+    private List<String> conditions(TicketFilter filter, Resolved resolved, SqlParameters values) {
         List<String> conditions = new ArrayList<>();
         boolean whatever = filter.view() == TicketFilter.View.ALL
                 || filter.view() == TicketFilter.View.MENTIONED
@@ -266,7 +268,7 @@ public class TicketQueries {
         if (!whatever || filter.byDeadline()) {
             conditions.add("open");
         }
-        addViewCondition(filter.view(), filter.visibility(), people, conditions, values);
+        addViewCondition(filter.view(), filter.visibility(), resolved, conditions, values);
         addVisibilityCondition(filter.visibility(), conditions, values);
         Scope places = filter.places();
         if (places != null && !places.isEverywhere()) {
@@ -311,7 +313,7 @@ public class TicketQueries {
     private void addViewCondition(
             TicketFilter.View view,
             TicketVisibility visibility,
-            People people,
+            Resolved resolved,
             List<String> conditions,
             SqlParameters values) {
         switch (view) {
@@ -329,7 +331,7 @@ public class TicketQueries {
             case COMPLAINED -> conditions.add("complained_at is not null");
             case TO_ANSWER -> {
                 conditions.add("resident_id = any(:withStaff::bigint[])");
-                values.with("withStaff", people.withStaff);
+                values.with("withStaff", resolved.withStaff);
             }
             case MENTIONED -> {
                 conditions.add("id in (select ticket_id from ticket_mention where staff_id = :called)");
@@ -354,39 +356,8 @@ public class TicketQueries {
         }
     }
 
-    /**
-     * Returns the conditions of the text search. The index finds tickets with all character pairs of the words; a regular expression then checks
-     * for the whole words.
-     */
-    private static List<String> textConditions(String text, People people, SqlParameters values) {
-        List<String> words = List.of(text.strip().split("\\s+")).stream()
-                .filter(word -> !word.isEmpty())
-                .toList();
-        if (words.isEmpty()) {
-            return List.of();
-        }
-        List<String> all = new ArrayList<>();
-        all.add("search @@ :terms::tsquery");
-        values.with("terms", SearchTerms.tsquery(words));
-        for (int i = 0; i < words.size(); i++) {
-            all.add("(number::text ~ :word%1$d or place_text ~* :word%1$d or summary ~* :word%1$d"
-                    .concat(" or concat_ws(' ', plate, bay, charger) ~* :word%1$d)")
-                    .formatted(i));
-            values.with("word" + i, CharacterVariants.regex(words.get(i)));
-        }
-        if (people.reporters.isEmpty() && people.assignees.isEmpty()) {
-            return all;
-        }
-        // Arrays of numbers, because a generic plan would cast an array of texts again for each row.
-        values.with(
-                "reporters", people.reporters.stream().map(ResidentId::value).toArray(Long[]::new));
-        values.with("assignees", people.assignees.stream().map(StaffId::value).toArray(Long[]::new));
-        return List.of("(%s or resident_id = any(:reporters) or assignee_id = any(:assignees))"
-                .formatted(String.join(" and ", all)));
-    }
-
-    /** The residents and staff who match the search text. */
-    private record People(List<ResidentId> reporters, List<StaffId> assignees, List<ResidentId> withStaff) {}
+    /** The parts of a filter that other tables decide. */
+    private record Resolved(TextSearch text, List<ResidentId> withStaff) {}
 
     /**
      * Extra columns of a ticket list.

@@ -11,8 +11,23 @@ record ProcessorTime(long java, long postgreSql, long redis, long senders) {
 
     private static final int MILLIS_PER_TICK = 10;
 
+    /** Reads the times of a program, of the stores in its data directory, and of this process. */
+    static ProcessorTime of(ProcessHandle program, Path data) throws IOException {
+        return new ProcessorTime(
+                sum(Stream.of(program)),
+                ofServer(data.resolve("postgresql/data/postmaster.pid")),
+                ofServer(data.resolve("redis/redis.pid")),
+                sum(Stream.of(ProcessHandle.current())));
+    }
+
+    private static long ofServer(Path pidFile) throws IOException {
+        long pid = Long.parseLong(Files.readAllLines(pidFile).get(0));
+        ProcessHandle server = ProcessHandle.of(pid).orElseThrow();
+        return sum(Stream.concat(Stream.of(server), server.children()));
+    }
+
     /** Sums utime, stime, cutime and cstime of proc(5), so children that have ended still count. */
-    static long of(Stream<ProcessHandle> processes) {
+    private static long sum(Stream<ProcessHandle> processes) {
         return processes.mapToLong(ProcessorTime::ticks).sum() * MILLIS_PER_TICK;
     }
 

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -76,13 +75,7 @@ final class RunningBuild implements AutoCloseable {
     }
 
     ProcessorTime processorTime() throws IOException {
-        ProcessHandle server =
-                ProcessHandle.of(Long.parseLong(postmaster().get(0))).orElseThrow();
-        return new ProcessorTime(
-                ProcessorTime.of(Stream.of(process.toHandle())),
-                ProcessorTime.of(Stream.concat(Stream.of(server), server.children())),
-                ProcessorTime.of(ProcessHandle.of(Long.parseLong(Files.readString(postgreSql.resolveSibling("redis/redis.pid")).strip())).stream()),
-                ProcessorTime.of(Stream.of(ProcessHandle.current())));
+        return ProcessorTime.of(process.toHandle(), postgreSql.getParent());
     }
 
     private List<String> postmaster() throws IOException {

@@ -97,15 +97,18 @@ public final class ScaleBenchmark {
 
     private void page(String name, String path) throws Exception {
         long[] millis = new long[WARM_UPS + RUNS];
+        Path data = Path.of(program.property("bandeng.data-dir"));
+        ProcessorTime before = ProcessorTime.of(ProcessHandle.current(), data);
         for (int run = 0; run < millis.length; run++) {
             long start = System.nanoTime();
             assertThat(clerk.get(path).statusCode()).isEqualTo(200);
             millis[run] = (System.nanoTime() - start) / 1_000_000;
         }
+        ProcessorTime used = ProcessorTime.of(ProcessHandle.current(), data).since(before);
         long[] measured = LongStream.of(millis).skip(WARM_UPS).sorted().toArray();
         System.out.printf(
-                "%s: median %d ms, slowest %d ms, first %d ms, load %.1f%n",
-                name, measured[RUNS / 2], measured[RUNS - 1], millis[0], load());
+                "%s: median %d ms, slowest %d ms, first %d ms; processor time: Java %d ms, PostgreSQL %d ms; load %.1f%n",
+                name, measured[RUNS / 2], measured[RUNS - 1], millis[0], used.java() / millis.length, used.postgreSql() / millis.length, load());
     }
 
     /** Reads a megabyte, stalls, and reads the rest into a file. Notes the live heap after every eight megabytes. */

@@ -5,6 +5,7 @@
             "chinese",
             "chinese :: text",
             "community",
+            "community :: household",
             "community :: live",
             "community :: settings",
             "conversation",

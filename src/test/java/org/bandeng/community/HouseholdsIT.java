@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.time.Instant;
 import java.util.List;
@@ -85,6 +86,51 @@ class HouseholdsIT {
         assertThat(placeOf(TestResident.of(program).reports("梅园1号楼1单元楼道灯坏了"))).isEqualTo("香梅苑7号楼1单元");
         assertThat(TestResident.of(program).event("SCAN", unit.scene())).contains("香梅苑7号楼2单元");
         assertThat(page("/inbox/audit").text()).contains("梅园1号楼 → 梅园7号楼");
+    }
+
+    @Test
+    void theInboxFindsTicketsByFormerNames() throws Exception {
+        generate("枣林湾", "buildings=2", "units=1");
+        String first = TestResident.of(program).reports("枣林湾1号楼1单元楼道灯坏了").toString();
+        String second = TestResident.of(program).reports("枣林湾2号楼1单元楼道灯坏了").toString();
+        change("枣林湾1号楼", "rename", "name=7");
+        change("枣林湾", "rename", "name=望江台");
+
+        assertThat(rows(admin, "枣林湾")).contains(first + " ", second + " ");
+        assertThat(rows(admin, "棗林灣1号楼 灯")).contains(first + " ").doesNotContain(second + " ");
+        assertThat(rows(admin, "枣林湾 电梯")).isEmpty();
+        assertThat(rows(loggedIn(StaffMember.Role.VIEWER, "望江台"), "枣林湾7号楼")).contains(first);
+        assertThat(rows(loggedIn(StaffMember.Role.HANDLER, "望江台2号楼"), "枣林湾"))
+                .contains(second)
+                .doesNotContain(first);
+    }
+
+    @Test
+    void theInboxKnowsVerifiedResidentsByName() throws Exception {
+        generate("听涛阁", "buildings=2", "units=1", "floors=1", "flats=2");
+        imports("住址,姓名,电话\n听涛阁1号楼1单元101,邹凤兰,13800000091\n听涛阁1号楼1单元101,柏长顺,13800000092\n");
+        TestResident zou = livingAt("听涛阁1号楼1单元101");
+        assertThat(rows(admin, "邹凤兰")).as("on her own word").isEmpty();
+        zou.says("我的电话是13800000091");
+        assertThat(rows(admin, "鄒鳳蘭")).isEqualTo("邹凤兰");
+
+        String ticket = zou.reports("听涛阁2号楼1单元楼道灯坏了").toString();
+        TestResident bai = livingAt("听涛阁1号楼1单元101");
+        bai.says("我的电话是13800000092");
+        bai.says("人工");
+
+        assertThat(rows(admin, "")).contains("柏长顺");
+        assertThat(rows(admin, "邹凤兰")).contains(ticket).doesNotContain("柏长顺");
+        assertThat(rows(loggedIn(StaffMember.Role.VIEWER, "听涛阁"), "邹凤兰")).isEmpty();
+        Clerk nextDoor = loggedIn(StaffMember.Role.HANDLER, "听涛阁2号楼");
+        assertThat(rows(nextDoor, "")).contains(ticket).doesNotContain("邹凤兰", "柏长顺");
+        assertThat(rows(nextDoor, "邹凤兰")).isEmpty();
+    }
+
+    private static String rows(Clerk clerk, String text) throws Exception {
+        HttpResponse<String> answer = clerk.get("/inbox/rows?text=" + URLEncoder.encode(text, UTF_8));
+        assertThat(answer.statusCode()).isEqualTo(200);
+        return Jsoup.parse(answer.body()).select(".entry-facts").text();
     }
 
     @Test

@@ -124,7 +124,7 @@ public record MessageContext(
     /** Returns whether a text clearly reports something broken. */
     public boolean isReport(String words) {
         return AnswerPatterns.describesProblem(words)
-                && release().soundsLikeReport(words)
+                && release().soundsLikeReport(reader.understanding().categories(words))
                 && (words.contains("我家")
                         || words.contains("坏了")
                         || placeIn(words).isPresent());

@@ -12,6 +12,7 @@ import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffRepository;
+import org.bandeng.nlu.TextAnalyses;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestEnvironment;
@@ -147,8 +148,7 @@ class NeighbourComplaintsIT {
                                 "sanitation",
                                 directory.place(complaint.place()).orElseThrow(),
                                 directory,
-                                complaint.words())
-                        .map(Ticket::number)
+                                complaint.words(), new TextAnalyses()).map(Ticket::number)
                         .block())
                 .isNotEqualTo(first);
         wangFang.does(TicketAction.WITHDRAW, first, "测试结束");

@@ -238,7 +238,12 @@ public record DialogRelease(
 
     /** Returns whether a text clearly asks for something to be done. */
     public boolean soundsLikeReport(String words) {
-        return understanding.categories(words).stream()
+        return soundsLikeReport(understanding.categories(words));
+    }
+
+    /** The same for a text whose categories are known. */
+    public boolean soundsLikeReport(List<Analysis.Guess> categories) {
+        return categories.stream()
                 .limit(1)
                 .filter(Analysis.Guess::isSure)
                 .flatMap(guess -> scripts.named(guess.category()).stream())

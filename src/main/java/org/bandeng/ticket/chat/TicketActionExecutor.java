@@ -318,7 +318,7 @@ return attempt(action.ticket(), "changed", context, ticket -> ticketCorrections.
     private Mono<Map<String, String>> similar(DialogAction.FindSimilar similar, MessageContext context) {
         return Mono.justOrEmpty(place(similar.place(), context))
                 .flatMap(place -> similarTickets.find(
-                        context.resident().id(), similar.category(), place, context.directory(), similar.words()))
+                        context.resident().id(), similar.category(), place, context.directory(), similar.words(), context.reader().understanding().analyses()))
                 .map(ticket -> Map.of(
                         "similar.number",
                         ticket.number().toString(),

@@ -1,5 +1,6 @@
 package org.bandeng.ticket.issue;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
@@ -15,13 +16,12 @@ final class NearbyPlaces {
      * @param spreads whether to include the whole compound
      */
     static List<Long> of(Place place, PlaceDirectory directory, boolean spreads) {
-        Place compound = directory.compoundOf(place);
-        return directory.places().stream()
-                .filter(each -> spreads
-                        ? directory.isWithin(each, compound)
-                        : directory.isWithin(each, place)
-                                || (directory.isWithin(place, each) && each.kind() != Place.Kind.COMPOUND))
-                .map(each -> each.id().value())
-                .toList();
+        Place root = spreads ? directory.compoundOf(place) : place;
+        List<Place> near = new ArrayList<>(List.of(root));
+        for (int i = 0; i < near.size(); i++) {
+            near.addAll(directory.childrenOf(near.get(i)));
+        }
+        directory.selfAndAncestors(root).stream().skip(1).filter(each -> each.kind() != Place.Kind.COMPOUND).forEach(near::add);
+        return near.stream().map(each -> each.id().value()).toList();
     }
 }

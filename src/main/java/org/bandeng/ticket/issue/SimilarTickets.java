@@ -17,7 +17,7 @@ import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.data.Read;
 import org.bandeng.data.Sql;
 import org.bandeng.dialog.Subjects;
-import org.bandeng.nlu.PersonalData;
+import org.bandeng.nlu.TextAnalyses;
 import org.bandeng.nlu.TextVector;
 import org.bandeng.ticket.Confidentiality;
 import org.bandeng.ticket.PersonalAlarms;
@@ -77,7 +77,7 @@ public class SimilarTickets {
      * @param words the resident's first choice, followed by the report
      */
     public Mono<Ticket> find(
-            ResidentId resident, String category, Place place, PlaceDirectory directory, String words) {
+            ResidentId resident, String category, Place place, PlaceDirectory directory, String words, TextAnalyses analyses) {
         boolean spreads = comparison.affectsCompound(category, words);
         Set<String> subjects = comparison.subjects(category, words);
         List<Long> places = List.copyOf(NearbyPlaces.of(place, directory, spreads));
@@ -94,9 +94,8 @@ public class SimilarTickets {
                                 open.stream()
                                         .filter(each -> each.here() && isRecognizable(each, category, subjects))
                                         .toList(),
-                                words,
-                                SAME_PLACE_THRESHOLD)
-                        .or(() -> nearest(open, words, OTHER_PLACE_THRESHOLD))))
+                                words, SAME_PLACE_THRESHOLD, analyses)
+                        .or(() -> nearest(open, words, OTHER_PLACE_THRESHOLD, analyses))))
                 .flatMap(tickets::byNumber)
                 .filter(PersonalAlarms::maySuggest)
                 // The offer would tell a neighbour, perhaps the one concerned, that somebody has complained.
@@ -116,15 +115,15 @@ public class SimilarTickets {
         return INDOORS.matcher(one).find() || INDOORS.matcher(other).find();
     }
 
-    private Optional<TicketNumber> nearest(List<Open> open, String words, double least) {
+    private Optional<TicketNumber> nearest(List<Open> open, String words, double least, TextAnalyses analyses) {
         if (open.isEmpty()) {
             return Optional.empty();
         }
-        String told = PersonalData.remove(words);
+        String told = analyses.withoutPersonalData(words);
         if (told.length() < MIN_TEXT_LENGTH && least == SAME_PLACE_THRESHOLD) {
             return open.stream().map(Open::number).findFirst();
         }
-        TextVector vector = comparison.vectorizer().vector(told);
+        TextVector vector = comparison.vectorizer().vector(told, analyses);
         return open.stream()
                 .map(each -> new Near(
                         each.number(),

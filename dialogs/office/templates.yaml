@@ -70,6 +70,16 @@ voice:
     thing2: 请尽快到收件箱里听
     time3: "{time}"
 
+# 请车主挪车。可以和 urgent 用同一个模板。
+move-car:
+  template: sandbox-urgent
+  channel: template
+  for: [move-car]
+  fields:
+    thing1: 您家尾号{text}的车可能挡着别人了
+    thing2: 麻烦您尽快挪一下，谢谢
+    time3: "{time}"
+
 work:
   template: sandbox-work
   channel: template

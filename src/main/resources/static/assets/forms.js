@@ -8,6 +8,13 @@ on('change', '.file input', field => {
     one('output', field.parentElement).value = field.dataset.tooLarge;
   }
 });
+// A file that was saved again after it was chosen cannot be sent. Its old preview must not be imported by mistake.
+on('htmx:afterRequest', '#upload', (form, { detail }) => {
+  if (detail.successful) { return; }
+  detail.target.replaceChildren(create('p', { className: 'alert alert-danger', role: 'alert', textContent: form.dataset.failed }));
+  form.elements.file.value = '';
+  one('output', form).value = '';
+});
 on('click', '[data-print]', () => print());
 
 let confirmed = null;

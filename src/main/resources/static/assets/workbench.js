@@ -1,5 +1,6 @@
 // The workbench: the queue stays while a ticket or resident opens in the detail pane. Each is also a page of its own.
 import { all, create, on, one, parse, request, reveal, toast } from './dom.js';
+import './report.js';
 
 const detail = one('#detail');
 const DETAIL = /^\/inbox\/(tickets\/\d+|residents\/\d+|report)$/;
@@ -268,10 +269,6 @@ if (detail) {
   });
   on('submit', '[action="/logout"]', () => { detail.replaceChildren(); unsent.clear(); });
   on('click', '.editable > summary, #save-view > summary', summary => setTimeout(() => fieldsOf(summary.parentElement)[0].focus()));
-  on('change', '#words, #report-words', async ({ form, value }) => {
-    const suggested = await (await request(`/inbox/report-suggestion?${new URLSearchParams({ words: value.slice(0, 200) })}`)).json();
-    Object.entries(suggested).forEach(([name, text]) => { form.elements[name].value ||= text; });
-  });
   restoreUnsent();
   markRows();
   unfold(location.hash.slice(1));

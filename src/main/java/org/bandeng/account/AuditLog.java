@@ -58,6 +58,8 @@ public class AuditLog {
         READ_FLAT,
         /** Flats, the register or a confirmation were changed. The entry names the flat, not the person. */
         HOUSEHOLDS,
+        /** The owner of a car was asked to move it; the subject is the number of the ticket. */
+        MOVE_CAR,
         /** The list of care recipients was opened. */
         READ_CARE,
         /** A care recipient was added, changed or deleted. The entry does not name the person. */

@@ -27,6 +27,7 @@
             "nlu :: passage",
             "nlu :: place",
             "notification",
+            "notification :: receipt",
             "ticket",
             "ticket :: appointment",
             "ticket :: chat",

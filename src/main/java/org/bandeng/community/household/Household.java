@@ -1,8 +1,10 @@
 package org.bandeng.community.household;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.bandeng.community.ResidentId;
 
@@ -80,6 +82,12 @@ public record Household(Flat flat, List<OccupantRepository.Entry> entries, List<
 
     public List<Occupant> occupants() {
         return entries.stream().map(OccupantRepository.Entry::occupant).toList();
+    }
+
+    public List<Occupant> occupantsWith(Set<SearchKey> keys) {
+        return occupants().stream()
+                .filter(occupant -> !Collections.disjoint(occupant.keys(), keys))
+                .toList();
     }
 
     public List<String> names() {

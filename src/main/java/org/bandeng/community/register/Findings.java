@@ -56,6 +56,8 @@ public final class Findings {
         PHONES_IN_ORDER(false),
         PHONES_TO_FIRST(false),
         UNREADABLE_TAG(false),
+        UNREADABLE_PLATE(false),
+        UNREADABLE_BAY(false),
         TAG_IN_SENTENCE(false);
 
         private final boolean mistake;
@@ -78,7 +80,7 @@ public final class Findings {
         }
     }
 
-    private static String quote(String words) {
+    static String quote(String words) {
         String start = words.substring(0, Math.min(words.length(), MAX_SEARCHED_LENGTH));
         return Excerpt.start(CellText.oneLine(LONG_NUMBER.matcher(start).replaceAll("****")), MAX_QUOTED_LENGTH);
     }

@@ -2,6 +2,7 @@ package org.bandeng.community.register;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,6 +12,7 @@ import org.bandeng.community.register.Findings.Kind;
 import org.bandeng.community.spreadsheet.CellText;
 import org.bandeng.community.spreadsheet.Sheet;
 import org.bandeng.community.spreadsheet.Table;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the people of one row. A number or tag belongs to the name on its left, or else to the first name. Findings name the
@@ -44,6 +46,8 @@ final class OccupantReader {
     private Person current = people.get(0);
     private Person lastNamed = current;
     private boolean seenName;
+    private Vehicles vehicles = Vehicles.NONE;
+    private @Nullable Person carOwner;
 
     private static final class Person {
         String name = "";
@@ -66,12 +70,15 @@ final class OccupantReader {
                 case NAME -> reader.readNames(cell, column);
                 case PHONE -> reader.readPhones(cell, column);
                 case TAGS -> reader.readTags(cell, column);
+                case PLATE -> reader.readPlates(cell, column);
+                case BAY -> reader.readBays(cell, column);
                 case FLAG -> reader.readFlag(cell, column);
                 case REMARK -> reader.readRemark(cell, column);
                 default -> {}
             }
         });
         reader.readStatus(row);
+        reader.assignVehicles();
         return reader.people.stream()
                 .filter(person -> !person.gone)
                 .map(person -> new Occupant(person.name, person.phones, person.tags, person.vehicles))
@@ -116,6 +123,7 @@ final class OccupantReader {
                 findings.accept(Kind.UNREADABLE_NAME, column.name());
             } else {
                 addName(name, remark, (column.group() + column.header()).contains("租"));
+                carOwner = column.header().contains("车主") ? current : carOwner;
             }
         }
         // One number after a list of the family is that of its head.
@@ -158,6 +166,24 @@ final class OccupantReader {
         if (named.size() > 1 && !numbers.isEmpty()) {
             findings.accept(paired ? Kind.PHONES_IN_ORDER : Kind.PHONES_TO_FIRST, column.name());
         }
+    }
+
+    private void readPlates(String cell, Table.Column column) {
+        List<String> plates = Vehicles.platesIn(cell, () -> findings.accept(Kind.UNREADABLE_PLATE, column.name()));
+        vehicles = vehicles.plus(new Vehicles(plates, List.of()));
+    }
+
+    private void readBays(String cell, Table.Column column) {
+        List<String> bays = Vehicles.baysIn(
+                CellText.withoutZeroFraction(cell), () -> findings.accept(Kind.UNREADABLE_BAY, column.name()));
+        vehicles = vehicles.plus(new Vehicles(List.of(), bays));
+    }
+
+    /** Among several people, of whom none is called 车主, nobody can tell who drives. The car is then the flat's. */
+    private void assignVehicles() {
+        List<Person> all = people.stream().filter(person -> !person.name.isEmpty()).toList();
+        Person owner = Objects.requireNonNullElseGet(carOwner, () -> all.size() == 1 ? all.get(0) : newPerson());
+        owner.vehicles = vehicles;
     }
 
     private void readTags(String cell, Table.Column column) {

@@ -76,22 +76,22 @@ public class RegisterImportService {
      *
      * @param compound for the rows that name none; may be empty
      */
-    public Mono<Preview> preview(byte[] file, String compound, StaffId staff) {
+    public Mono<Preview> preview(byte[] file, String compound, ColumnChoices choices, StaffId staff) {
         return places.loadUncached()
                 .map(PlaceLookup::new)
-                .flatMap(lookup -> preview(file, compound, lookup))
+                .flatMap(lookup -> preview(file, compound, choices, lookup))
                 .delayUntil(preview -> preview.token.isEmpty()
                         ? Mono.empty()
                         : previews.keep(
                                 key(staff, preview.token), occupants.seal(preview.register.toText()), PENDING_FOR));
     }
 
-    private Mono<Preview> preview(byte[] file, String compound, PlaceLookup lookup) {
+    private Mono<Preview> preview(byte[] file, String compound, ColumnChoices choices, PlaceLookup lookup) {
         Findings findings = new Findings();
         MemoryBudget budget = new MemoryBudget();
         return flats.countByDoor()
                 .publishOn(Schedulers.boundedElastic())
-                .map(counts -> new RegisterReader(new DoorResolver(lookup, counts.keySet()), compound, findings, budget)
+                .map(counts -> new RegisterReader(new DoorResolver(lookup, counts.keySet()), compound, choices, findings, budget)
                         .read(Spreadsheets.read(file, budget)))
                 .flatMap(register -> storedPeopleByFlat(
                                 addresses(register, lookup).values())

@@ -44,14 +44,16 @@ final class RegisterReader {
     private final DoorResolver doors;
     private final String givenCompound;
     private final Findings findings;
+    private final ColumnChoices choices;
     private final Map<Register.Address, List<Occupant>> households = new LinkedHashMap<>();
     private long sections;
     private Register.@Nullable Address previous;
 
     /** @param givenCompound for the rows that name none; may be empty */
-    RegisterReader(DoorResolver doors, String givenCompound, Findings findings, MemoryBudget budget) {
+    RegisterReader(DoorResolver doors, String givenCompound, ColumnChoices choices, Findings findings, MemoryBudget budget) {
         this.budget = budget;
         this.doors = doors;
+        this.choices = choices;
         this.givenCompound = givenCompound;
         this.findings = findings;
     }
@@ -82,8 +84,8 @@ final class RegisterReader {
         }
         List<Table> usable = new ArrayList<>();
         for (Table table :
-                Table.findAll(sheet, header -> RegisterColumns.meaningOf(header).isPresent())) {
-            RegisterColumns columns = new RegisterColumns(table);
+                Table.findAll(sheet, RegisterColumns::isHeader)) {
+            RegisterColumns columns = new RegisterColumns(table, choices);
             if (columns.has(Meaning.ROOM) || columns.has(Meaning.ADDRESS)) {
                 usable.add(withHeadings(table));
                 columns.twice()
@@ -128,7 +130,7 @@ final class RegisterReader {
     }
 
     private void read(Table table) {
-        RegisterColumns columns = new RegisterColumns(table);
+        RegisterColumns columns = new RegisterColumns(table, choices);
         reportLeftOut(table, columns);
         AddressReader addresses = new AddressReader(columns);
         NavigableMap<Integer, String> headings = headings(table);
@@ -255,7 +257,7 @@ final class RegisterReader {
         previous = address;
         budget.take(households.containsKey(address) ? 0 : FLAT_BYTES);
         occupants.forEach(each -> budget.take(PERSON_BYTES
-                + (long) DETAIL_BYTES * (each.phones().size() + each.tags().size())));
+                + (long) DETAIL_BYTES * (each.phones().size() + each.tags().size() + each.vehicles().plates().size() + each.vehicles().bays().size())));
         households.computeIfAbsent(address, key -> new ArrayList<>()).addAll(occupants);
         return door;
     }

@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.bandeng.chinese.PhoneNumber;
 import org.bandeng.community.PhoneContacts;
+import org.bandeng.inbox.RegisterLookup;
 import org.bandeng.nlu.PersonalData;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The header of a conversation.
@@ -26,6 +28,11 @@ record ContactCard(
 
     /** 我是张阿姨的女儿 and 我叫王师傅来修 name another person. */
     private static final Pattern SOMEBODY_ELSE = Pattern.compile("(?:阿姨|大爷|大妈|奶奶|爷爷|师傅|老师|先生|女士)?[的来去]");
+
+    /** Returns the name on the card, else the registered one; empty if there is neither. */
+    public String title(RegisterLookup.@Nullable Home listed) {
+        return name.isEmpty() && listed != null ? listed.name() : name;
+    }
 
     /** Finds the latest name and telephone number in a resident's messages. A name counts only if the resident says that it is theirs. */
     static PhoneContacts.ContactDetails suggest(PhoneContacts.ContactDetails known, List<String> messages) {

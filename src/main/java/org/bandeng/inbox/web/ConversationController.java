@@ -25,6 +25,7 @@ import org.bandeng.inbox.ConversationAccess;
 import org.bandeng.inbox.CorrectionOptions;
 import org.bandeng.inbox.DraftRepository;
 import org.bandeng.inbox.NoteRepository;
+import org.bandeng.inbox.RegisterLookup;
 import org.bandeng.inbox.StaffReplyService;
 import org.bandeng.media.MediaSource;
 import org.bandeng.notification.DeliveryAttemptRepository;
@@ -80,6 +81,7 @@ public class ConversationController {
     private final Times times;
     private final NoteRepository notes;
     private final PhoneContacts contacts;
+    private final RegisterLookup register;
     private final PlaceRepository places;
     private final StaffRepository staff;
     private final HomeVisitTasks homeVisits;
@@ -93,9 +95,6 @@ public class ConversationController {
                 staff.withAccounts()
                         .filter(member -> !member.id().equals(user.id()) && member.role() != StaffMember.Role.VIEWER)
                         .map(StaffMember::name));
-        model.addAttribute("tickets", access.visibilityOf(user).flatMapMany(visibility -> tickets.reportedBy(
-                        new ResidentId(id), TICKETS)
-                .filter(visibility::covers)));
         return resident(id)
                 .flatMap(resident -> populateModel(user, resident, null, model))
                 .thenReturn("inbox/resident");
@@ -155,6 +154,8 @@ public class ConversationController {
             StaffUser user, TicketVisibility visibility, Resident resident, ConversationAccess.Part part, Model model) {
         boolean everywhere = visibility.scope().isEverywhere();
         model.addAttribute("scoped", !everywhere)
+                .addAttribute("home", register.homeOf(resident, visibility))
+                .addAttribute("tickets", tickets.reportedBy(resident.id(), TICKETS).filter(visibility::covers))
                 .addAttribute("homeVisits", homeVisits.findOpen(resident.id()).filter(task -> part.messages()
                         .test(task.messageId())))
                 // An unfinished report has no place yet, and so is in no scope.

@@ -29,6 +29,7 @@ class RegisterReaderTest {
             place(3, Place.Kind.UNIT, "2单元", "翠竹苑3号楼2单元")));
 
     private final Findings findings = new Findings();
+    private ColumnChoices choices = new ColumnChoices(List.of());
 
     private static Place place(long id, Place.Kind kind, String name, String fullName) {
         return new Place(
@@ -37,7 +38,7 @@ class RegisterReaderTest {
 
     private Register read(List<Sheet> sheets) {
         return new RegisterReader(
-                        new DoorResolver(new PlaceLookup(DIRECTORY), Set.of()), "", findings, new MemoryBudget())
+                        new DoorResolver(new PlaceLookup(DIRECTORY), Set.of()), "", choices, findings, new MemoryBudget())
                 .read(sheets);
     }
 
@@ -161,6 +162,10 @@ class RegisterReaderTest {
             房号,姓名,本人电话,网格员,电话¶3-2-101,张三,13800000001,李四,13800000002 ‖ @101 张三[13800000001][]
             房号,户主,家庭成员,电话¶3-2-101,张三,李四 王五（租客）,13800000001.0 ‖ @101 张三[13800000001][] 李四[][] 王五[][租户]
             房号,姓名,电话¶3-2-101,张三/李四,13800000001 13800000002 ‖ @101 张三[13800000001][] 李四[13800000002][]
+            楼栋编号,单元编号,房屋编号,姓名¶3,2,101,张三 ‖ @101 张三[][]
+            楼幢编码,单元序号,房间号码¶3,2,101 ‖ @101
+            楼栋编号,楼栋名称,单元,房号¶17,3栋,2,101 ‖ @101
+            房屋编码,住址¶9001,3-2-101 ‖ @101
             房号,姓名,状态¶3-2-101,张三,已迁出¶3-2-102,李四（已故）、王五, ‖ @101¶@102 王五[][]
             楼栋,单元,房号,姓名¶3,2,101,张三¶同上,同上,同上,李四¶,,,制表人 王五 ‖ @101 张三[][] 李四[][]
             楼栋,单元,楼层,门牌¶3,2,1,东户¶3,2,2,东户¶3,2,12,A ‖ @1楼东¶@2楼东¶@12A
@@ -210,5 +215,33 @@ class RegisterReaderTest {
 
         assertThat(findings.mistakes())
                 .containsExactly(new Findings.Finding(Kind.NO_COMPOUND, "梅园", "", List.of(2), 1));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '‖', textBlock = """
+            姓名,车牌号,车位编号 ‖ 张三,宁a·12345（白色） 宁ＡD12345,B区 23号/b-024 ‖ 张三[宁A12345, 宁AD12345][B区23号, B-024]
+            业主,租户姓名,车牌 ‖ 张三,,宁A12345 ‖ 张三[宁A12345][]
+            业主,租户姓名,车牌 ‖ 张三,李四,宁A12345 ‖ 张三[][] 李四[][] [宁A12345][]
+            业主,车位,车主 ‖ 张三,23.0,李四 ‖ 张三[][] 李四[][23]
+            姓名,车牌,车位 ‖ 张三,43010219500203123X,430102 195002 03123X ‖ 张三[][]
+            姓名,车牌,车位 ‖ 张三,无,1月12日 ‖ 张三[][]
+            """)
+    void vehiclesGoToTheirOwner(String header, String row, String people) {
+        Register register = Register.fromText(read("房号," + header + "\n3-2-101," + row).toText());
+
+        assertThat(register.households().values().stream()
+                        .flatMap(List::stream)
+                        .map(each -> each.name() + each.vehicles().plates() + each.vehicles().bays())
+                        .collect(Collectors.joining(" ")))
+                .isEqualTo(people);
+    }
+
+    @Test
+    void theUserExplainsUnknownHeaders() {
+        choices = new ColumnChoices(List.of("ADDRESS:坐落", "NAME:当家人", "TAGS:身份证号"));
+
+        assertThat(lines(read("坐落,当家人,电话,身份证号\n3-2-101,张三,13800000001,没带")))
+                .containsExactly("翠竹苑3号楼2单元101 张三[13800000001][]");
+        assertThat(choices.questions()).extracting(ColumnChoices.Question::header).containsExactly("坐落", "当家人");
     }
 }

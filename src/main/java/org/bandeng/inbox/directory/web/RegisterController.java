@@ -1,10 +1,12 @@
 package org.bandeng.inbox.directory.web;
 
+import java.util.List;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.account.AuditLog;
 import org.bandeng.account.web.Uploads;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceRepository;
+import org.bandeng.community.register.ColumnChoices;
 import org.bandeng.community.register.RegisterImportService;
 import org.bandeng.community.spreadsheet.CellText;
 import org.bandeng.community.spreadsheet.ImportLimiter;
@@ -51,10 +53,11 @@ class RegisterController {
     @PostMapping(value = "/upload", consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
     Mono<String> preview(@RequestPart("file") FilePart file, Form form, Model model) {
         String compound = CellText.oneLine(form.optional("compound", MAX_NAME_LENGTH));
-        model.addAttribute("compound", compound).addAttribute("limit", MAX_ROWS);
+        ColumnChoices choices = new ColumnChoices(form.fields().getOrDefault("column", List.of()));
+        model.addAttribute("compound", compound).addAttribute("choices", choices).addAttribute("limit", MAX_ROWS);
         return Uploads.read(file, Spreadsheets.MAX_BYTES)
                 .onErrorMap(DataBufferLimitException.class, large -> Spreadsheets.tooLarge())
-                .flatMap(bytes -> registers.preview(bytes, compound, form.user().id()))
+                .flatMap(bytes -> registers.preview(bytes, compound, choices, form.user().id()))
                 .as(limiter::run)
                 .doOnNext(preview -> model.addAttribute("preview", preview)
                         .addAttribute(

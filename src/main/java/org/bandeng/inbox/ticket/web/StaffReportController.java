@@ -2,9 +2,13 @@ package org.bandeng.inbox.ticket.web;
 
 import java.time.Clock;
 import java.time.LocalDate;
+import java.util.List;
+import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.PhoneNumber;
 import org.bandeng.community.PhoneContacts;
+import org.bandeng.community.Place;
+import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffMember;
@@ -12,6 +16,7 @@ import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.data.ValidationException;
 import org.bandeng.inbox.CorrectionOptions;
+import org.bandeng.inbox.RegisterLookup;
 import org.bandeng.inbox.TicketActions;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.NewTicket;
@@ -41,6 +46,7 @@ class StaffReportController {
     private final TicketActions ticketActions;
     private final TransactionalOperator transaction;
     private final PhoneContacts phoneContacts;
+    private final RegisterLookup register;
     private final StaffRepository staff;
     private final CorrectionOptions corrections;
     private final PlaceRepository places;
@@ -64,24 +70,57 @@ class StaffReportController {
                 .map(place -> new Suggestion(corrections.categoryOf(words), place));
     }
 
+    /** A flat in which a caller may live. The name is empty if several people there share the number. */
+    record Caller(String name, String place) {}
+
+    /** It is a POST, so that names and numbers stay out of a proxy's log. */
+    @PostMapping("/inbox/report-caller")
+    @ResponseBody
+    Mono<List<Caller>> callers(Form form) {
+        return register.callers(form.value("name"), form.value("phone"), form.scope())
+                .map(all -> all.stream().map(each -> new Caller(each.name(), each.address())).toList());
+    }
+
     /** Opens a ticket. If validation fails, shows the form again with the entered values. */
     @PostMapping("/inbox/report")
     Mono<String> open(Form form, Model model) {
-        return Mono.defer(() -> open(form, reporter(form)))
+        return places.directory()
+                .map(directory -> placeOf(form, directory, model))
+                .flatMap(where -> open(form, where, reporter(form)))
                 .onErrorResume(
                         ValidationException.class,
                         rejected -> Mono.just(page(form, model.addAttribute("problem", rejected.code()))));
     }
 
+    /** Returns the typed place. If it fits several compounds, asks for one, unless somebody must go at once. */
+    private String placeOf(Form form, PlaceDirectory directory, Model model) {
+        String typed = form.optional("place", MAX_TEXT_LENGTH);
+        List<Place> fitting = dialogs.release().placeIn(typed, directory).places();
+        List<String> compounds = compoundsOf(fitting.stream(), directory);
+        if (compounds.size() < 2 || compounds.stream().anyMatch(typed::contains)) {
+            return typed;
+        }
+        if (form.has("compound") || form.has("unsure") || form.has("urgent")) {
+            return compounds.contains(form.value("compound")) ? form.value("compound") + typed : typed;
+        }
+        List<String> own = compoundsOf(fitting.stream().filter(place -> form.scope().contains(place.id())), directory);
+        model.addAttribute("compounds", own);
+        throw new ValidationException(own.isEmpty() ? "elsewhere" : "which-compound", "");
+    }
+
+    private static List<String> compoundsOf(Stream<Place> some, PlaceDirectory directory) {
+        return some.map(place -> directory.compoundOf(place).name()).distinct().toList();
+    }
+
     /** Opens a ticket on behalf of a resident who reported the problem to staff. */
     @PostMapping("/inbox/residents/{id}/tickets")
     Mono<String> openFor(@PathVariable long id, Form form) {
-        return open(form, Mono.just(new ResidentId(id)));
+        return open(form, form.optional("place", MAX_TEXT_LENGTH), Mono.just(new ResidentId(id)));
     }
 
-    private Mono<String> open(Form form, Mono<ResidentId> reporter) {
+    private Mono<String> open(Form form, String typedPlace, Mono<ResidentId> reporter) {
         String words = Mentions.requireNone(form.optional("words", MAX_TEXT_LENGTH));
-        String where = Mentions.requireNone(form.optional("place", MAX_TEXT_LENGTH));
+        String where = Mentions.requireNone(typedPlace);
         ValidationException.require(form.has("category") && !words.isEmpty() && !where.isEmpty(), "incomplete", "");
         String category = form.value("category");
         String title = corrections.titleOf(category);

@@ -18,6 +18,8 @@ import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.inbox.AccessService;
 import org.bandeng.inbox.CorrectionOptions;
 import org.bandeng.inbox.ReadMarkRepository;
+import org.bandeng.inbox.RegisterLookup;
+import org.bandeng.inbox.parking.CarOwnerLookup;
 import org.bandeng.inbox.web.ConversationController;
 import org.bandeng.inbox.web.ThreadLine;
 import org.bandeng.ticket.Actor;
@@ -78,6 +80,8 @@ class TicketController {
     private final IssueRepository issues;
     private final TicketTaskService tasks;
     private final PhoneContacts phoneContacts;
+    private final RegisterLookup register;
+    private final CarOwnerLookup carOwners;
     private final CallerVisibility callers;
     private final TicketViewers ticketViewers;
     private final Times times;
@@ -139,6 +143,10 @@ class TicketController {
                 .cache();
         model.addAttribute("ticket", visibility.mask(ticket))
                 .addAttribute("details", lists.details(List.of(ticket)).next())
+                .addAttribute("reporterName", phoneContacts.nameOf(ticket.resident()))
+                .addAttribute("reporterHome", residents.find(ticket.resident()).flatMap(reporter -> register.homeOf(reporter, visibility)))
+                .addAttribute("cars", carOwners.cars(ticket, visibility))
+                .addAttribute("bays", carOwners.bays(ticket, visibility))
                 .addAttribute("opened", times.show(ticket.openedAt()))
                 .addAttribute("due", formatter.due(ticket))
                 .addAttribute("place", places.directory().map(directory -> directory.nameOf(ticket.place())))

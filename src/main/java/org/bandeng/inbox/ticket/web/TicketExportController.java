@@ -3,6 +3,7 @@ package org.bandeng.inbox.ticket.web;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDateTime;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,6 +21,7 @@ import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffRepository;
+import org.bandeng.community.household.HouseholdService;
 import org.bandeng.inbox.AccessService;
 import org.bandeng.inbox.web.ListFilter;
 import org.bandeng.ticket.CallerVisibility;
@@ -81,6 +83,7 @@ class TicketExportController {
     private final SurveyService surveys;
     private final StaffRepository staff;
     private final PhoneContacts contacts;
+    private final HouseholdService households;
     private final CallerVisibility callers;
     private final MessageSource words;
     private final Clock clock;
@@ -136,13 +139,18 @@ class TicketExportController {
     private Mono<Related> lookUp(List<Ticket> batch, TicketVisibility visibility) {
         List<ResidentId> residents = batch.stream().map(Ticket::resident).toList();
         return callers.hiddenAmong(residents, visibility)
-                .flatMap(hidden -> contacts.namesOf(residents.stream()
-                        .filter(each -> !hidden.contains(each))
-                        .toList()))
+                .flatMap(hidden -> namesOf(residents.stream().filter(each -> !hidden.contains(each)).toList(), visibility))
                 .flatMap(reporters -> surveys.ratingsOf(batch)
                         .zipWith(
                                 lists.details(batch).collectMap(TicketQueries.Details::id),
                                 (ratings, details) -> new Related(reporters, ratings, details)));
+    }
+
+    private Mono<Map<ResidentId, String>> namesOf(List<ResidentId> residents, TicketVisibility visibility) {
+        return households
+                .registeredNames(visibility.seesResidents() ? residents : List.of(), visibility.scope())
+                .concatWith(contacts.namesOf(residents))
+                .collect(HashMap::new, Map::putAll);
     }
 
     private Stream<Object> details(

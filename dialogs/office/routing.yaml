@@ -31,6 +31,11 @@ routes:
   - for: [property-mgmt, illegal-building, policy-question, praise]
     level: community
 
+# 谁管哪类事：不用写，按员工表里的职务派（照明给电工，垃圾给保洁）。要换人，写职务或者姓名；[] 是留给派单员。
+# trades:
+#   greening: [保洁员, 王建国]
+#   water-power-gas-heating/power: [值班电工]
+
 # 办结以后：过多久再问一次，过多久没人回就记作“未确认”，多少人说好了才算好，过多久回头问还好不好（never 不问）。
 after: { remind: 1d, unconfirmed: 3d, share: 50%, check: 28d }
 

@@ -4,6 +4,7 @@ import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,9 @@ public final class RoleAssignments {
             Grid.Kind.BRANCH);
 
     private final Map<String, List<AreaRole>> byRole = new HashMap<>();
+    private final Map<Trade, List<String>> titlesByTrade = new EnumMap<>(Trade.class);
+    private final Map<String, List<AreaRole>> byName;
+    private final Map<StaffId, List<AreaRole>> byHolder;
     private final Workload workload;
 
     public RoleAssignments(Collection<AreaRole> posts) {
@@ -40,6 +44,31 @@ public final class RoleAssignments {
         this.workload = workload;
         posts.forEach(areaRole -> byRole.computeIfAbsent(areaRole.role(), role -> new ArrayList<>())
                 .add(areaRole));
+        byHolder = posts.stream().collect(Collectors.groupingBy(post -> post.holder().id()));
+        byName = posts.stream().collect(Collectors.groupingBy(post -> post.holder().name()));
+        byRole.keySet().stream().sorted().forEach(title -> Trade.of(title)
+                .forEach(trade -> titlesByTrade.computeIfAbsent(trade, any -> new ArrayList<>()).add(title)));
+    }
+
+    public Workload workload() {
+        return workload;
+    }
+
+    /** Returns the office's titles for a trade. */
+    public List<String> titlesOf(Trade trade) {
+        return titlesByTrade.getOrDefault(trade, List.of());
+    }
+
+    /** Returns all titles, with those of one trade side by side. */
+    public List<String> titles() {
+        return Stream.concat(titlesByTrade.values().stream().flatMap(List::stream), byRole.keySet().stream().sorted())
+                .distinct()
+                .toList();
+    }
+
+    /** Whether anybody has a title at a place, on duty or not. */
+    public boolean isHeldAt(String title, @Nullable Place place, PlaceDirectory directory) {
+        return roles(title).anyMatch(post -> areaSize(post, place, directory).isPresent());
     }
 
     /**
@@ -50,9 +79,15 @@ public final class RoleAssignments {
      */
     public List<StaffMember> onDutyFor(
             String role, @Nullable Place place, PlaceDirectory directory, LocalDateTime now) {
+        return onDutyFor(List.of(role), place, directory, now);
+    }
+
+    /** Does the same for several titles or names, which count as equals. */
+    public List<StaffMember> onDutyFor(
+            List<String> titles, @Nullable Place place, PlaceDirectory directory, LocalDateTime now) {
         // The counts must not change during the sort.
         Map<StaffId, Integer> jobs = new HashMap<>();
-        return roles(role)
+        return titles.stream().flatMap(this::roles)
                 .filter(areaRole ->
                         areaRole.holder().isReachable() && areaRole.duty().isOpen(now))
                 .map(areaRole -> areaSize(areaRole, place, directory).map(size -> Map.entry(size, areaRole)))
@@ -88,15 +123,20 @@ public final class RoleAssignments {
                 .toList();
     }
 
-    /** Returns the places of a kind that no holder of the role covers, even through a larger area. */
+    /** Returns the places of a kind that neither the role nor a 管家 or 网格员 covers, even through a larger area. */
     public List<Place> uncoveredPlaces(String role, Place.Kind kind, PlaceDirectory directory) {
-        if (roles(role).anyMatch(each -> each.place() == null && each.grid() == null)) {
+        List<AreaRole> posts = Stream.of(List.of(role), titlesOf(Trade.STEWARD), titlesOf(Trade.GRID_WORKER))
+                .flatMap(List::stream)
+                .filter(title -> title.equals(role) || !Trade.isSuperior(title))
+                .flatMap(this::roles)
+                .toList();
+        if (posts.stream().anyMatch(each -> each.place() == null && each.grid() == null)) {
             return List.of();
         }
         Set<PlaceId> places =
-                roles(role).flatMap(each -> Stream.ofNullable(each.place())).collect(Collectors.toSet());
+                posts.stream().flatMap(each -> Stream.ofNullable(each.place())).collect(Collectors.toSet());
         Set<GridId> grids =
-                roles(role).flatMap(each -> Stream.ofNullable(each.grid())).collect(Collectors.toSet());
+                posts.stream().flatMap(each -> Stream.ofNullable(each.grid())).collect(Collectors.toSet());
         return directory.ofKind(kind).stream()
                 .filter(place ->
                         directory.selfAndAncestors(place).stream().noneMatch(each -> places.contains(each.id())))
@@ -106,14 +146,16 @@ public final class RoleAssignments {
 
     /** Returns a staff member's area roles. */
     public List<AreaRole> of(StaffId staff) {
-        return byRole.values().stream()
-                .flatMap(List::stream)
-                .filter(areaRole -> areaRole.holder().id().equals(staff))
-                .toList();
+        return byHolder.getOrDefault(staff, List.of());
+    }
+
+    /** Somebody without a role works the office's hours. */
+    public boolean isOnDuty(StaffId staff, BusinessCalendar office, LocalDateTime now) {
+        return of(staff).isEmpty() ? office.isOpen(now) : of(staff).stream().anyMatch(role -> role.duty().isOpen(now));
     }
 
     private Stream<AreaRole> roles(String role) {
-        return byRole.getOrDefault(role, List.of()).stream();
+        return byRole.getOrDefault(role, byName.getOrDefault(role, List.of())).stream();
     }
 
     /** Returns the size rank of the role's area; empty if the place is outside it. */

@@ -230,6 +230,14 @@ public class StaffRepository implements PersonalDataStore {
                 .delayUntil(added -> cache.changed(Part.STAFF));
     }
 
+    /** Gives a colleague their first login; empty if they have one or have left. Fails like {@link #add}. */
+    public Mono<StaffMember> addLogin(StaffId id, String username, StaffMember.Role role, String passwordHash) {
+        return sql.queryFirst(StaffMember.class, """
+                        update staff set username = $2, role = $3, password_hash = $4
+                        where id = $1 and username is null and left_at is null returning""" + COLUMNS, id, username, role, passwordHash)
+                .delayUntil(added -> cache.changed(Part.STAFF));
+    }
+
     /** Changes an account's role and invalidates its sessions. */
     public Mono<Void> changeRole(StaffId id, StaffMember.Role role) {
         return sql.execute("""

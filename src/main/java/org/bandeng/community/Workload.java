@@ -13,16 +13,26 @@ public class Workload {
 
     private final Map<Long, StaffId> assignees = new HashMap<>();
     private final Map<StaffId, Integer> counts = new HashMap<>();
+    private final Map<StaffId, Integer> opening = new HashMap<>();
     private final Map<Long, Optional<StaffId>> sinceReload = new HashMap<>();
 
     public synchronized int of(StaffId staff) {
-        return counts.getOrDefault(staff, 0);
+        return counts.getOrDefault(staff, 0) + opening.getOrDefault(staff, 0);
     }
 
     /** Records who has a ticket; null if it has ended or nobody has it. */
     public synchronized void put(long ticket, @Nullable StaffId assignee) {
         sinceReload.put(ticket, Optional.ofNullable(assignee));
         count(ticket, assignee);
+    }
+
+    /** Counts a new ticket from the choice of its assignee until it has an id. */
+    public <T> Mono<T> whileOpening(@Nullable StaffId assignee, Mono<T> ticket) {
+        return assignee == null ? ticket : Mono.using(() -> reserve(assignee, 1), held -> ticket, held -> reserve(assignee, -1), false);
+    }
+
+    private synchronized int reserve(StaffId assignee, int tickets) {
+        return opening.merge(assignee, tickets, Integer::sum);
     }
 
     /** Replaces everything with the stored assignees by ticket. What is recorded while they load stays. */

@@ -53,6 +53,7 @@ final class ScriptWarnings {
                             Problem.at(file, text, script.head().about().contains(word) ? "about:" : word, message)));
         }
         if (script.opensTicket()
+                && !release.config(Routing.class).trades().containsKey(script.name())
                 && release.config(Routing.class).routes().stream()
                         .noneMatch(route -> route.categories().contains(script.name())
                                 || route.categories().isEmpty() && !Boolean.TRUE.equals(route.urgent()))) {

@@ -2,11 +2,16 @@ package org.bandeng.community;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.r2dbc.pool.ConnectionPool;
+import io.r2dbc.spi.ConnectionFactory;
+import java.time.Clock;
 import org.bandeng.data.Sql;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.r2dbc.connection.R2dbcTransactionManager;
+import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -15,14 +20,20 @@ import reactor.util.context.Context;
 class DirectoryCacheIT {
 
     private final TestProgram program = TestEnvironment.program();
-    private final StaffRepository staff = program.bean(StaffRepository.class);
-    private final TransactionalOperator transaction = program.bean(TransactionalOperator.class);
+
+    /** The shared program's pool has no second connection for a reader beside a transaction. */
+    private final ConnectionFactory connections = program.bean(ConnectionPool.class).unwrap();
+
+    private final Sql sql = new Sql(DatabaseClient.create(connections));
+    private final DirectoryCache cache = new DirectoryCache(sql);
+    private final StaffRepository staff = new StaffRepository(sql, program.bean(Secrets.class), Clock.systemUTC(), cache);
+    private final TransactionalOperator transaction = TransactionalOperator.create(new R2dbcTransactionManager(connections));
     private final StaffId wu = staff.add("wu" + System.nanoTime(), "吴敏", StaffMember.Role.VIEWER, "{noop}x").block().id();
     private final Mono<StaffMember.Role> role = staff.find(wu).map(StaffMember::role);
 
     @AfterEach
     void leave() {
-        staff.deactivate(wu).block();
+        program.bean(StaffRepository.class).deactivate(wu).block();
     }
 
     @Test
@@ -43,9 +54,9 @@ class DirectoryCacheIT {
 
     @Test
     void pollNoticesAnotherInstancesChange() {
-        program.bean(DirectoryCache.class).poll().then(role).block();
+        cache.poll().then(role).block();
         program.bean(Sql.class).execute("update staff set role = 'handler' where id = $1", wu).block();
 
-        assertThat(program.bean(DirectoryCache.class).poll().then(role).block()).isEqualTo(StaffMember.Role.HANDLER);
+        assertThat(cache.poll().then(role).block()).isEqualTo(StaffMember.Role.HANDLER);
     }
 }

@@ -1,5 +1,6 @@
 package org.bandeng.community.importer;
 
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -10,6 +11,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.bandeng.community.Trade;
 import org.bandeng.community.spreadsheet.CellText;
 import org.bandeng.community.spreadsheet.ColumnNames;
 import org.bandeng.community.spreadsheet.NumberList;
@@ -32,7 +34,7 @@ final class ColumnMapping {
     }
 
     private static final Set<Field> ONLY_OF_PEOPLE =
-            EnumSet.of(Field.NAME, Field.ROLE, Field.SCOPE, Field.RANK, Field.DUTY, Field.CODE);
+            EnumSet.of(Field.NAME, Field.ROLE, Field.DEPARTMENT, Field.SCOPE, Field.RANK, Field.DUTY, Field.CODE);
 
     private static final Set<Field> ONLY_OF_PLACES =
             EnumSet.of(Field.UNIT_COUNT, Field.ALIASES, Field.OFFICE, Field.POSITION, Field.LONGITUDE, Field.LATITUDE);
@@ -43,6 +45,8 @@ final class ColumnMapping {
     private static final Pattern COUNT = Pattern.compile("\\((?:个|数|个数|数量|栋|幢)\\)");
 
     private static final Pattern BUILDINGS = Pattern.compile("楼[栋号幢]|[0-9一二三四五六七八九十](?:号楼|[栋幢座#]|单元)");
+
+    private static final Pattern DEPARTMENT = Pattern.compile("部门|班组|科室|组别|条线|分工|分管|职责|专业|擅长|工种|岗位|职务|类别|负责(?:工作|事项|内容)|工作内容");
 
     private static final int SAMPLE_ROWS = 50;
     private static final int MAX_LIST_LENGTH = 200;
@@ -74,6 +78,7 @@ final class ColumnMapping {
         findAddress();
         findNamesOfPlaces();
         findBuildingsOfGrids();
+        findTrades();
         people = listsPeople(titleNamesRole);
         dialect =
                 hasHeaders(Field::code) ? Dialect.EXPORT : hasHeaders(Field::ownHeader) ? Dialect.OWN : Dialect.OFFICE;
@@ -232,6 +237,28 @@ final class ColumnMapping {
         }
     }
 
+    /** 部门, 分工 and a 工种 beside 职务 complete the titles. In a table without titles, they stand for them. */
+    private void findTrades() {
+        if (!has(Field.NAME) || has(Field.ROOM, Field.ADDRESS)) {
+            return;
+        }
+        columnsOf(Field.ROLE).stream()
+                .filter(table::hasValues)
+                .sorted(Comparator.comparing(column -> !List.of(Field.ROLE.code(), Field.ROLE.ownHeader()).contains(column.header())))
+                .skip(1)
+                .filter(column -> !chosen.contains(column))
+                .forEach(column -> fields.put(column, Field.DEPARTMENT));
+        List<Column> areas = unreadAreas();
+        table.columns().stream()
+                .filter(column -> !chosen.contains(column) && !fields.containsKey(column) && !areas.contains(column))
+                .filter(column -> DEPARTMENT.matcher(ColumnNames.plain(column.header())).find())
+                .filter(column -> sample(column).stream().anyMatch(cell -> cell.length() <= MAX_LIST_LENGTH && !Trade.of(cell).isEmpty()))
+                .forEach(column -> fields.put(column, Field.DEPARTMENT));
+        if (!has(Field.ROLE)) {
+            columnsOf(Field.DEPARTMENT).stream().findFirst().ifPresent(column -> fields.put(column, Field.ROLE));
+        }
+    }
+
     private boolean holdsBuildings(Column column) {
         return table.hasValues(column)
                 && sample(column).stream()
@@ -281,7 +308,7 @@ final class ColumnMapping {
                 .containsAll(required.stream().map(header).toList());
     }
 
-    /** Beside 负责楼栋, the columns 楼栋 and 网格 say where a person lives or belongs. */
+    /** Beside 负责楼栋, the column 楼栋 says where a person lives. */
     private void keepOneScope() {
         fields.values().remove(Field.ADDRESS);
         if (has(Field.SCOPE)) {
@@ -291,7 +318,7 @@ final class ColumnMapping {
                             && !chosen.contains(each.getKey())
                             && ColumnNames.plain(each.getKey().header()).startsWith("单元"));
         }
-        if (has(Field.SCOPE, Field.BUILDING, Field.SPOT)) {
+        if (has(Field.SCOPE, Field.BUILDING, Field.SPOT) && (dialect != Dialect.OFFICE || !has(Field.GRID))) {
             fields.values().removeAll(GRIDS);
         }
         if (has(Field.NAME) && has(Field.ROLE)) {

@@ -114,7 +114,7 @@ final class DirectoryReader {
                 roles,
                 !offline || !known.compounds().isEmpty());
         afterPlaces.forEach(step -> step.accept(people));
-        DirectoryRows rows = new DirectoryRows(places.rows(), people.rows());
+        DirectoryRows rows = new DirectoryRows(people.withGrids(places.rows(), stored), people.rows());
         budget.take(IMPORTED_ROW_BYTES * (rows.places().size() + rows.people().size()));
         return new Result(rows, findings.toReading());
     }

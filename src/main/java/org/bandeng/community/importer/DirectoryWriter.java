@@ -131,6 +131,7 @@ class DirectoryWriter {
         Map<String, String> names = new LinkedHashMap<>();
         rows.forEach(row -> names.putIfAbsent(row.code(), row.name()));
         return staffIds()
+                .delayUntil(ids -> findAccounts(names, ids))
                 .delayUntil(ids -> drawIds("staff", names.keySet(), ids))
                 .delayUntil(ids -> saveStaff(names, ids))
                 .delayUntil(ids -> contacts.savePhones(rows.stream()
@@ -164,6 +165,21 @@ class DirectoryWriter {
                     return ids;
                 });
     }
+
+    /** Somebody who got their login before the first import is the same person, unless there are namesakes. */
+    private Mono<Void> findAccounts(Map<String, String> names, Map<String, Long> ids) {
+        Map<String, List<String>> codesByName = names.entrySet().stream()
+                .collect(Collectors.groupingBy(Map.Entry::getValue, Collectors.mapping(Map.Entry::getKey, Collectors.toList())));
+        return sql.query(Account.class, """
+                        select min(id) as id, name from staff s where left_at is null group by name
+                        having count(*) = 1 and bool_and(code is null and username is not null and not exists (select from post where staff_id = s.id))""")
+                .doOnNext(account -> Optional.ofNullable(codesByName.get(account.name))
+                        .filter(codes -> codes.size() == 1)
+                        .ifPresent(codes -> ids.putIfAbsent(codes.get(0), account.id)))
+                .then();
+    }
+
+    private record Account(long id, String name) {}
 
     private Mono<Void> saveStaff(Map<String, String> names, Map<String, Long> ids) {
         return sql.execute(

@@ -31,6 +31,8 @@ enum Field implements Coded {
             "",
             "负责人 责任人 包联人 红管家 红色管家 管家 楼栋管家 物业管家 客服管家 维修工 维修人员 水电工 楼栋长 楼长 栋长 楼组长 楼门长 单元长 网格员 专职网格员 网格长 微网格长 微网格员 物业维修 维修员 维修师傅 包楼干部"),
     ROLE("职务", "职位 岗位 角色 担任职务 工作岗位 职务/岗位 岗位/职务 工种 jobtitle"),
+    /** A department or a list of tasks. It tells the trade where the title does not. */
+    DEPARTMENT("", ""),
     SCOPE(
             "管哪里",
             "负责楼栋 负责楼号 负责楼幢 负责楼宇 负责楼栋单元 负责区域 负责范围 负责片区 负责地点 责任区 责任区域 责任范围 责任楼栋 责任片区 管辖范围 管辖区域 管辖楼栋 "
@@ -83,6 +85,6 @@ enum Field implements Coded {
 
     /** Whether several columns may have this meaning. */
     boolean isRepeatable() {
-        return this == ALIASES || this == HOLDER || this == DUTY || this == PHONE || !isImported();
+        return this == ALIASES || this == DEPARTMENT || this == HOLDER || this == DUTY || this == PHONE || !isImported();
     }
 }

@@ -13,8 +13,11 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bandeng.community.StaffContacts;
+import org.bandeng.community.Trade;
 import org.bandeng.community.importer.ColumnMapping.Dialect;
 import org.bandeng.community.importer.DirectoryMistake.Kind;
 import org.bandeng.community.importer.Findings.Options;
@@ -117,6 +120,22 @@ final class PeopleReader {
                 .toList();
     }
 
+    /** Adds to the places that were read the grids that a staff sheet names beside them. A place keeps a grid that it has. */
+    List<DirectoryFile.Row> withGrids(List<DirectoryFile.Row> read, DirectoryRows before) {
+        List<DirectoryFile.Row> all = before.with(new DirectoryRows(read, List.of())).places();
+        Set<List<String>> inGrids = all.stream().filter(row -> !row.grid().isEmpty()).map(DirectoryFile.Row::path).collect(Collectors.toSet());
+        Map<List<String>, DirectoryFile.Row> rows = new LinkedHashMap<>();
+        read.forEach(row -> rows.put(row.path(), row));
+        for (DirectoryFile.Row row : all) {
+            List<String> path = row.path();
+            List<String> grid = scopes.gridOf(String.join("", path));
+            if (!grid.isEmpty() && IntStream.rangeClosed(1, path.size()).noneMatch(end -> inGrids.contains(path.subList(0, end)))) {
+                rows.put(path, new DirectoryFile.Row(path, row.kinds(), row.aliases(), row.position(), grid, row.office()));
+            }
+        }
+        return List.copyOf(rows.values());
+    }
+
     private void startTable() {
         postsInTable.clear();
         namesInTable.clear();
@@ -209,15 +228,23 @@ final class PeopleReader {
         if (!row.is(Dialect.OFFICE) || roles.contains(written)) {
             return checked(row, header, written).stream().toList();
         }
-        List<String> listed = Stream.of(written.split("[、,，;；/\\n]|(?<=..)兼任?(?!职)", -1))
+        List<String> listed = Stream.of(written.split("(?:[、,，;；/\\n]|(?<=..)兼任?(?!职))(?![^(（]*[)）])", -1))
                 .map(role -> PersonNames.withoutPadding(role.strip()))
                 .filter(role -> !role.isEmpty())
+                .map(role -> roles.contains(role) ? role : UsualRoles.completed(role, detailsOf(row)))
                 .toList();
         row.readAs(header, written, String.join(" + ", listed));
         return listed.stream()
                 .flatMap(role -> checked(row, header, role).stream())
                 .distinct()
                 .toList();
+    }
+
+    /** A department is often written once for its rows, or as a heading. 负责区域 may name tasks. */
+    private List<String> detailsOf(DirectoryRow row) {
+        Stream<String> cells = row.table().columnsOf(Field.DEPARTMENT).stream()
+                .map(column -> row.cell(column).isEmpty() && column.header().contains("部") ? row.above(column) : row.cell(column));
+        return Stream.concat(cells, Stream.of(row.heading(), scopes.tasksIn(row))).toList();
     }
 
     /** Returns the one role that the row's heading or the nearest title names; empty if there is none, or several. */
@@ -243,22 +270,21 @@ final class PeopleReader {
 
     private List<String> askForRole(DirectoryRow row, String column, String likely) {
         List<String> options =
-                Stream.concat(roles.stream(), Stream.of(LEAVE_OUT)).toList();
+                Stream.concat(roles.stream(), Stream.of(likely, LEAVE_OUT)).filter(each -> !each.isEmpty()).distinct().toList();
         String answer = row.ask(column, Kind.WHICH_ROLE, new Options(options, likely, false), row.section());
         return answer.isEmpty() || answer.equals(LEAVE_OUT) ? List.of() : List.of(answer);
     }
 
-    /** A person whose role the routing does not know gets no tickets. The user may say which role is meant. */
+    /** A title that names no trade gets no tickets by itself. The user may say which role is meant. */
     private Optional<String> checked(DirectoryRow row, String column, String role) {
-        if (roles.isEmpty() || roles.contains(role)) {
+        if (roles.isEmpty() || roles.contains(role) || !Trade.of(role).isEmpty()) {
             return Optional.of(role);
         }
         List<String> options = new ArrayList<>(List.of(role));
         options.addAll(roles);
         options.add(LEAVE_OUT);
-        String likely = row.is(Dialect.OFFICE) ? UsualRoles.meantBy(role, roles).orElse(role) : role;
         return Optional.of(row.ask(
-                        column, Kind.UNKNOWN_ROLE, new Options(options, likely, false), role, String.join("、", roles)))
+                        column, Kind.UNKNOWN_ROLE, new Options(options, role, false), role, String.join("、", roles)))
                 .filter(answer -> !answer.equals(LEAVE_OUT));
     }
 

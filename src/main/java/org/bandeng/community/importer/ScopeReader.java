@@ -8,6 +8,8 @@ import static org.bandeng.community.importer.DirectoryQuestion.RANGE;
 
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.Grid;
+import org.bandeng.community.Trade;
 import org.bandeng.community.importer.ColumnMapping.Dialect;
 import org.bandeng.community.importer.DirectoryMistake.Kind;
 import org.bandeng.community.importer.Findings.Options;
@@ -32,12 +35,16 @@ final class ScopeReader {
     private static final Pattern WHOLE_COMMUNITY =
             Pattern.compile("全部|所有|全域|全区|不限|all|(?:全|整个|本)(?:社区|辖区)|(?:全部|所有|各)小区");
     private static final Pattern WHOLE_COMPOUND = Pattern.compile("(?:全|整个|本)(?:小区|园区)|(?:全部|所有)楼栋");
+    private static final Pattern NUMBERED = Pattern.compile("[0-9一二三四五六七八九十](?:号|[#栋幢座楼]|单元|$)|除");
+    private static final Pattern TASKS = Pattern.compile("工作|全面|统筹|管理|事务|服务|财务|党[建务]|值班|办公|机动|公共|公区|外围|^园区|^小区|^[全各]|所有");
+    private static final Pattern ONE_GRID = Pattern.compile("(?![全各]|所有)[^-~至和、,，;；\\n]{1,50}");
     private static final List<Field> GRIDS = List.of(Field.BRANCH, Field.GRID, Field.MICRO_GRID);
 
     private final KnownPlaces known;
     private final CompoundHints hints;
     private final boolean checked;
     private final Map<String, Set<String>> storedScopesByName;
+    private final Map<String, Set<String>> gridsByArea = new HashMap<>();
 
     /** @param checked false if no places are known, so that scopes can only be spelt out */
     ScopeReader(KnownPlaces known, List<PeopleFile.Row> stored, boolean checked) {
@@ -67,7 +74,9 @@ final class ScopeReader {
                 .orElse(Field.SCOPE);
         String compound = field == Field.COMPOUND ? "" : compoundOf(row);
         if (!row.cell(field).isEmpty()) {
-            return read(row, field, compound, row.cell(field));
+            List<String> areas = read(row, field, compound, row.cell(field));
+            rememberGrid(row, areas);
+            return areas;
         }
         String answer = row.is(Dialect.EXPORT) ? EVERYWHERE : askForBlank(row, field, compound);
         return switch (answer) {
@@ -76,6 +85,27 @@ final class ScopeReader {
             case "", LEAVE_OUT -> List.of();
             default -> read(row, Field.COMPOUND, "", compound);
         };
+    }
+
+    private void rememberGrid(DirectoryRow row, List<String> areas) {
+        if (ONE_GRID.matcher(row.cell(Field.GRID)).matches()) {
+            String written = gridPath(row, Field.GRID, row.cell(Field.GRID));
+            List<String> meant = known.grids(written);
+            areas.forEach(area -> gridsByArea.computeIfAbsent(area, any -> new HashSet<>()).addAll(meant.isEmpty() ? List.of(written) : meant));
+        }
+    }
+
+    /** Returns the names of the grid that stands beside a place; empty if there is none, or rows disagree. */
+    List<String> gridOf(String place) {
+        Set<String> grids = gridsByArea.getOrDefault(place, Set.of());
+        List<String> names = grids.size() == 1 ? List.of(grids.iterator().next().split(Grid.SEPARATOR, -1)) : List.of();
+        return names.size() > GRIDS.size() || names.contains("") ? List.of() : names;
+    }
+
+    /** Returns a row's scope if that names no known place, so that it may name tasks; else an empty string. */
+    String tasksIn(DirectoryRow row) {
+        String written = row.cell(Field.SCOPE);
+        return known.has(written) || NUMBERED.matcher(written).find() || !KnownPlaces.findIn(known.compounds(), written).isEmpty() ? "" : written;
     }
 
     private String compoundOf(DirectoryRow row) {
@@ -125,7 +155,7 @@ final class ScopeReader {
             row.notice(header, Notice.UNCHECKED, "");
             areas = row.is(Dialect.EXPORT) && areas.size() == 1 ? List.of(written) : areas;
         }
-        if (!areas.isEmpty()) {
+        if (!areas.isEmpty() && !areas.contains("")) {
             row.readAs(header, written, String.join("、", areas));
         }
         return areas;
@@ -207,10 +237,32 @@ final class ScopeReader {
         }
 
         private List<String> fail(String text) {
-            if (!undecided) {
-                row.mistake(header, Kind.SCOPE, DirectoryTable.excerpt(text));
+            if (undecided) {
+                return List.of();
             }
-            return List.of();
+            if (row.is(Dialect.EXPORT) || !row.table().has(Field.NAME) || NUMBERED.matcher(text).find()) {
+                row.mistake(header, Kind.SCOPE, DirectoryTable.excerpt(text));
+                return List.of();
+            }
+            return settle();
+        }
+
+        /** 全面工作 and 前台接待 say what somebody does. They probably do it in their row's grid or compound, or else everywhere. */
+        private List<String> settle() {
+            List<String> compounds = known.compounds().stream().map(Node::name).toList();
+            List<String> near = Stream.of(
+                            row.cell(Field.GRID).isEmpty() ? Stream.<String>empty() : known.grids(row.cell(Field.GRID)).stream(),
+                            known.compound(compound).map(Node::name).stream(),
+                            compounds.stream().filter(written::contains))
+                    .flatMap(names -> names)
+                    .distinct()
+                    .toList();
+            List<String> options = Stream.of(near, List.of(EVERYWHERE), compounds, List.of(LEAVE_OUT)).flatMap(List::stream).distinct().toList();
+            boolean tasks = !written.contains("网格") && (TASKS.matcher(written).find() || !Trade.of(written).isEmpty());
+            boolean likely = tasks && (compound.isEmpty() || !near.isEmpty()) && !NUMBERED.matcher(written).find();
+            String answer = row.ask(header, Kind.NOT_A_PLACE, new Options(options, likely ? options.get(0) : "", false),
+                    DirectoryTable.excerpt(written), String.join("、", near));
+            return answer.isEmpty() || answer.equals(LEAVE_OUT) ? List.of() : List.of(answer.equals(EVERYWHERE) ? "" : answer);
         }
 
         private Optional<String> find(String text) {

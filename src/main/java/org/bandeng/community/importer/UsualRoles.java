@@ -1,43 +1,46 @@
 package org.bandeng.community.importer;
 
+import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bandeng.community.Trade;
 
-/** Finds the role that gets tickets behind an office's own word for it: 楼栋管家 is a 红管家, and 水电工 does 物业维修. */
+/** Finds people's titles in what stands around their names: headings, departments and lists of tasks. */
 final class UsualRoles {
 
-    /** Words for the same work, the narrowest first. A 楼栋长 is usually a resident, and is not assumed to take tickets. */
-    private static final List<Pattern> TRADES = Stream.of("管家", "管家|网格员", "维修|修理|水电|水暖|电工|管道|疏通|门窗|开锁|防水|[木瓦泥]工")
-            .map(Pattern::compile)
-            .toList();
-
-    private static final Pattern SUPERIOR = Pattern.compile("经理|主管|主任|总监");
+    private static final int MAX_DETAIL_LENGTH = 30;
 
     /** 维修记录 and 维修工单 list residents, so 维修 counts only alone or as a word for people. */
-    private static final Pattern STAFF = Pattern.compile("管家|网格员|维修(?:$|人员|师傅|工(?![单程作])|[员组班队部]|名单|通讯录)|水电工|电工");
+    private static final Pattern STAFF = Pattern.compile("管家|网格员|(?:维修|保洁|保安|秩序|绿化|工程|客服)(?:$|人员|师傅|工(?![单程作])|[员组班队部]|(?=名单|通讯录))|水[电暖]工|电工");
 
     private static final Pattern NUMBERED = Pattern.compile("(?:[一二三四五六七八九十]{1,2}、|[(（][一二三四五六七八九十]{1,2}[)）]).+");
 
     private UsualRoles() {}
 
-    /** Returns the role for the same work as a written one; empty if there is none. */
-    static Optional<String> meantBy(String written, Set<String> roles) {
-        return TRADES.stream()
-                .filter(trade -> trade.matcher(written).find())
-                .flatMap(trade -> roles.stream().filter(trade.asPredicate()))
-                .filter(role -> !SUPERIOR.matcher(written + role).find())
-                .findFirst();
+    /** Adds the first detail that tells a title's trade better: 主管（工程部）, 维修工（水暖）. */
+    static String completed(String title, List<String> details) {
+        Set<Trade> own = Trade.of(title);
+        if (!own.stream().allMatch(Trade::isGeneral) || title.contains("项目") || title.endsWith("）")) {
+            return title;
+        }
+        return details.stream()
+                .filter(detail -> !detail.isEmpty())
+                .map(detail -> "%s（%s）".formatted(title, detail.replaceAll("[、,，;；/兼\\s]+", "·").codePoints().limit(MAX_DETAIL_LENGTH)
+                        .mapToObj(Character::toString).collect(Collectors.joining())))
+                .filter(longer -> !Trade.of(longer).isEmpty() && !Trade.of(longer).equals(own))
+                .min(Comparator.comparing(longer -> Trade.of(longer).stream().allMatch(Trade::isGeneral)))
+                .orElse(title);
     }
 
     /** Returns the roles that a title, a heading or the name of a sheet speaks of. */
     static List<String> inTitle(String title, Set<String> roles) {
-        Stream<String> meant =
-                STAFF.matcher(title).results().map(MatchResult::group).flatMap(word -> meantBy(word, roles).stream());
-        return Stream.concat(roles.stream().filter(title::contains), meant)
+        List<String> known = roles.stream().filter(title::contains).toList();
+        String rest = known.stream().reduce(title, (text, role) -> text.replace(role, " "));
+        return Stream.concat(known.stream(), STAFF.matcher(rest).results().map(MatchResult::group))
                 .distinct()
                 .toList();
     }

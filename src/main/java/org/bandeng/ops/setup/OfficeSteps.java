@@ -1,7 +1,9 @@
 package org.bandeng.ops.setup;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.account.FirstAccount;
 import org.bandeng.account.StaffUser;
@@ -9,15 +11,20 @@ import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.community.CommunityProperties;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
+import org.bandeng.community.PlaceId;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.RoleAssignments;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
+import org.bandeng.community.household.FlatRepository;
 import org.bandeng.community.settings.OfficeSettings;
 import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.conversation.release.PublishedDialogs;
+import org.bandeng.dialog.Script;
 import org.bandeng.ticket.Level;
+import org.bandeng.ticket.routing.RequestKind;
 import org.bandeng.ticket.routing.Routing;
+import org.bandeng.ticket.routing.TradePolicy;
 import org.bandeng.wechat.PlaceQrCodes;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
@@ -36,6 +43,7 @@ public class OfficeSteps {
     private final PlaceRepository places;
     private final AreaRoleRepository areaRoles;
     private final StaffRepository staff;
+    private final FlatRepository flats;
 
     public List<Step> office() {
         Step name = Step.of(
@@ -71,7 +79,8 @@ public class OfficeSteps {
         return Mono.zip(
                         places.directory(),
                         areaRoles.assignments(),
-                        staff.findActive().collectList())
+                        staff.findActive().collectList(),
+                        flats.countByDoor())
                 .map(found -> {
                     List<Place> doors = PlaceQrCodes.placesIn(found.getT1()).stream()
                             .filter(place -> !demo.places().contains(place.id().value()))
@@ -80,7 +89,12 @@ public class OfficeSteps {
                             .filter(member -> !demo.staff().contains(member.id().value())
                                     && !found.getT2().of(member.id()).isEmpty())
                             .toList();
-                    return List.of(places(doors, demo), stewards(doors, found.getT1(), found.getT2()), links(holders));
+                    return List.of(
+                            places(doors, demo),
+                            stewards(doors, found.getT1(), found.getT2()),
+                            trades(holders, found.getT2()),
+                            links(holders),
+                            register(doors, found.getT4()));
                 });
     }
 
@@ -109,6 +123,27 @@ public class OfficeSteps {
                         .count();
         Step step = Step.of("stewards", without == 0, without, "/inbox/directory");
         return doors.isEmpty() ? step.blockedBy("no-places") : step;
+    }
+
+    /** Names the scripts that are left to the dispatchers, so a new one shows up here. */
+    private Step trades(List<StaffMember> holders, RoleAssignments roles) {
+        Routing routing = dialogs.release().config(Routing.class);
+        TradePolicy policy = TradePolicy.anywhere(routing, roles);
+        String open = dialogs.scripts().ticketScripts().stream()
+                .filter(script -> RequestKind.in(script.name()).stream()
+                        .anyMatch(kind -> routing.trades().getOrDefault(kind.id(), policy.usualFor(kind)).isEmpty()))
+                .map(Script::title)
+                .collect(Collectors.joining("、"));
+        Step step = Step.of("trades", true, open, "/inbox/routing#table-trades");
+        if (holders.isEmpty()) {
+            return step.blockedBy("nobody");
+        }
+        return open.isEmpty() ? step : step.settledBy("dispatchers");
+    }
+
+    private static Step register(List<Place> doors, Map<PlaceId, Long> flatsByDoor) {
+        long count = doors.stream().mapToLong(door -> flatsByDoor.getOrDefault(door.id(), 0L)).sum();
+        return Step.of("register", count > 0, count, "/inbox/households");
     }
 
     /** Who holds a role but has not linked their WeChat cannot be offered tickets there. */

@@ -25,11 +25,9 @@ import java.util.stream.Stream;
 import org.bandeng.conversation.release.DialogPublisher;
 import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.yaml.YamlMap;
-import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
 /** The form for ticket routing rules and the deadlines of each level. */
-@Component
 class RoutingForm extends SettingsForm {
 
     private static final List<String> LEVELS = List.of("building", "compound", "community", "street");
@@ -51,11 +49,11 @@ class RoutingForm extends SettingsForm {
                                 "routes",
                                 List.of(
                                         optional("order", TEXT),
-                                        required("level", CHOICE).with("level.", LEVELS.toArray(String[]::new)),
                                         optional("for", CHOICES).with(categories()),
                                         optional("places", LINES),
                                         optional("urgent", CHOICE).with("table.routes.urgent.", "true", "false"),
                                         optional("hours", CHOICE).with("rules.", "open", "closed"),
+                                        required("level", CHOICE).with("level.", LEVELS.toArray(String[]::new)),
                                         optional("role", TEXT),
                                         accept,
                                         resolve),
@@ -77,7 +75,7 @@ class RoutingForm extends SettingsForm {
                                         .toList(),
                                 0),
                         new Table("urgent", List.of(accept, resolve), List.of(row(top, "urgent")), 0),
-                        new Table("today", List.of(accept, resolve), List.of(row(top, "today")), 0),
+                        new Table("today", List.of(accept, resolve), List.of(row(top, "today")), 0, "today-limits"),
                         new Table(
                                 "after",
                                 Stream.of("remind", "unconfirmed", "share", "check")
@@ -101,7 +99,7 @@ class RoutingForm extends SettingsForm {
                                         optional("cost", TEXT),
                                         optional("be-at-home", TEXT)),
                                 rows(text, "answers"),
-                                1))
+                                1, "usual-answers"))
                 .map(table -> withUnits(table, UNITS, CHINESE_UNITS))
                 .toList();
     }
@@ -170,7 +168,7 @@ class RoutingForm extends SettingsForm {
                                 .collect(Collectors.toMap(Map.Entry::getKey, cell -> span.matcher(cell.getValue())
                                         .replaceFirst(found -> found.group(1) + to.get(from.indexOf(found.group(2)))))))
                         .toList(),
-                table.blankRows());
+                table.blankRows(), table.key());
     }
 
     private static Map<String, String> row(Optional<YamlMap> parent, String key) {

@@ -26,13 +26,18 @@ public abstract class SettingsForm {
 
     public final String file;
     final PublishedDialogs dialogs;
-    private final DialogPublisher publisher;
+    final DialogPublisher publisher;
 
     SettingsForm(String name, String file, PublishedDialogs dialogs, DialogPublisher publisher) {
         this.name = name;
         this.file = file;
         this.dialogs = dialogs;
         this.publisher = publisher;
+    }
+
+    /** Returns the form with whatever else it shows at this moment. */
+    public Mono<SettingsForm> current() {
+        return Mono.just(this);
     }
 
     public abstract List<Table> read(String text);

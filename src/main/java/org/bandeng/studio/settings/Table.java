@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -13,12 +12,17 @@ import org.bandeng.chinese.text.Markup;
 import org.springframework.util.MultiValueMap;
 
 /**
- * One section of a settings form. Its message keys are {@code table.NAME} and {@code table.NAME.COLUMN}.
+ * One section of a settings form. Its message keys are {@code table.KEY} and {@code table.KEY.COLUMN}.
  *
+ * @param name the start of its fields' names
  * @param rows each row's cells by column name; a cell with several values has one per line
  * @param blankRows how many new rows the form offers; 0 means that rows cannot be added or deleted
  */
-public record Table(String name, List<Column> columns, List<Map<String, String>> rows, int blankRows) {
+public record Table(String name, List<Column> columns, List<Map<String, String>> rows, int blankRows, String key) {
+
+    public Table(String name, List<Column> columns, List<Map<String, String>> rows, int blankRows) {
+        this(name, columns, rows, blankRows, name);
+    }
 
     /** How a cell is edited. */
     enum Input {
@@ -75,7 +79,7 @@ public record Table(String name, List<Column> columns, List<Map<String, String>>
                 sent.add(cells);
             }
         }
-        return new Table(name, columns, sent, blankRows);
+        return new Table(name, columns, sent, blankRows, key);
     }
 
     public String cell(int row, String column) {
@@ -96,34 +100,40 @@ public record Table(String name, List<Column> columns, List<Map<String, String>>
         return cell(row, column).lines().anyMatch(value::equals);
     }
 
+    /** Returns the columns that are shown while the rows are folded. */
+    public List<Column> overview() {
+        return columns.stream()
+                .filter(column -> column.input != Input.HIDDEN && column.input != Input.DETAILS)
+                .filter(column -> IntStream.range(0, rows.size()).anyMatch(row -> !cell(row, column.name).isEmpty()))
+                .toList();
+    }
+
+    /** Returns the texts of each row under the {@link #overview}. */
+    public List<List<String>> summarize(UnaryOperator<String> texts) {
+        List<Column> shown = overview();
+        return IntStream.range(0, rows.size())
+                .mapToObj(row -> shown.stream().map(column -> text(row, column, texts)).toList())
+                .toList();
+    }
+
     /** Returns a readable description of each row. */
     public List<String> describe(UnaryOperator<String> texts) {
-        return describe(texts, Set.of(Input.HIDDEN));
-    }
-
-    /** Returns the line that stands for each row while it is folded. */
-    public List<String> summarize(UnaryOperator<String> texts) {
-        return describe(texts, Set.of(Input.HIDDEN, Input.DETAILS));
-    }
-
-    private List<String> describe(UnaryOperator<String> texts, Set<Input> omitted) {
         return IntStream.range(0, rows.size())
                 .mapToObj(row -> columns.stream()
-                        .filter(column -> !omitted.contains(column.input)
-                                && !cell(row, column.name).isEmpty())
-                        .map(column -> {
-                            Stream<String> values = column.options.isEmpty()
-                                    ? cell(row, column.name).lines()
-                                    : options(row, column).entrySet().stream()
-                                            .filter(option -> has(row, column.name, option.getKey()))
-                                            .map(Map.Entry::getValue)
-                                            .map(texts);
-                            return (column.input == Input.FIXED
-                                            ? ""
-                                            : texts.apply("table." + name + "." + column.name) + "：")
-                                    + values.collect(Collectors.joining("、"));
-                        })
+                        .filter(column -> column.input != Input.HIDDEN && !cell(row, column.name).isEmpty())
+                        .map(column -> (column.input == Input.FIXED ? "" : texts.apply("table." + key + "." + column.name) + "：")
+                                + text(row, column, texts))
                         .collect(Collectors.joining(" · ")))
                 .toList();
+    }
+
+    private String text(int row, Column column, UnaryOperator<String> texts) {
+        Stream<String> values = column.options.isEmpty()
+                ? cell(row, column.name).lines()
+                : options(row, column).entrySet().stream()
+                        .filter(option -> has(row, column.name, option.getKey()))
+                        .map(Map.Entry::getValue)
+                        .map(texts);
+        return values.collect(Collectors.joining("、"));
     }
 }

@@ -27,7 +27,7 @@ import reactor.core.publisher.Mono;
 
 /** Serves the settings forms. Every change, including a revert to an earlier version, is previewed before it is saved. */
 @Controller
-@RequestMapping("/inbox/{name:faq|answers|hours|routing|today}")
+@RequestMapping("/inbox/{name:faq|answers|hours|routing|rules|today}")
 @RequiredArgsConstructor
 @Slf4j
 class SettingsController {
@@ -48,7 +48,10 @@ class SettingsController {
     @GetMapping
     Mono<String> page(
             @PathVariable String name, @RequestParam(defaultValue = "0") long version, Locale language, Model model) {
-        SettingsForm settings = named(name);
+        return named(name).flatMap(settings -> page(settings, version, language, model));
+    }
+
+    private Mono<String> page(SettingsForm settings, long version, Locale language, Model model) {
         return settings.text().flatMap(present -> versions.findByFile(settings.file, VERSIONS)
                 .filter(each -> each.id() == version)
                 .next()
@@ -61,7 +64,11 @@ class SettingsController {
     /** Previews the submitted form, or saves it if it has the field {@code save}. */
     @PostMapping
     Mono<String> change(@PathVariable String name, Form form, Locale language, Model model) {
-        SettingsForm settings = named(name);
+        return named(name).flatMap(settings -> change(settings, form, language, model));
+    }
+
+    private Mono<String> change(SettingsForm settings, Form form, Locale language, Model model) {
+        String name = settings.name;
         if (FormerAnswerController.adds(name, form)) {
             return formerAnswers
                     .add(form)
@@ -107,7 +114,7 @@ class SettingsController {
             if (column.required() && table.rows().stream().anyMatch(row -> "".equals(row.get(column.name())))) {
                 throw settings.problem(messages.getMessage(
                         "table.required",
-                        new Object[] {texts(language).apply("table." + table.name() + "." + column.name())},
+                        new Object[] {texts(language).apply("table." + table.key() + "." + column.name())},
                         language));
             }
         }
@@ -141,7 +148,7 @@ class SettingsController {
         List<Table> earlier = settings.read(before);
         List<Table> later = settings.read(after);
         for (int i = 0; i < later.size(); i++) {
-            String table = later.get(i).name();
+            String table = later.get(i).key();
             List<String> old = earlier.get(i).describe(texts(language));
             List<String> rows = later.get(i).describe(texts(language));
             old.stream().filter(row -> !rows.contains(row)).forEach(row -> changes.add(new Change(table, row, false)));
@@ -154,7 +161,9 @@ class SettingsController {
         return key -> String.valueOf(messages.getMessage(key, null, key, language));
     }
 
-    private SettingsForm named(String name) {
-        return forms.stream().filter(form -> form.name.equals(name)).findFirst().orElseThrow();
+    /** {@code /inbox/rules} is an earlier address of the routing page. */
+    private Mono<SettingsForm> named(String name) {
+        String present = name.equals("rules") ? "routing" : name;
+        return forms.stream().filter(form -> form.name.equals(present)).findFirst().orElseThrow().current();
     }
 }

@@ -41,6 +41,10 @@ public record AssignmentPolicy(
                     ticket.category(), ticket.place(), ticket.urgent(), ticket.isForToday(), ticket.summary());
         }
 
+        RequestKind kind() {
+            return RequestKind.of(category, summary);
+        }
+
         boolean countsElapsedTime() {
             return urgent || today;
         }
@@ -67,7 +71,7 @@ public record AssignmentPolicy(
 
     /** A matter for today must not lie with a closed office, so it goes to whoever would get an emergency there. */
     private Optional<RoutingDecision> personOnDuty(RoutingCriteria criteria) {
-        return byOwnRule(new RoutingCriteria(criteria.category(), criteria.place(), true))
+        return byOwnRule(new RoutingCriteria(criteria.category(), criteria.place(), true, false, criteria.summary()))
                 .map(RoutingDecision::assignment)
                 .filter(assignment -> assignment.assignee() != null)
                 .map(assignment -> deadlines.assigned(assignment, routing().today(), true, now))
@@ -80,7 +84,7 @@ public record AssignmentPolicy(
      */
     public Optional<Assignment> forToday(Ticket ticket) {
         StaffId assignee = ticket.assignee();
-        if (assignee != null && isOnDuty(assignee)) {
+        if (assignee != null && roles.isOnDuty(assignee, deadlines.calendar(), local())) {
             return Optional.empty();
         }
         return Optional.of(anew(ticket)).filter(next -> !Objects.equals(next.assignee(), assignee));
@@ -90,14 +94,6 @@ public record AssignmentPolicy(
     public Assignment anew(Ticket ticket) {
         RoutingCriteria criteria = RoutingCriteria.of(ticket);
         return byRule(criteria).map(RoutingDecision::assignment).orElseGet(() -> atDispatchers(criteria));
-    }
-
-    /** Somebody without a role in the directory works the office's hours. */
-    private boolean isOnDuty(StaffId staff) {
-        List<AreaRole> held = roles.of(staff);
-        return held.isEmpty()
-                ? deadlines.calendar().isOpen(local())
-                : held.stream().anyMatch(role -> role.duty().isOpen(local()));
     }
 
     private Optional<RoutingDecision> byOwnRule(RoutingCriteria criteria) {
@@ -207,9 +203,8 @@ public record AssignmentPolicy(
     /** Returns the assignment at a level, or empty if it has neither an available assignee nor an office. */
     private Optional<Assignment> atLevel(Level level, RoutingCriteria criteria, Set<StaffId> asked) {
         Place place = place(criteria);
-        String role = role(level, criteria);
-        List<StaffMember> people = role.isEmpty() ? List.of() : roles.onDutyFor(role, place, directory, local());
-        StaffId assignee = people.stream()
+        StaffId assignee = titles(level, criteria).stream()
+                .flatMap(equals -> roles.onDutyFor(equals, place, directory, local()).stream())
                 .map(StaffMember::id)
                 .filter(each -> !asked.contains(each))
                 .findFirst()
@@ -221,16 +216,40 @@ public record AssignmentPolicy(
         if (assignee == null && !hasOffice) {
             return Optional.empty();
         }
-        Assignment assignment = new Assignment(level, office(level, criteria), assignee, null, null, null);
+        Assignment assignment = new Assignment(level, officeOf(assignee, level, criteria), assignee, null, null, null);
         return Optional.of(deadlines.assigned(assignment, limits(level, criteria), criteria.countsElapsedTime(), now));
     }
 
-    private String role(Level level, RoutingCriteria criteria) {
+    /** Returns the groups of titles and names that are asked at a level, in their order. */
+    private List<List<String>> titles(Level level, RoutingCriteria criteria) {
+        Place place = place(criteria);
+        TradePolicy trades = new TradePolicy(routing(), roles, title -> roles.isHeldAt(title, place, directory));
+        Optional<Routing.Route> rule = route(criteria).filter(route -> route.level() == level);
+        String role = rule.map(Routing.Route::role).orElse("");
         // The compound's own role is that of the repairers, who answer no questions.
-        boolean forOffice = level == Level.COMPOUND && EnquiryRoutes.appliesTo(criteria);
+        boolean enquiry = level == Level.COMPOUND && rule.isPresent() && role.isEmpty() && EnquiryRoutes.appliesTo(criteria);
+        RequestKind kind = criteria.kind();
+        List<List<String>> titles = rule.filter(route -> !route.makesException())
+                .filter(route -> !enquiry || kind.id().equals(EnquiryRoutes.CATEGORY))
+                .map(route -> routing().trades().get(kind.id()))
+                .map(chosen -> List.of(chosen))
+                .orElseGet(() -> enquiry ? trades.forEnquiry() : trades.usual(kind, level, role));
+        return criteria.urgent() && level == Level.COMPOUND ? trades.withResponders(titles) : titles;
+    }
+
+    /** A building has no office, so residents hear the assignee's own title. */
+    private String officeOf(@Nullable StaffId assignee, Level level, RoutingCriteria criteria) {
+        String office = office(level, criteria);
+        if (assignee == null || level != Level.BUILDING || !routing().settingsOf(level).office().isEmpty()) {
+            return office;
+        }
+        List<String> titles = roles.of(assignee).stream().map(AreaRole::role).toList();
+        return titles.contains(office) ? office : titles.get(0);
+    }
+
+    private String role(Level level, RoutingCriteria criteria) {
         return route(criteria)
-                .filter(route ->
-                        route.level() == level && (forOffice || !route.role().isEmpty()))
+                .filter(route -> route.level() == level && !route.role().isEmpty())
                 .map(Routing.Route::role)
                 .orElseGet(() -> routing().settingsOf(level).role());
     }
@@ -266,7 +285,8 @@ public record AssignmentPolicy(
                         criteria.category(),
                         around,
                         criteria.urgent(),
-                        deadlines.calendar().isOpen(local()));
+                        deadlines.calendar().isOpen(local()))
+                .or(() -> routing().routeByTrade(criteria.kind()));
         boolean hasPropertyOffice = !office(Level.COMPOUND, criteria).equals(communityOffice);
         return hasPropertyOffice ? EnquiryRoutes.forProperty(criteria, written).or(() -> written) : written;
     }

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param photo the categories that need a photo of the work to be resolved
  * @param longestWait the maximum length of a hold
  * @param answers what the office tells residents about its work; the first match wins
+ * @param trades the titles and names that the office has chosen, by the id of a {@link RequestKind}
  */
 public record Routing(
         Map<Level, LevelSettings> levels,
@@ -39,7 +40,8 @@ public record Routing(
         List<String> reasons,
         Set<String> photo,
         Duration longestWait,
-        List<Answers> answers) {
+        List<Answers> answers,
+        Map<String, List<String>> trades) {
 
     /** The rules used without a file: every ticket goes to the place's office and escalates to the community. */
     public static final Routing DEFAULT = new Routing(
@@ -54,7 +56,8 @@ public record Routing(
             List.of(),
             Set.of(),
             Duration.ofDays(10),
-            List.of());
+            List.of(),
+            Map.of());
 
     public Routing {
         levels = new EnumMap<>(levels);
@@ -62,6 +65,7 @@ public record Routing(
         reasons = List.copyOf(reasons);
         photo = Set.copyOf(photo);
         answers = List.copyOf(answers);
+        trades = Map.copyOf(trades);
     }
 
     /**
@@ -135,6 +139,11 @@ public record Routing(
             places = Set.copyOf(places);
         }
 
+        /** Whether the rule names a role for certain places, hours or emergencies only. */
+        boolean makesException() {
+            return !role.isEmpty() && (!places.isEmpty() || open != null || Boolean.TRUE.equals(urgent));
+        }
+
         boolean matches(String category, List<String> around, boolean isUrgent, boolean isOpen) {
             return (categories.isEmpty() || categories.contains(category))
                     && (places.isEmpty() || around.stream().anyMatch(places::contains))
@@ -163,6 +172,14 @@ public record Routing(
         return routes.stream()
                 .filter(route -> route.matches(category, around, isUrgent, isOpen))
                 .findFirst();
+    }
+
+    /** A script that no rule names needs none once somebody is chosen for it. */
+    Optional<Route> routeByTrade(RequestKind kind) {
+        Level level = levels.containsKey(Level.COMPOUND) ? Level.COMPOUND : Level.COMMUNITY;
+        return Optional.ofNullable(trades.get(kind.id()))
+                .filter(chosen -> !chosen.isEmpty())
+                .map(chosen -> new Route(Set.of(), Set.of(), null, null, level, "", null));
     }
 
     /** Returns the next higher configured level, or empty if there is none. */

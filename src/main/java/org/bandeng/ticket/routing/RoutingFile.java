@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.dialog.Variable;
 import org.bandeng.ticket.Level;
@@ -71,7 +72,8 @@ public final class RoutingFile {
                 "reasons",
                 "photo",
                 "longest-wait",
-                "answers"));
+                "answers",
+                "trades"));
         top.map("levels").ifPresentOrElse(this::levels, () -> top.problem("\"levels\" is missing"));
         Routing standard = Routing.DEFAULT;
         return new Routing(
@@ -84,7 +86,13 @@ public final class RoutingFile {
                 top.has("reasons") ? reasons(top) : standard.reasons(),
                 Set.copyOf(readCategories(top, "photo")),
                 optionalSpan(top, "longest-wait", "mhd").orElse(standard.longestWait()),
-                top.maps("answers").stream().map(this::answers).toList());
+                top.maps("answers").stream().map(this::answers).toList(),
+                top.map("trades").map(this::trades).orElse(Map.of()));
+    }
+
+    private Map<String, List<String>> trades(YamlMap map) {
+        map.allowOnly(categories.stream().flatMap(category -> RequestKind.in(category).stream()).map(RequestKind::id).toList());
+        return map.names().stream().collect(Collectors.toMap(kind -> kind, map::texts));
     }
 
     private Routing.Answers answers(YamlMap map) {

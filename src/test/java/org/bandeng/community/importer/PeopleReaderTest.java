@@ -7,6 +7,9 @@ import static org.bandeng.community.importer.Readings.read;
 import static org.bandeng.community.importer.Readings.rows;
 import static org.bandeng.community.importer.Readings.warnings;
 
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,10 +53,17 @@ class PeopleReaderTest {
             姓名,职务,负责楼栋,电话¶王芳,红管家,1,¶王芳,红管家,2,0551-65550123/13900001234 ‖ 王芳,红管家,幸福里1号楼,1,,,055165550123¶王芳,红管家,幸福里2号楼,1,,,055165550123 ‖ 1 → 幸福里1号楼
             姓名,职务,负责楼栋¶赵师傅,物业维修,全小区 ‖ 赵师傅,物业维修,幸福里,1,mon-sat 8:00-12:00 13:30-18:00 ‖ 全小区 → 幸福里
             姓名,职务,负责楼栋¶王芳,书记,全社区 ‖ 王芳,书记,,1 ‖ imported as "书记" get none
-            姓名,岗位,范围¶王芳,楼栋管家,1¶李明,水电工,2¶何军,维修主管,3 ‖ 王芳,红管家,幸福里1号楼,1¶李明,物业维修,幸福里2号楼,1¶何军,维修主管,幸福里3号楼,1 ‖ Assumed: 红管家
+            姓名,岗位,范围¶王芳,楼栋管家,1¶李明,水电工,2¶何军,维修主管,3 ‖ 王芳,楼栋管家,幸福里1号楼,1¶李明,水电工,幸福里2号楼,1¶何军,维修主管,幸福里3号楼,1 ‖ 1 → 幸福里1号楼
+            部门,姓名,职务¶工程部,何军,主管¶,李明,电工¶,王芳,文员¶秩序部,吴强,班长 ‖ 何军,主管（工程部）,,1¶李明,电工,,1¶王芳,文员,,1¶吴强,班长（秩序部）,,1 ‖ 主管 → 主管（工程部）
+            管家名单¶姓名,范围¶三、保洁,¶王芳,1 ‖ 王芳,保洁,幸福里1号楼,1 ‖ Assumed: 保洁
+            姓名,部门¶何军,工程部 ‖ 何军,工程部,,1 ‖ Assumed: the whole community
+            姓名,职务,工种¶何军,维修工,水暖 ‖ 何军,维修工（水暖）,,1 ‖ 维修工 →
+            姓名,职务,分工¶王芳,委员,环境卫生、调解 ‖ 王芳,委员（环境卫生·调解）,,1 ‖ 委员 →
+            姓名,职务,负责区域¶何军,项目经理,全面工作¶王芳,客服,前台接待 ‖ 何军,项目经理,,1¶王芳,客服,,1 ‖ "前台接待"
+            姓名,职务,负责区域¶王芳,保洁,幸福里公共区域 ‖ 王芳,保洁,幸福里,1 ‖ Assumed: 幸福里
             姓名,职务,范围,电话¶王芳,红管家,1,13800000001/13900000001 ‖ 王芳,红管家,幸福里1号楼,1,,,13800000001 ‖ further ones are left out
-            维修¶姓名,电话,擅长¶李明,13800000001,水电 ‖ 李明,物业维修,,1,,,13800000001 ‖ Assumed: 物业维修
-            姓名,范围¶一、网格员,¶王芳,1¶二、维修人员,¶李明,2 ‖ 王芳,红管家,幸福里1号楼,1¶李明,物业维修,幸福里2号楼,1 ‖ (二、维修人员)
+            维修¶姓名,电话,擅长¶李明,13800000001,水电 ‖ 李明,水电,,1,,,13800000001 ‖ Assumed: the whole community
+            姓名,范围¶一、网格员,¶王芳,1¶二、维修人员,¶李明,2 ‖ 王芳,网格员,幸福里1号楼,1¶李明,维修人员,幸福里2号楼,1 ‖ (二、维修人员)
             姓名,职务,范围,上班时间¶王芳,红管家,1,周一至周五 ‖ 王芳,红管家,幸福里1号楼,1,mon-fri 0:00-24:00 ‖ → 周一至周五 全天
             姓名,职务¶王芳,红管家 ‖ 王芳,红管家,,1 ‖ Assumed: the whole community
             姓名,职务,管哪里,先后,值班时间¶王芳,红管家,,, ‖ 王芳,红管家,,1 ‖ Assumed: the whole community
@@ -85,7 +95,7 @@ class PeopleReaderTest {
             姓名,职务,小区,楼栋¶王芳,红管家,梦园,1 ‖ there is no place and no grid "梦园1号楼"
             小区,楼栋¶梦园,1¶姓名,职务,负责楼栋¶王芳,红管家,1号楼 ‖ no compound is named
             姓名,负责楼栋¶王芳,1 ‖ no role is named
-            管家名单¶姓名,范围¶三、保洁,¶王芳,1 ‖ no role is named (三、保洁)
+            管家名单¶姓名,范围¶三、其他,¶王芳,1 ‖ no role is named (三、其他)
             维修记录¶姓名,电话¶王芳,13800000001 ‖ was not recognized
             姓名,职务,小区,分工¶王芳,红管家,幸福里,1-3号楼 ‖ column 分工: seems to name buildings
             姓名,职务,起始楼号¶王芳,红管家,1 ‖ column 起始楼号: seems to name buildings
@@ -110,5 +120,17 @@ class PeopleReaderTest {
     @Test
     void findsAGridByItsOwnName() {
         assertThat(rows(read("小区,网格¶梦园,梦园支部/第一网格¶姓名,职务,所属网格¶王芳,红管家,1网格"))).endsWith("王芳,红管家,梦园支部/第一网格,1");
+    }
+
+    @Test
+    void aStaffSheetPutsBuildingsIntoGrids() {
+        DirectoryRows rows = DirectoryReader.offline(Set.of(), Map.of())
+                .read(List.of(
+                        new DirectoryImportService.NamedFile("a.csv", "小区,楼栋,网格\n翠竹苑,1号楼,\n翠竹苑,2号楼,东网格"),
+                        new DirectoryImportService.NamedFile("b.csv", "姓名,职务,负责区域,网格\n王芳,网格员,1-2号楼,西网格\n李明,网格员,,东网格")))
+                .completeRows();
+
+        assertThat(rows.places()).flatMap(DirectoryFile.Row::grid).containsExactly("西网格", "东网格");
+        assertThat(rows.people()).map(PeopleFile.Row::scope).containsExactly("翠竹苑1号楼", "翠竹苑2号楼", "东网格");
     }
 }

@@ -6,6 +6,7 @@ import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -99,6 +100,20 @@ class SettingsIT extends TownStories {
         assertThat(TestResident.of(program).says("1号楼3单元楼道灯坏了")).contains("社区服务中心");
         undo(saved);
         assertThat(release().config(Routing.class)).isEqualTo(before);
+    }
+
+    @Test
+    void theGridStoresOnlyTheChangedRow() throws Exception {
+        Document form = page("/inbox/rules");
+        String row = form.expectFirst(".trades [value=lighting]").attr("name").replace("kind", "");
+        assertThat(send(form, Map.of(row + "people", "陈秀")).text()).contains("没有“陈秀”");
+
+        Document saved = save(send(form, Map.of(row + "titles", "", row + "people", "陈秀英")));
+        assertThat(release().config(Routing.class).trades()).isEqualTo(Map.of("lighting", List.of("陈秀英")));
+        TestResident.of(program).says("5号楼1单元楼道灯坏了");
+        assertThat(program.value("select assignee_id from ticket order by id desc limit 1")).hasToString(staffId("陈秀英"));
+        undo(saved);
+        assertThat(release().config(Routing.class).trades()).isEmpty();
     }
 
     @Test

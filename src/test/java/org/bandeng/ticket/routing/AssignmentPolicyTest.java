@@ -65,7 +65,8 @@ class AssignmentPolicyTest {
             List.of(),
             Set.of(),
             Duration.ofDays(10),
-            List.of());
+            List.of(),
+            Map.of());
 
     private final AssignmentPolicy policy = new AssignmentPolicy(
             new Deadlines(ROUTING, BusinessCalendar.alwaysOpen(), ZONE),

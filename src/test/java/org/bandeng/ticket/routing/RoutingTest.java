@@ -37,7 +37,8 @@ class RoutingTest {
             List.of(),
             Set.of(),
             Duration.ofDays(10),
-            List.of());
+            List.of(),
+            Map.of());
 
     @ParameterizedTest
     @CsvSource(textBlock = """

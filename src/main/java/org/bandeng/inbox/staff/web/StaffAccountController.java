@@ -47,13 +47,24 @@ class StaffAccountController {
     private final AreaRoleRepository areaRoles;
     private final TicketActions ticketActions;
 
-    /** The form for creating an account. */
+    /**
+     * The form for creating an account.
+     *
+     * @param person the id of the colleague who gets it, or {@code new} for a namesake; without it, the name decides
+     */
     record NewAccount(
             @Nullable String username,
             @Nullable String name,
             @Nullable String password,
             @Nullable String role,
-            @Nullable String scope) {
+            @Nullable String scope,
+            @Nullable String person) {
+
+        boolean isFor(StaffMember member) {
+            return member.username().isEmpty()
+                    && member.name().equals(String.valueOf(name).strip())
+                    && (person == null || person.equals(String.valueOf(member.id().value())));
+        }
 
         boolean isComplete() {
             return username != null
@@ -112,7 +123,7 @@ class StaffAccountController {
         // An account without a scope sees everything. So validate the scope first and create both in one transaction.
         return scopes.unknownNames(rights.areaNames())
                 .flatMap(unknown -> unknown.isEmpty()
-                        ? add(form, rights).thenReturn(redirectWithMessage("added"))
+                        ? addUnlessAmbiguous(form, rights, exchange, model)
                         : refuse("unknown", form, exchange, model))
                 .onErrorResume(DuplicateKeyException.class, taken -> refuse("taken", form, exchange, model));
     }
@@ -123,14 +134,19 @@ class StaffAccountController {
         return people.fill("", model).thenReturn(VIEW);
     }
 
-    private Mono<List<String>> add(NewAccount form, Rights rights) {
+    private Mono<String> addUnlessAmbiguous(NewAccount form, Rights rights, ServerWebExchange exchange, Model model) {
+        return accounts.findActive().filter(form::isFor).collectList().flatMap(meant -> meant.size() > 1
+                ? refuse("namesakes", form, exchange, model)
+                : save(form, rights, meant).thenReturn(redirectWithMessage(meant.isEmpty() ? "added" : "login-added")));
+    }
+
+    private Mono<List<String>> save(NewAccount form, Rights rights, List<StaffMember> meant) {
+        String username = String.valueOf(form.username());
         return passwords
                 .hash(String.valueOf(form.password()))
-                .flatMap(hash -> transaction.transactional(accounts.add(
-                                String.valueOf(form.username()),
-                                String.valueOf(form.name()).strip(),
-                                rights.requestedRole(),
-                                hash)
+                .flatMap(hash -> transaction.transactional(Mono.justOrEmpty(meant.stream().findFirst())
+                        .flatMap(known -> accounts.addLogin(known.id(), username, rights.requestedRole(), hash))
+                        .switchIfEmpty(accounts.add(username, String.valueOf(form.name()).strip(), rights.requestedRole(), hash))
                         .flatMap(added -> scopes.restrictTo(added.id(), rights.areaNames()))));
     }
 

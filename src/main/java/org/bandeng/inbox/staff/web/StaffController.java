@@ -72,9 +72,13 @@ class StaffController {
     record AreaRoleView(String role, String scope, int rank, String duty) {}
 
     @GetMapping("/inbox/staff")
-    Mono<String> page(@RequestParam(defaultValue = "") String text, Model model) {
-
-        return fill(text.strip(), model).thenReturn(VIEW);
+    Mono<String> page(@RequestParam(defaultValue = "") String text, @RequestParam(defaultValue = "0") long login, Model model) {
+        return staff.findActive()
+                .filter(member -> member.id().value() == login)
+                .doOnNext(member -> model.addAttribute(
+                        "typed", new StaffAccountController.NewAccount(null, member.name(), null, null, null, String.valueOf(login))))
+                .then(fill(text.strip(), model))
+                .thenReturn(VIEW);
     }
 
     Mono<Void> fill(String text, Model model) {
@@ -153,6 +157,22 @@ class StaffController {
                 .thenReturn(VIEW);
     }
 
+    record Invitation(String name, List<String> titles, String code) {}
+
+    /** Issues a code for everybody who has not linked their WeChat, on one sheet to print and cut. */
+    @PostMapping("/inbox/staff/invitations")
+    Mono<String> inviteAll(Model model) {
+        return areaRoles.assignments()
+                .flatMapMany(roles -> staff.findActive()
+                        .filter(member -> member.weChat() == null)
+                        .concatMap(member -> linkCodes.issue(member.id()).map(code -> new Invitation(
+                                member.name(), roles.of(member.id()).stream().map(AreaRole::role).distinct().toList(), code))))
+                .collectList()
+                .doOnNext(all -> model.addAttribute("invitations", all)
+                        .addAttribute("until", times.show(times.now().plus(LinkCodes.VALIDITY))))
+                .thenReturn("inbox/invitations");
+    }
+
     /** Deactivates a staff member and passes their tickets to the next assignee in line. */
     @PostMapping("/inbox/staff/{id}/left")
     Mono<String> deactivate(@AuthenticationPrincipal StaffUser user, @PathVariable long id) {
@@ -160,7 +180,6 @@ class StaffController {
         return who.equals(user.id())
                 ? Mono.just("redirect:/inbox/staff")
                 : staff.deactivate(who)
-                        .then(areaRoles.refresh())
                         .then(ticketActions.reassignTicketsOf(who))
                         .thenReturn("redirect:/inbox/staff");
     }
@@ -168,6 +187,6 @@ class StaffController {
     /** Reactivates a staff member who has returned or was deactivated by mistake. */
     @PostMapping("/inbox/staff/{id}/back")
     Mono<String> reactivate(@PathVariable long id) {
-        return staff.reactivate(new StaffId(id)).then(areaRoles.refresh()).thenReturn("redirect:/inbox/staff");
+        return staff.reactivate(new StaffId(id)).thenReturn("redirect:/inbox/staff");
     }
 }

@@ -1,0 +1,108 @@
+package org.bandeng.ticket.routing;
+
+import static org.bandeng.community.Trade.ELECTRICIAN;
+import static org.bandeng.community.Trade.FIRE_WARDEN;
+import static org.bandeng.community.Trade.GRID_WORKER;
+import static org.bandeng.community.Trade.GUARD;
+import static org.bandeng.community.Trade.MANAGER;
+import static org.bandeng.community.Trade.PLUMBER;
+import static org.bandeng.community.Trade.RECEPTION;
+import static org.bandeng.community.Trade.REPAIRER;
+import static org.bandeng.community.Trade.SOCIAL_WORKER;
+import static org.bandeng.community.Trade.STEWARD;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.bandeng.community.RoleAssignments;
+import org.bandeng.community.Trade;
+import org.bandeng.ticket.Level;
+
+/**
+ * Decides which titles are asked for a kind of request. A result lists groups of equals, in the order in which they are asked.
+ *
+ * @param held whether anybody has a title at the place in question
+ */
+public record TradePolicy(Routing routing, RoleAssignments roles, Predicate<String> held) {
+
+    /** The roles of the packaged rules. Any other is the office's own decision, and comes before the usual trades. */
+    private static final Map<Level, String> PACKAGED = Map.of(Level.BUILDING, "红管家", Level.COMPOUND, "物业维修");
+
+    /** Who finds somebody for a job whose trade the office lacks. */
+    private static final List<Trade> ORGANIZERS = List.of(STEWARD, RECEPTION, MANAGER, GRID_WORKER, SOCIAL_WORKER);
+
+    private static final List<Trade> RESPONDERS = List.of(REPAIRER, ELECTRICIAN, PLUMBER, GUARD, FIRE_WARDEN, MANAGER);
+
+    /** Creates the policy for the community as a whole. */
+    public static TradePolicy anywhere(Routing routing, RoleAssignments roles) {
+        return new TradePolicy(routing, roles, Set.copyOf(roles.titles())::contains);
+    }
+
+    /** Returns the titles that are asked first unless the office chooses others; empty if the dispatchers get the request. */
+    public List<String> usualFor(RequestKind kind) {
+        String category = RequestKind.categoryOf(kind.id());
+        return routing.route(category, List.of(), category.equals("emergency"), true).stream()
+                .flatMap(route -> Stream.concat(
+                        usual(kind, route.level(), route.role()).stream(),
+                        route.level() == Level.BUILDING ? usual(kind, Level.COMPOUND, "").stream() : Stream.empty()))
+                .findFirst()
+                .orElse(List.of());
+    }
+
+    /** Returns the titles at a level. The role is that of the matching rule, and may be empty. */
+    List<List<String>> usual(RequestKind kind, Level level, String roleOfRule) {
+        String role = roleOfRule.isEmpty() ? routing.settingsOf(level).role() : roleOfRule;
+        List<List<String>> named = held.test(role) ? List.of(List.of(role)) : List.of();
+        boolean packaged = role.equals(PACKAGED.getOrDefault(level, ""));
+        if (!named.isEmpty() && !(packaged && roleOfRule.isEmpty())) {
+            return named;
+        }
+        if (!packaged && !Trade.of(role).contains(REPAIRER)) {
+            return titlesOf(List.copyOf(Trade.of(role)));
+        }
+        List<List<String>> skilled = kind.level() == level ? titlesOf(kind.trades()) : List.of();
+        return switch (level) {
+            case BUILDING -> join(join(named, skilled), titlesOf(List.of(STEWARD, GRID_WORKER)));
+            case COMPOUND -> skilled.isEmpty() ? substitutes(named) : skilled;
+            case COMMUNITY, STREET -> skilled;
+        };
+    }
+
+    private List<List<String>> substitutes(List<List<String>> named) {
+        return named.isEmpty() ? titlesOf(ORGANIZERS) : named;
+    }
+
+    /** Returns who answers a question to the property office. */
+    List<List<String>> forEnquiry() {
+        return titlesOf(List.of(RECEPTION, STEWARD, MANAGER));
+    }
+
+    /** What cannot wait goes to another trade while its own is off duty. */
+    List<List<String>> withResponders(List<List<String>> first) {
+        return first.isEmpty() && routing.settingsOf(Level.COMPOUND).role().isEmpty() ? first : join(first, titlesOf(RESPONDERS));
+    }
+
+    /** A trade's workers come before its superiors. The head of all repairs comes after every repairer. */
+    private List<List<String>> titlesOf(List<Trade> trades) {
+        List<List<String>> groups = new ArrayList<>();
+        List<String> last = new ArrayList<>();
+        for (Trade trade : trades) {
+            List<String> titles = roles.titlesOf(trade).stream().filter(held).toList();
+            List<String> superiors = titles.stream().filter(Trade::isSuperior).toList();
+            groups.add(titles.stream().filter(title -> !superiors.contains(title)).toList());
+            if (trade == REPAIRER) {
+                last.addAll(superiors);
+            } else {
+                groups.add(superiors);
+            }
+        }
+        return join(groups, List.of(last));
+    }
+
+    private static List<List<String>> join(List<List<String>> first, List<List<String>> then) {
+        return Stream.concat(first.stream(), then.stream()).filter(group -> !group.isEmpty()).toList();
+    }
+}

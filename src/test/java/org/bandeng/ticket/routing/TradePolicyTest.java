@@ -1,0 +1,117 @@
+package org.bandeng.ticket.routing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import org.bandeng.community.AreaRole;
+import org.bandeng.community.BusinessCalendar;
+import org.bandeng.community.RoleAssignments;
+import org.bandeng.community.StaffId;
+import org.bandeng.community.StaffMember;
+import org.bandeng.community.Workload;
+import org.bandeng.support.SampleTown;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import reactor.core.publisher.Mono;
+
+class TradePolicyTest {
+
+    private static final String OFFICE = "项目经理 工程主管 电工 水暖工 综合维修 电梯维保 环境主管 保洁员 绿化 秩序员 楼栋管家 客服 会计";
+
+    private final Workload workload = new Workload();
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            lighting, 楼道灯不亮, 电工
+            water-power-gas-heating, 家里跳闸了, 电工
+            water-power-gas-heating, 电梯口的水管漏水, 水暖工
+            road-drainage, 下水道堵了, 水暖工
+            road-drainage, 地砖翘了, 综合维修
+            elevator, 电梯有异响, 电梯维保
+            sanitation, 垃圾没人清, 保洁员
+            greening, 树枝挡窗, 绿化
+            parking, 车位被占, 秩序员
+            ev-charging, 有人飞线充电, 秩序员
+            security-fire, 门禁坏了, 综合维修
+            noise, 楼上太吵, 楼栋管家
+            policy-question, 物业费怎么交, 客服
+            emergency, 有人困在电梯里, 电梯维保
+            property-mgmt, 物业态度差, ''
+            """)
+    void eachRequestGoesToItsTrade(String category, String words, String title) throws IOException {
+        assertThat(asked(OFFICE, rules(), category, words)).isEqualTo(title);
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            电工 保洁, greening, 保洁
+            电工 管家, sanitation, 管家
+            电工 环境主管, sanitation, 环境主管
+            电工 会计, sanitation, ''
+            工程主管 水电工, facilities, 水电工
+            弱电工 工程部, lighting, 工程部
+            电工 保安, noise, 保安
+            书记 网格长 网格员, lighting, 网格员
+            网格员 调解委员, neighbour-dispute, 调解委员
+            红管家 物业维修, sanitation, 物业维修
+            """)
+    void aMissingTradeHasASubstitute(String titles, String category, String title) throws IOException {
+        assertThat(asked(titles, rules(), category, "")).isEqualTo(title);
+    }
+
+    @Test
+    void anOfficesOwnRoleComesFirst() throws IOException {
+        assertThat(asked(OFFICE, rules().replace("role: 物业维修", "role: 客服"), "lighting", "")).isEqualTo("客服");
+    }
+
+    @Test
+    void theGridOverridesTheUsualTrade() throws IOException {
+        String rules = rules() + "trades: { lighting: [会计师傅], other: [客服], greening: [] }";
+
+        assertThat(asked(OFFICE, rules, "lighting", "")).isEqualTo("会计");
+        assertThat(asked(OFFICE, rules, "other", "")).isEqualTo("客服");
+        assertThat(asked(OFFICE, rules, "greening", "")).isEmpty();
+    }
+
+    @Test
+    void lessWorkIsAskedFirst() throws IOException {
+        workload.put(7, new StaffId(1));
+        assertThat(asked("电工 水电工", rules(), "lighting", "")).isEqualTo("水电工");
+        workload.put(7, null);
+        assertThat(asked("电工 水电工", rules(), "lighting", "")).isEqualTo("电工");
+    }
+
+    @Test
+    void aTicketCountsWhileItIsOpened() {
+        StaffId first = new StaffId(1);
+
+        assertThat(workload.whileOpening(first, Mono.fromCallable(() -> asked("电工 水电工", rules(), "lighting", ""))).block()).isEqualTo("水电工");
+        assertThat(workload.of(first)).isZero();
+    }
+
+    private static String rules() throws IOException {
+        return Files.readString(Path.of("dialogs/office/routing.yaml"));
+    }
+
+    private String asked(String titles, String rules, String category, String words) {
+        List<AreaRole> posts = new ArrayList<>();
+        for (String title : titles.split(" ", -1)) {
+            StaffMember holder = new StaffMember(new StaffId(posts.size() + 1L), "login", title + "师傅", StaffMember.Role.HANDLER, null);
+            posts.add(new AreaRole(holder, title, null, null, 1, BusinessCalendar.alwaysOpen()));
+        }
+        Routing routing = RoutingFile.read("routing.yaml", rules, List.of(category), new ArrayList<>());
+        RoleAssignments roles = new RoleAssignments(posts, workload);
+        return new AssignmentPolicy(new Deadlines(routing, BusinessCalendar.alwaysOpen(), ZoneOffset.UTC), SampleTown.DIRECTORY, roles, "居委会", Instant.EPOCH)
+                .byRule(new AssignmentPolicy.RoutingCriteria(category, SampleTown.placeId("3号楼"), category.equals("emergency"), false, words))
+                .map(decision -> decision.assignment().assignee())
+                .map(id -> roles.of(id).get(0).role())
+                .orElse("");
+    }
+}

@@ -12,10 +12,10 @@ import org.bandeng.conversation.history.DialogHistory;
 import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.ops.privacy.RetentionJob;
 import org.bandeng.ui.Times;
+import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.bind.annotation.ModelAttribute;
-import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
 /** Adds the opening hours and the retention periods to the routing page. */
@@ -40,9 +40,10 @@ class RulesAdvice {
     /** A retention period. Zero days means that the data is kept while its owner exists, or forever. */
     record RetentionRow(String name, long days, String oldest) {}
 
+    /** With the exchange as a parameter, Spring would take the response for written and drop all other attributes. */
     @ModelAttribute
-    Mono<Void> addTo(ServerWebExchange exchange, Model model) {
-        if (!PAGES.contains(exchange.getRequest().getPath().value())) {
+    Mono<Void> addTo(ServerHttpRequest request, Model model) {
+        if (!PAGES.contains(request.getPath().value())) {
             return Mono.empty();
         }
         return transcript

@@ -68,7 +68,7 @@ public final class RoleAssignments {
 
     /** Whether anybody has a title at a place, on duty or not. */
     public boolean isHeldAt(String title, @Nullable Place place, PlaceDirectory directory) {
-        return roles(title).anyMatch(post -> areaSize(post, place, directory).isPresent());
+        return roles(title).anyMatch(post -> distance(post, place, directory).isPresent());
     }
 
     /**
@@ -90,7 +90,7 @@ public final class RoleAssignments {
         return titles.stream().flatMap(this::roles)
                 .filter(areaRole ->
                         areaRole.holder().isReachable() && areaRole.duty().isOpen(now))
-                .map(areaRole -> areaSize(areaRole, place, directory).map(size -> Map.entry(size, areaRole)))
+                .map(areaRole -> distance(areaRole, place, directory).map(size -> Map.entry(size, areaRole)))
                 .flatMap(Optional::stream)
                 .sorted(Comparator.comparing(Map.Entry<Integer, AreaRole>::getKey)
                         .thenComparing(each -> each.getValue().rank())
@@ -156,6 +156,15 @@ public final class RoleAssignments {
 
     private Stream<AreaRole> roles(String role) {
         return byRole.getOrDefault(role, byName.getOrDefault(role, List.of())).stream();
+    }
+
+    /** The guard of a gate and the cleaner of some buildings also serve the rest of their compound, after whoever covers it. */
+    private Optional<Integer> distance(AreaRole post, @Nullable Place place, PlaceDirectory directory) {
+        boolean helpsOut = titlesOf(Trade.GUARD).contains(post.role()) || titlesOf(Trade.CLEANER).contains(post.role());
+        return areaSize(post, place, directory).or(() -> Optional.ofNullable(helpsOut ? post.place() : null)
+                .flatMap(directory::place)
+                .filter(own -> place != null && directory.isWithin(place, directory.compoundOf(own)))
+                .map(own -> SIZES.size() + 1));
     }
 
     /** Returns the size rank of the role's area; empty if the place is outside it. */

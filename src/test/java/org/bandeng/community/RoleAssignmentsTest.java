@@ -19,6 +19,15 @@ class RoleAssignmentsTest {
     private static final BusinessCalendar ALWAYS = BusinessCalendar.alwaysOpen();
 
     @Test
+    void aCleanerHelpsOutInTheCompound() {
+        RoleAssignments roles = new RoleAssignments(
+                List.of(new AreaRole(WANG, "保洁员", placeId("2单元"), null, 1, ALWAYS), role(ZHAO, "2单元", 1)));
+
+        assertThat(roles.isHeldAt("保洁员", place("幸福里"), DIRECTORY)).isTrue();
+        assertThat(roles.isHeldAt("红管家", place("幸福里"), DIRECTORY)).isFalse();
+    }
+
+    @Test
     void asksTheSmallestAreaBeforeAnyRank() {
         assertThat(askedOnMonday("2单元", role(WANG, null, 1), role(LI, "3号楼", 1), role(ZHAO, "2单元", 2)))
                 .containsExactly(ZHAO, LI, WANG);

@@ -71,7 +71,8 @@ public class TicketService {
                             Actor.SYSTEM,
                             given.assignment().office())
                     .because(given.cause());
-            return transaction.transactional(store.insert(ticket, given.assignment(), true, assignmentPolicy.now())
+            return transaction.transactional(assignmentPolicy.roles().workload()
+                    .whileOpening(given.assignment().assignee(), store.insert(ticket, given.assignment(), true, assignmentPolicy.now()))
                     .delayUntil(dispatched -> recordEvent(dispatched.beforeDispatch(first), open))
                     .delayUntil(dispatched -> recordEvent(dispatched, dispatch)));
         });

@@ -92,7 +92,7 @@ class WorkbenchIT extends TownStories {
     @Test
     void assigningTakesTwoClicks() {
         desk.click(row + "[href$=dispatch]");
-        desk.press("陈秀英");
+        desk.click("button[name=assignee][value='" + staffId("陈秀英") + "']");
         hears(stewardChen, "编号 " + number);
     }
 

@@ -4,7 +4,7 @@
 create function write_changes(steps jsonb) returns table (unit int, value bigint) language plpgsql
     set enable_seqscan = off set enable_hashjoin = off set enable_mergejoin = off
     -- A locked row must not hold up the other units. They are tried again one by one.
-    set lock_timeout = '500ms'
+    set lock_timeout = '200ms'
 as $$
 declare
     step record;
@@ -25,3 +25,6 @@ begin
     return query select distinct unnest(rejected), null::bigint;
 end
 $$;
+
+-- Each turn asks whether its sender has just sent a picture.
+create index message_recent_media on message (resident_id, created_at) where media_id is not null;

@@ -10,6 +10,7 @@ import lombok.RequiredArgsConstructor;
 import org.bandeng.data.DueJob;
 import org.bandeng.data.ReadThroughCache;
 import org.bandeng.data.Sql;
+import org.bandeng.data.UnitOfWork;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
@@ -46,7 +47,7 @@ public class DirectoryCache {
     <V> Mono<V> cached(Part part, Supplier<Mono<V>> loader) {
         ReadThroughCache<Part, V> cache = new ReadThroughCache<>(MAX_AGE, key -> loader.get());
         invalidators.add(Map.entry(part, () -> cache.invalidate(part)));
-        return Mono.defer(this::settleChanges)
+        return UnitOfWork.withoutFlush(Mono.defer(this::settleChanges))
                 .flatMap(own -> own.stream().anyMatch(changed -> affects(changed, part)) ? loader.get() : cache.get(part));
     }
 

@@ -50,7 +50,7 @@ public class ResidentRepository {
         return sql.queryFirst(Resident.class, """
                 insert into resident (open_id, account, followed, turn_fence, last_message_at) values ($1, $2, false, $3, $4)
                 on conflict (open_id) do update set %s
-                where excluded.turn_fence = 0 or resident.turn_fence < excluded.turn_fence
+                where excluded.turn_fence = 0 or resident.turn_fence <= excluded.turn_fence
                 returning %s""".formatted(AFTER_TURN, COLUMNS), openId, account, fence, clock.instant());
     }
 

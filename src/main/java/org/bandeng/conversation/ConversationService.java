@@ -5,6 +5,7 @@ import lombok.RequiredArgsConstructor;
 import org.bandeng.conversation.MessageIntake.Taken;
 import org.bandeng.conversation.held.HeldUpdates;
 import org.bandeng.data.UnitsOfWork;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -31,51 +32,79 @@ public class ConversationService {
             InboundMessage message = heldUpdates.recognizeRequest(received);
             Duration waiting = intake.timeLimit(message).plus(planner.timeLimit());
             return conversations.inTurn(message, waiting, conversation ->
-                    intake.take(message, conversation.turn()).flatMap(taken -> inUnitOfWork(taken, conversation)));
+                    intake.take(message, conversation.turn()).flatMap(taken -> new Turn(taken, conversation).run()));
         });
     }
 
-    /** The turn holds no lock in PostgreSQL while it decides. If what it has read changes meanwhile, it runs again with one. */
-    private Mono<Processed> inUnitOfWork(Taken taken, LockedConversation conversation) {
-        return units.run(
-                load(taken, conversation, true),
-                () -> messages.lockSender(taken.message(), conversation.turn().fence()).then(load(taken, conversation, false)));
-    }
+    /** A turn holds no lock in PostgreSQL while it decides. If what it has read changes meanwhile, it runs again with one. */
+    @RequiredArgsConstructor
+    private final class Turn {
 
-    private Mono<Processed> load(Taken taken, LockedConversation conversation, boolean mayAskOutside) {
-        InboundMessage message = taken.message();
-        ConversationLock.Acquired turn = conversation.turn();
-        return arrivals.lookUp(message)
-                .flatMap(arrival -> conversation.load(arrival)
-                        .flatMap(state -> contexts.of(message, arrival, state))
-                // Answering takes longer than reading, so free the connection's thread for other work.
-                .publishOn(Schedulers.parallel())
-                        .flatMap(context -> arrival.duplicate()
-                                ? repeat(message, context)
-                                : decide(taken, context, mayAskOutside, messages.write(message, arrival, turn.fence()))
-                                        .map(result -> result.composedBy(heldUpdates.composer()))
-                                        .delayUntil(result -> conversation.save(arrival, result.after()))
-                                        .flatMap(result -> store(context, result, turn))));
-    }
+        private final Taken taken;
+        private final LockedConversation conversation;
 
-    private Mono<Processed> repeat(InboundMessage message, MessageContext context) {
-        return turns.replyTo(message.key()).map(reply -> new Processed(context.sender(), context.before(), reply, true, false));
-    }
+        private @Nullable Planned planned;
+        private @Nullable StoredConversation after;
 
-    /** Interprets the message and carries the plan out. Nothing is written before the plan, which may wait for a language model. */
-    private Mono<TurnResult> decide(Taken taken, MessageContext context, boolean mayAskOutside, Mono<Void> writeMessage) {
-        if (taken.tooMany() > 0) {
-            return writeMessage.thenReturn(taken.slowDown(context));
+        Mono<Processed> run() {
+            return units.run(
+                    attempt(true), () -> messages.lockSender(taken.message(), conversation.turn().fence()).then(attempt(false)));
         }
-        return planner.plan(context, mayAskOutside && context.content() instanceof InboundMessage.Content.Text)
-                .singleOptional()
-                .delayUntil(plan -> writeMessage)
-                .flatMap(plan -> plan.isPresent() ? handler.carryOut(plan.get(), context) : handler.handle(context));
+
+        private Mono<Processed> attempt(boolean first) {
+            return arrivals.lookUp(taken.message()).flatMap(arrival -> conversation
+                    .load(arrival)
+                    .flatMap(state -> contexts.of(taken.message(), arrival, state))
+                    // Answering takes longer than reading, so free the connection's thread for other work.
+                    .publishOn(Schedulers.parallel())
+                    .flatMap(context -> arrival.duplicate()
+                            ? repeat(context)
+                            : answer(arrival, context, first)
+                                    .map(result -> result.composedBy(heldUpdates.composer()))
+                                    .flatMap(result -> store(arrival, context, result))));
+        }
+
+        /** The first attempt may have stored the message and lost only the answer to its commit. Its state holds then. */
+        private Mono<Processed> repeat(MessageContext context) {
+            StoredConversation state = after == null ? context.before() : after;
+            return turns.replyTo(taken.message().key()).map(reply -> new Processed(context.sender(), state, reply, true, false));
+        }
+
+        /** Nothing is written before the plan, which may wait for a language model. */
+        private Mono<TurnResult> answer(Arrival arrival, MessageContext context, boolean first) {
+            Mono<Void> written = messages.write(taken.message(), arrival, conversation.turn().fence());
+            if (taken.tooMany() > 0) {
+                return written.thenReturn(taken.slowDown(context));
+            }
+            return plan(context, first)
+                    .singleOptional()
+                    .delayUntil(plan -> written)
+                    .flatMap(plan -> plan.isPresent() ? handler.carryOut(plan.get(), context) : handler.handle(context));
+        }
+
+        /** The second attempt cannot wait for a language model, so it keeps the plan unless the conversation has changed. */
+        private Mono<Plan> plan(MessageContext context, boolean first) {
+            return planned != null && planned.fits(context)
+                    ? Mono.just(planned.plan)
+                    : planner.plan(context, first && context.content() instanceof InboundMessage.Content.Text)
+                            .doOnNext(plan -> planned = new Planned(plan, context));
+        }
+
+        /** Stores all that the turn has collected. No passive reply can be addressed to an unreadable message. */
+        private Mono<Processed> store(Arrival arrival, MessageContext context, TurnResult result) {
+            after = result.after();
+            boolean pushed = context.content() instanceof InboundMessage.Content.Unreadable;
+            return conversation
+                    .save(arrival, result.after())
+                    .then(pushed ? turns.storePushed(context, result) : turns.store(context, result))
+                    .map(reply -> new Processed(context.sender(), result.after(), reply, false, conversation.turn().waited()));
+        }
     }
 
-    /** Stores all that the turn has collected. No passive reply can be addressed to an unreadable message. */
-    private Mono<Processed> store(MessageContext context, TurnResult result, ConversationLock.Acquired turn) {
-        return (context.content() instanceof InboundMessage.Content.Unreadable ? turns.storePushed(context, result) : turns.store(context, result))
-                .map(reply -> new Processed(context.sender(), result.after(), reply, false, turn.waited()));
+    private record Planned(Plan plan, MessageContext context) {
+
+        boolean fits(MessageContext other) {
+            return context.before().equals(other.before()) && context.resident().isWithStaff() == other.resident().isWithStaff();
+        }
     }
 }

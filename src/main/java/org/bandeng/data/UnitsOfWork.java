@@ -1,7 +1,9 @@
 package org.bandeng.data;
 
+import io.r2dbc.spi.R2dbcException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
@@ -53,6 +55,7 @@ public class UnitsOfWork {
                         .map(unit -> {
                             unit.changes.add(new WritePlan.Change(last, row));
                             return commits.add(unit)
+                                    .onErrorResume(UnitsOfWork::isRefused, refused -> UnitOfWork.withoutFlush(store(List.of(unit))).mapNotNull(alone -> alone.get(unit)))
                                     .onErrorMap(UnitsOfWork::notStored)
                                     .doOnNext(outcome -> unit.changes.clear());
                         })
@@ -89,7 +92,12 @@ public class UnitsOfWork {
         return new OptimisticLockingFailureException("A row has changed since it was read");
     }
 
-    /** Another unit may have caused the error. */
+    /** Returns whether PostgreSQL has rolled the statement back, perhaps because of another unit. Classes 08 and 57 leave that open. */
+    private static boolean isRefused(Throwable problem) {
+        return problem.getCause() instanceof R2dbcException cause
+                && !Objects.requireNonNullElse(cause.getSqlState(), "08").matches("(08|57).*");
+    }
+
     private static Throwable notStored(Throwable problem) {
         return new OptimisticLockingFailureException("The changes could not be stored together", problem);
     }

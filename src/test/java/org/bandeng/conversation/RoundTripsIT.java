@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.bandeng.community.LinkCodes;
+import org.bandeng.community.OpenId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.community.importer.DirectoryImportService;
@@ -139,6 +140,19 @@ class RoundTripsIT {
         assertThat(program.rows("select version from ticket join ticket_follower on ticket_id = id where number = " + number))
                 .hasSize(12)
                 .containsOnly(Map.of("version", 14));
+    }
+
+    @Test
+    void aCommitWhoseAnswerIsLostStillEndsTheDialog() throws Exception {
+        play(List.of("1号楼1单元垃圾没人清"));
+        TestResident resident = play(List.of("楼道灯坏了"));
+        program.pauseJobs();
+
+        postgreSql.loseAnswer(4);
+
+        assertThat(say(resident, "3号楼2单元")).contains("登记好了");
+        assertThat(program.bean(ConversationLock.class).peek(new OpenId(resident.openId())).block().dialogState().top()).isNull();
+        assertThat(program.rows("select 1 from ticket join resident r on r.id = resident_id where open_id = '" + resident.openId() + "'")).hasSize(1);
     }
 
     private static TestResident play(List<String> steps) throws Exception {

@@ -71,8 +71,10 @@ class UnitsOfWorkIT {
     }
 
     @Test
-    void aFailedCommitIsTriedAgain() {
-        assertThat(run("a", sql.write(ADD, new Entry("a", -5))).block()).isEqualTo(RETRIED);
+    void onlyTheUnitThatBreaksACommitIsTriedAgain() {
+        Flux<Long> totals = Flux.just(1, 2, -5, 3).flatMapSequential(amount -> run("n" + amount, sql.write(ADD, new Entry("n" + amount, amount))));
+
+        assertThat(totals.toIterable()).containsExactly(1L, 2L, RETRIED, 3L);
     }
 
     @Test

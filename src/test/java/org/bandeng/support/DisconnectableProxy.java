@@ -25,6 +25,7 @@ public final class DisconnectableProxy implements AutoCloseable {
     });
     private final AtomicInteger requests = new AtomicInteger();
     private volatile boolean out;
+    private volatile int lostAnswer = -1;
 
     /** Starts a proxy for the application. */
     public DisconnectableProxy(TestProgram program) {
@@ -63,6 +64,11 @@ public final class DisconnectableProxy implements AutoCloseable {
         return requests.get();
     }
 
+    /** Closes the connection in place of an answer. 1 is the answer of the next round trip. */
+    public void loseAnswer(int trip) {
+        lostAnswer = requests.get() + trip;
+    }
+
     public void putIn() {
         out = false;
     }
@@ -91,7 +97,11 @@ public final class DisconnectableProxy implements AutoCloseable {
         }
         AtomicBoolean asking = new AtomicBoolean();
         threads.execute(() -> carry(browser, program, () -> requests.addAndGet(asking.getAndSet(true) ? 0 : 1)));
-        threads.execute(() -> carry(program, browser, () -> asking.set(false)));
+        threads.execute(() -> carry(program, browser, () -> {
+            if (asking.getAndSet(false) && requests.get() == lostAnswer) {
+                close(browser);
+            }
+        }));
     }
 
     private static void carry(Socket from, Socket to, Runnable onData) {

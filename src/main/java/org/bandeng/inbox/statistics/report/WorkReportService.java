@@ -56,6 +56,16 @@ public class WorkReportService {
                 .map(data -> new ReportComposer(data, new ReportWording(messages, locale)).compose());
     }
 
+    /** Returns the last complete period, or the running one if the user sees no ticket in that. */
+    public Mono<ReportPeriod> usualPeriod(StaffUser user, ReportPeriod running) {
+        ReportPeriod last = running.previous();
+        return access.visibilityOf(user)
+                .flatMap(visibility -> statistics
+                        .opened(last.from(clock.getZone()), last.until(clock.getZone()), visibility)
+                        .hasElements())
+                .map(any -> any ? last : running);
+    }
+
     private Mono<ReportData> data(
             StaffUser user,
             TicketVisibility visibility,

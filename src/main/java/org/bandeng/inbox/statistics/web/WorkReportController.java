@@ -29,7 +29,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-/** 周报 and 月报: the work report as a printable page and as a Word file. Without a day it covers the last complete period. */
+/** 周报 and 月报: the work report as a printable page and as a Word file. */
 @Controller
 @RequiredArgsConstructor
 class WorkReportController {
@@ -56,14 +56,15 @@ class WorkReportController {
             Locale locale,
             Model model) {
         Optional<ReportPeriod> asked = period(unit, of);
-        ReportPeriod period = asked.orElseGet(() -> lastComplete(unit));
+        Mono<ReportPeriod> period =
+                Mono.justOrEmpty(asked).switchIfEmpty(usual(user, unit)).cache();
         Set<TicketNumber> rejected = numbers(without);
         model.addAttribute("period", period)
-                .addAttribute("badDay", asked.isEmpty())
+                .addAttribute("badDay", asked.isEmpty() && !of.isBlank())
                 .addAttribute(
                         "without",
                         rejected.stream().map(TicketNumber::toString).sorted().collect(Collectors.joining(",")))
-                .addAttribute("report", reports.make(user, period, rejected, locale));
+                .addAttribute("report", period.flatMap(shown -> reports.make(user, shown, rejected, locale)));
         return "inbox/work-report";
     }
 
@@ -75,7 +76,7 @@ class WorkReportController {
             @RequestParam(defaultValue = "") String of,
             @RequestParam(defaultValue = "") List<String> without,
             Locale locale) {
-        return Mono.justOrEmpty(period(unit, of))
+        return (of.isBlank() ? usual(user, unit) : Mono.justOrEmpty(period(unit, of)))
                 .flatMap(period -> reports.make(user, period, numbers(without), locale)
                         .flatMap(report -> word.write(report, locale)
                                 .map(bytes -> download(report.title() + " " + period.first(), bytes))))
@@ -94,10 +95,7 @@ class WorkReportController {
     }
 
     /** Returns empty if the day is no date. */
-    private Optional<ReportPeriod> period(String unit, String day) {
-        if (day.isBlank()) {
-            return Optional.of(lastComplete(unit));
-        }
+    private static Optional<ReportPeriod> period(String unit, String day) {
         try {
             return Optional.of(day.strip())
                     // A year with a sign parses too, and may be beyond what PostgreSQL stores.
@@ -108,8 +106,8 @@ class WorkReportController {
         }
     }
 
-    private ReportPeriod lastComplete(String unit) {
-        return new ReportPeriod(unitOf(unit), times.today()).previous();
+    private Mono<ReportPeriod> usual(StaffUser user, String unit) {
+        return reports.usualPeriod(user, new ReportPeriod(unitOf(unit), times.today()));
     }
 
     private static ReportPeriod.Unit unitOf(String code) {

@@ -11,6 +11,9 @@ import org.dhatim.fastexcel.Worksheet;
 /** Writes an .xlsx file in parts and keeps no written row. When a sheet is full, it begins another. */
 final class WorkbookWriter {
 
+    /** Fits a date with its time. Widths are written with the first rows, when a column of dates may still be empty. */
+    private static final int COLUMN_WIDTH = 19;
+
     private final ByteArrayOutputStream pending = new ByteArrayOutputStream();
     private final Workbook book = new Workbook(pending, "Bandeng", "1.0");
     private final String name;
@@ -26,7 +29,7 @@ final class WorkbookWriter {
         this.header = List.copyOf(header);
         this.rowsPerSheet = rowsPerSheet;
         this.sheet = book.newWorksheet(name);
-        append(header);
+        beginSheet();
     }
 
     /** Adds rows and returns the next bytes of the file, which may be none. */
@@ -61,6 +64,13 @@ final class WorkbookWriter {
         sheets++;
         sheet = book.newWorksheet(name + " " + sheets);
         row = 0;
+        beginSheet();
+    }
+
+    private void beginSheet() {
+        for (int column = 0; column < header.size(); column++) {
+            sheet.width(column, COLUMN_WIDTH);
+        }
         append(header);
     }
 

@@ -80,6 +80,10 @@ duty-nobody: 还没有人
 duty-member-left: "{name}退出了“{title}”，那几天的班空出来了，请您另找一位。"
 duty-left: 好的，您退出轮值了。谢谢您这段时间的照看。
 
+announcement: |-
+  社区通知（{time} 发布）：
+  {text}
+
 works-announced: |-
   施工提醒：{title}，在{place}，{time}。
   {summary}

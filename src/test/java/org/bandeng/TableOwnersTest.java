@@ -70,7 +70,7 @@ class TableOwnersTest {
                         "QueueRepository=[conversation_wait, dialog_turn, home_visit_task, message, resident, staff, ticket, ticket_event, ticket_follower, ticket_mention, ticket_task]",
                         "TicketDataStore=[resident]",
                         // It finds what the sandbox has left in every feature.
-                        "SandboxDataRepository=[activity, flat, media, place, post, resident, staff, staff_scope, ticket, topic, topic_entry, topic_participant, visit_recipient]",
+                        "SandboxDataRepository=[activity, announcement, flat, media, place, post, resident, staff, staff_scope, ticket, topic, topic_entry, topic_participant, visit_recipient]",
                         // It runs without the application.
                         "Restore=[dialog_version, ticket]");
     }

@@ -23,8 +23,10 @@ class PageAdvice {
                 .addAttribute("said", messageCode(request, "said"))
                 .addAttribute("problem", messageCode(request, "problem"));
         // Residents' pages have no session.
-        if (request.getPath().pathWithinApplication().value().startsWith("/inbox")) {
+        String path = request.getPath().pathWithinApplication().value();
+        if (path.startsWith("/inbox")) {
             model.addAttribute("user", StaffUser.current())
+                    .addAttribute("navigation", Navigation.at(path))
                     .addAttribute("mayChangeShared", StaffUser.current().flatMap(user -> scopes.of(user.id())
                             .map(user::mayChangeShared)));
         }

@@ -239,7 +239,7 @@ class DeskWorkIT {
         auntLi.says("你好");
         Document setup = page("/inbox/setup");
 
-        assertThat(setup.select(".setup-done").text()).contains("微信找得到我们", "目录", "对话脚本");
+        assertThat(setup.select(".setup-done").text()).contains("微信找得到我们", "小区和楼栋", "对话脚本");
         assertThat(setup.select(".setup-todo").text()).contains("每个单元有人管");
     }
 

@@ -92,6 +92,8 @@ class PagesIT {
         pages.put("staff", "/inbox/staff");
         pages.put("directory", "/inbox/directory");
         pages.put("settings", "/inbox/settings");
+        pages.put("manual", "/inbox/manual");
+        pages.put("announcements", "/inbox/announcements");
         pages.put("dialogs", "/inbox/dialogs");
         pages.put("dialog", "/inbox/dialogs/lighting.yaml");
         pages.put("wechat", "/inbox/wechat");

@@ -28,6 +28,28 @@ class InvitationsIT extends TownStories {
     private static final String QR_CODE = "/cgi-bin/qrcode/create";
 
     @Test
+    void anAnnouncementUsesNoTemplateAndCanBeStopped() throws Exception {
+        String list = "/inbox/announcements";
+        TestResident silent = silentAt("7号楼1单元101");
+        TestResident late = silentAt("7号楼1单元201");
+        TestResident zhou = livingAt("7号楼1单元102");
+        TestResident elsewhere = livingAt("8号楼1单元102");
+        String place = "places=" + program.value("select home_id from resident where id = " + idOf(zhou));
+        sends(list, "", "text=楼道要消杀", place, "days=3");
+        hears(zhou, "楼道要消杀");
+        awaitHeld(silent, "announcement");
+        awaitHeld(late, "announcement");
+        silent.says("你好");
+        hears(silent, "楼道要消杀");
+
+        sends(list, "/stop");
+
+        assertThat(page(list).select(".announcement").text()).contains("还有 0 人", "已停发");
+        assertThat(weChat.postsTo(TEMPLATE, late.openId())).isEmpty();
+        assertThat(weChat.pushesTo(elsewhere.openId())).isEmpty();
+    }
+
+    @Test
     void anInvitationWaitsForTheNextContact() throws Exception {
         TestResident silent = silentAt("7号楼1单元101");
         TestResident zhou = livingAt("7号楼1单元102");

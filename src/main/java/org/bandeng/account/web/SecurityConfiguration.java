@@ -80,6 +80,7 @@ class SecurityConfiguration {
         "/language",
         "/favicon.ico",
         "/MP_verify_*.txt",
+        "/WW_verify_*.txt",
         "/actuator/health/**"
     };
 
@@ -92,6 +93,7 @@ class SecurityConfiguration {
         "/inbox/faq/**",
         "/inbox/documents/**",
         "/inbox/bulk/**",
+        "/inbox/announcements/**",
         "/inbox/visits/**"
     };
 

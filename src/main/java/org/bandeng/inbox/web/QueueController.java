@@ -160,6 +160,11 @@ public class QueueController {
         return access.reader(user).flatMapMany(queue::alerts);
     }
 
+    @GetMapping("/inbox/manual")
+    String manual() {
+        return "inbox/manual";
+    }
+
     @GetMapping("/inbox/settings")
     String settings() {
         return "inbox/settings";

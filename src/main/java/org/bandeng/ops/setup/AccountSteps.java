@@ -103,7 +103,7 @@ public class AccountSteps {
 
     private Step verification() {
         String name =
-                VerificationFile.stored(settings).map(VerificationFile::name).orElse("");
+                VerificationFile.stored(settings, VerificationFile.WECHAT).map(VerificationFile::name).orElse("");
         return Step.of("verification", !name.isEmpty(), name, ADDRESS + "#verification");
     }
 

@@ -28,7 +28,7 @@ public class SandboxDataRepository {
                     + "')";
 
     private static final List<String> ENTERED =
-            List.of("broadcast", "visit_recipient", "activity", "topic", "resident");
+            List.of("broadcast", "announcement", "visit_recipient", "activity", "topic", "resident");
 
     /** The tickets that staff have registered belong to callers and offices. Other residents may stand for a colleague. */
     private static final String REPORTERS = " where open_id ~ '^(caller-|erased-|" + SIMULATED + ")'";
@@ -62,6 +62,7 @@ public class SandboxDataRepository {
                 except select topic_id from voice where resident_id in (""" + REAL_RESIDENTS + ")", simulated);
         Mono<Long> all = sql.queryFirst(Long.class, """
                 select (select count(*) from ticket) + (select count(*) from topic) + (select count(*) from activity)
+                    + (select count(*) from announcement)
                     + (select count(*) from visit_recipient)""");
         return Mono.zip(tickets, proposals, entered(), all)
                 .map(found -> new SandboxData(

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bandeng.data.ValidationException;
 import org.bandeng.notification.Channel;
+import org.bandeng.notification.NoticeTemplates;
 import org.bandeng.wechat.MessageTemplates;
 import org.bandeng.wechat.MessageTemplates.Definition;
 import org.bandeng.wechat.TemplateField.Kind;
@@ -58,6 +59,13 @@ public record TemplateGroup(String name, List<Definition> entries) {
                         && each.notices().contains(entries.get(0).notices().get(0)))
                 .map(Definition::id)
                 .findFirst();
+    }
+
+    /** Returns whether one of the group's notices has no template, neither its own nor a borrowed one. */
+    public boolean lacksRouteIn(NoticeTemplates templates) {
+        return entries.stream()
+                .flatMap(entry -> entry.notices().stream())
+                .anyMatch(notice -> templates.routesFor(notice).isEmpty());
     }
 
     /** Returns the sources that a field can take, those of its own type first. */

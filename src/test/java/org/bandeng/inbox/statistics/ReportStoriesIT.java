@@ -209,7 +209,7 @@ class ReportStoriesIT extends TownStories {
             assertIsWhole(word);
             assertThat(xml(word, "word/charts/chart1.xml").select("c|pt").eachText())
                     .containsExactly("照明报修", "电梯故障", "2", "1");
-            assertThat(page("/inbox/audit").text()).contains("week.docx");
+            assertThat(page("/inbox/audit").text()).contains("导出 周报");
         }
     }
 

@@ -3,8 +3,6 @@ package org.bandeng.inbox.staff.web;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.account.AuditLog;
 import org.bandeng.community.StaffId;
@@ -25,17 +23,13 @@ class AuditController {
 
     private static final int ROWS = 100;
 
-    /** Extracts the staff id and the action from a form's path. */
-    private static final Pattern FORM =
-            Pattern.compile("(?:people/)?(?:(?<id>[0-9]{1,18})/?)?(?<action>[a-z][a-z/-]*)?");
-
     private final AuditLog audit;
     private final StaffRepository staff;
     private final MessageSource messages;
     private final Times times;
 
     /** An entry formatted for display. */
-    record Row(AuditLog.Entry entry, String who, String time, String about) {}
+    record Row(AuditLog.Entry entry, String who, String time, String about, String detail) {}
 
     @GetMapping("/inbox/audit")
     Mono<String> page(
@@ -69,20 +63,12 @@ class AuditController {
 
     private Row row(AuditLog.Entry entry, Map<StaffId, String> names, Locale language) {
         String who = entry.staff() == null ? "" : names.getOrDefault(entry.staff(), "");
-        return new Row(entry, who, times.show(entry.at()), describeSubject(entry, names, language));
-    }
-
-    /** Describes an entry's subject: people/6/invitation becomes 给赵师傅发邀请码. A subject without a message is shown as recorded. */
-    private String describeSubject(AuditLog.Entry entry, Map<StaffId, String> names, Locale language) {
-        Matcher form = FORM.matcher(entry.subject());
-        if (entry.action().isReading() || !form.matches()) {
-            return entry.subject();
-        }
-        String id = form.group("id");
-        String whose = id == null ? "" : names.getOrDefault(new StaffId(Long.parseLong(id)), id);
-        String action =
-                form.group("action") == null ? "change" : form.group("action").replace('/', '.');
-        String words = messages.getMessage("audit.action." + action, new Object[] {whose}, "", language);
-        return words == null || words.isBlank() ? entry.subject() : words;
+        AuditWording words = new AuditWording(messages, language, names);
+        return new Row(
+                entry,
+                who,
+                times.show(entry.at()),
+                words.subject(entry.action(), entry.subject()),
+                words.detail(entry.action(), entry.detail()));
     }
 }

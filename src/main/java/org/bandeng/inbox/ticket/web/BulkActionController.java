@@ -1,7 +1,9 @@
 package org.bandeng.inbox.ticket.web;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -16,6 +18,7 @@ import org.bandeng.inbox.AccessService;
 import org.bandeng.inbox.TicketActions;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.Labels;
+import org.bandeng.ticket.PersonalAlarms;
 import org.bandeng.ticket.PriorityService;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
@@ -42,6 +45,13 @@ class BulkActionController {
 
     /** Matches a previewed ticket: NUMBER:VERSION. */
     private static final Pattern SHOWN = Pattern.compile("([0-9]{2,15}):([0-9]{1,9})");
+
+    /** Of merged tickets the most pressing stays, and among equals the oldest. */
+    private static final Comparator<Ticket> KEPT_FIRST = Comparator.comparing(
+                    (Ticket ticket) -> !ticket.status().isOpen())
+            .thenComparing(ticket -> !ticket.urgent())
+            .thenComparing(ticket -> !ticket.isForToday())
+            .thenComparing(Ticket::openedAt);
 
     private final TicketRepository tickets;
     private final TicketService service;
@@ -72,13 +82,32 @@ class BulkActionController {
                 .flatMap(action -> Flux.fromIterable(numbers)
                         .concatMap(number -> visible(number.toString(), form))
                         .map(ticket -> new Row(ticket, ticket.allows(action, actor) ? "" : "impossible"))
-                        .collectList())
+                        .collectList()
+                        .map(rows -> action == TicketAction.MERGE ? planMerge(rows, model) : rows))
                 .map(rows -> show(rows, false, form, model))
                 .switchIfEmpty(Mono.fromSupplier(() -> show(
                         List.of(),
                         false,
                         form,
                         model.addAttribute("problem", numbers.isEmpty() ? "none" : "incomplete"))));
+    }
+
+    private static List<Row> planMerge(List<Row> rows, Model model) {
+        if (rows.size() < 2) {
+            model.addAttribute("problem", "merge-two");
+            return List.of();
+        }
+        Ticket kept = rows.stream().map(Row::ticket).min(KEPT_FIRST).orElseThrow();
+        model.addAttribute("into", kept.number())
+                .addAttribute("unlike", rows.stream().anyMatch(row -> differ(row.ticket, kept)));
+        return rows.stream()
+                .map(row -> PersonalAlarms.mayMerge(row.ticket, kept) ? row : new Row(row.ticket, "personal-alarm"))
+                .map(row -> row.ticket.number().equals(kept.number()) ? new Row(kept, "kept") : row)
+                .toList();
+    }
+
+    private static boolean differ(Ticket one, Ticket other) {
+        return !one.category().equals(other.category()) || !Objects.equals(one.place(), other.place());
     }
 
     @PostMapping("/inbox/bulk")
@@ -103,6 +132,7 @@ class BulkActionController {
                 .filterWhen(action -> switch (action) {
                     case DISPATCH ->
                         staff.isAssignable(new StaffId(form.number("assignee"))).map(active -> active && hasWords);
+                    case MERGE -> Mono.just(true);
                     case NOTE, TAG -> Mono.just(hasWords);
                     default ->
                         Mono.just(action == TicketAction.PRIORITIZE
@@ -134,6 +164,11 @@ class BulkActionController {
         return switch (action) {
             case DISPATCH ->
                 service.change(number, version, command.withAssignee(new StaffId(form.number("assignee"))));
+            case MERGE ->
+                visible(form.value("into"), form)
+                        .switchIfEmpty(ValidationException.error("impossible"))
+                        .flatMap(into -> relations.merge(number, version, into.number(), by))
+                        .then(tickets.byNumber(number));
             case TAG ->
                 relations.tag(
                         number,

@@ -31,6 +31,7 @@ import reactor.core.publisher.Mono;
 class AddressController {
 
     private static final String PAGE = "/inbox/setup/address";
+    private static final String WECOM_PAGE = "/inbox/setup/wecom";
     private static final int LARGEST_FILE = 1024;
 
     /** People also paste the address of the webhook or of this page. Pages are served from the root, so any other path is refused. */
@@ -45,7 +46,7 @@ class AddressController {
                 .addAttribute("settings", settings)
                 .addAttribute(
                         "file",
-                        VerificationFile.stored(settings)
+                        VerificationFile.stored(settings, VerificationFile.WECHAT)
                                 .map(VerificationFile::name)
                                 .orElse(""));
         return "setup/address";
@@ -61,7 +62,7 @@ class AddressController {
                 .thenReturn("redirect:" + PAGE + "?said=saved");
     }
 
-    @PostMapping(PAGE + "/verification")
+    @PostMapping({PAGE + "/verification", WECOM_PAGE + "/verification"})
     Mono<String> saveFile(Form form, ServerWebExchange exchange) {
         return exchange.getMultipartData()
                 .mapNotNull(parts -> parts.getFirst("file") instanceof FilePart file ? Uploads.chosen(file) : null)
@@ -72,14 +73,24 @@ class AddressController {
                         DataBufferLimitException.class, large -> new ValidationException("verification-file", "file"))
                 .switchIfEmpty(Mono.fromSupplier(() -> VerificationFile.pasted(form.value("code"))))
                 .doOnNext(file -> AuditLog.setDetail(exchange, file.name()))
-                .flatMap(file -> settings.save(file.asSettings()))
-                .thenReturn("redirect:" + PAGE + "?said=saved");
+                .delayUntil(file -> settings.save(file.asSettings()))
+                .map(file -> file.name().startsWith(VerificationFile.WECOM) ? WECOM_PAGE : PAGE)
+                .map(page -> "redirect:" + page + "?said=saved");
     }
 
     @GetMapping("/MP_verify_{code}.txt")
     ResponseEntity<String> file(@PathVariable String code) {
-        return VerificationFile.stored(settings)
-                .filter(file -> file.name().equals("MP_verify_" + code + ".txt"))
+        return serve(VerificationFile.WECHAT, code);
+    }
+
+    @GetMapping("/WW_verify_{code}.txt")
+    ResponseEntity<String> weComFile(@PathVariable String code) {
+        return serve(VerificationFile.WECOM, code);
+    }
+
+    private ResponseEntity<String> serve(String prefix, String code) {
+        return VerificationFile.stored(settings, prefix)
+                .filter(file -> file.name().equals(prefix + code + ".txt"))
                 .map(file ->
                         ResponseEntity.ok().contentType(MediaType.TEXT_PLAIN).body(file.content()))
                 .orElseGet(() -> ResponseEntity.notFound().build());

@@ -1,0 +1,81 @@
+package org.bandeng.inbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import org.bandeng.support.Clerk;
+import org.bandeng.support.Staff;
+import org.bandeng.support.TestEnvironment;
+import org.bandeng.support.TestProgram;
+import org.bandeng.support.TestResident;
+import org.bandeng.ticket.TicketNumber;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Finding one's way: tiles, tabs, counts and help. Also merging from the list and the domain file of 企业微信. */
+class OfficePagesIT {
+
+    private final TestProgram program = TestEnvironment.program();
+    private final Clerk clerk = new Clerk(program);
+
+    @BeforeEach
+    void logIn() throws Exception {
+        TestEnvironment.weChat().works();
+        clerk.logIn("admin", Staff.PASSWORD);
+    }
+
+    private Document page(String address) throws Exception {
+        var answer = clerk.get(address);
+        assertThat(answer.statusCode()).as(address).isEqualTo(200);
+        return Jsoup.parse(answer.body());
+    }
+
+    @Test
+    void everyTileLeadsToItsHelpAndTheManualLeadsBack() throws Exception {
+        Document manual = page("/inbox/manual");
+        assertThat(manual.select("main").text()).hasSizeLessThan(6000);
+        for (String tile : page("/inbox/settings").select(".settings a").eachAttr("href")) {
+            String anchor = page(tile).select("#help").attr("href").replace("/inbox/manual", "");
+            assertThat(anchor).as(tile).isNotEqualTo("#daily");
+            assertThat(manual.select(anchor)).as(tile).hasSize(1);
+        }
+        for (String link : manual.select("main section a").eachAttr("href")) {
+            assertThat(page(link).text()).as(link).doesNotContain("??");
+        }
+        assertThat(page("/inbox/faq/unanswered").select(".top-tabs [aria-current]").text())
+                .isEqualTo("没答上的问题");
+    }
+
+    @Test
+    void tickedRowsAreMergedIntoTheOldest() throws Exception {
+        TicketNumber first = TestResident.of(program).reports("9号楼1单元楼道灯坏了");
+        TicketNumber second = TestResident.of(program).reports("9号楼2单元电梯总是抖");
+        Document inbox = page("/inbox");
+        assertThat(inbox.select("#views a[href$=open]").text()).containsPattern("待办 [1-9]");
+        String form = "_csrf=%s&command=merge&words=&number=%s"
+                .formatted(URLEncoder.encode(inbox.select("#bulk [name=_csrf]").val(), StandardCharsets.UTF_8), second);
+        assertThat(clerk.postForm("/inbox/bulk/preview", form).body()).contains("至少要勾两张");
+        Document preview = Jsoup.parse(
+                clerk.postForm("/inbox/bulk/preview", form + "&number=" + first).body());
+        assertThat(preview.text()).contains("→ " + first, "是不是同一件事");
+
+        assertThat(clerk.submit(preview, "/inbox/bulk", Map.of()).body()).contains("办了 1 张");
+
+        assertThat(program.value("select status from ticket where number = " + second))
+                .isEqualTo("merged");
+    }
+
+    @Test
+    void theFileOfWeComIsServedWithoutALogin() throws Exception {
+        String step = "/inbox/setup/wecom";
+        clerk.upload(page(step), step + "/verification", "file", Map.of("WW_verify_Zx81 (1).txt", "Zx81"));
+
+        Clerk anybody = new Clerk(program);
+        assertThat(anybody.get(page(step).select("#served").attr("href")).body()).isEqualTo("Zx81");
+        assertThat(anybody.get("/MP_verify_Zx81.txt").statusCode()).isEqualTo(404);
+    }
+}

@@ -51,7 +51,7 @@ class OfficePagesIT {
     }
 
     @Test
-    void tickedRowsAreMergedIntoTheOldest() throws Exception {
+    void tickedRowsAreMergedIntoTheMostPressing() throws Exception {
         TicketNumber first = TestResident.of(program).reports("9号楼1单元楼道灯坏了");
         TicketNumber second = TestResident.of(program).reports("9号楼2单元电梯总是抖");
         Document inbox = page("/inbox");
@@ -61,12 +61,19 @@ class OfficePagesIT {
         assertThat(clerk.postForm("/inbox/bulk/preview", form).body()).contains("至少要勾两张");
         Document preview = Jsoup.parse(
                 clerk.postForm("/inbox/bulk/preview", form + "&number=" + first).body());
-        assertThat(preview.text()).contains("→ " + first, "是不是同一件事");
+        assertThat(preview.text()).contains("→ " + second, "是不是同一件事");
 
         assertThat(clerk.submit(preview, "/inbox/bulk", Map.of()).body()).contains("办了 1 张");
 
-        assertThat(program.value("select status from ticket where number = " + second))
+        assertThat(program.value("select status from ticket where number = " + first))
                 .isEqualTo("merged");
+    }
+
+    @Test
+    void anOpenTopicIsCounted() throws Exception {
+        int before = Integer.parseInt("0" + page("/inbox/topics/count").text());
+        clerk.fillIn(page("/inbox/topics"), "/inbox/topics/closed", "title=空调滴水", "parties=楼上\n楼下");
+        assertThat(page("/inbox/topics/count").text()).isEqualTo(String.valueOf(before + 1));
     }
 
     @Test

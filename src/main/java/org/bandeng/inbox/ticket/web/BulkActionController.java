@@ -51,7 +51,7 @@ class BulkActionController {
                     (Ticket ticket) -> !ticket.status().isOpen())
             .thenComparing(ticket -> !ticket.urgent())
             .thenComparing(ticket -> !ticket.isForToday())
-            .thenComparing(Ticket::openedAt);
+            .thenComparingLong(ticket -> ticket.number().value());
 
     private final TicketRepository tickets;
     private final TicketService service;

@@ -41,7 +41,7 @@ function markRows() {
   const command = bulk.elements.command.value;
   bulk.hidden = count === 0;
   one('[data-picked]').textContent = count;
-  for (const [name, needed] of Object.entries({ assignee: command === 'dispatch', priority: command === 'prioritize', words: command !== 'prioritize' })) {
+  for (const [name, needed] of Object.entries({ assignee: command === 'dispatch', priority: command === 'prioritize', words: command !== 'prioritize' && command !== 'merge' })) {
     Object.assign(bulk.elements[name], { hidden: !needed, required: needed });
   }
 }

@@ -62,7 +62,7 @@ class FirstDaysIT {
             desk.go(program.address() + "/inbox/setup").logIn("admin");
             desk.awaitWords("main", "还没有地点，导入一份地点表");
             desk.awaitWords("main", "只有一个账号");
-            desk.awaitWords("main", "现在是沙盒");
+            desk.awaitWords("main", "现在是试用模式");
 
             theDirectoryIsTakenIn(desk, folder);
             theMenuIsPublished(desk);
@@ -71,8 +71,8 @@ class FirstDaysIT {
             desk.go(program.address() + "/inbox/setup");
             desk.awaitWords(".setup", "有 2 个单元");
             assertThat(desk.text(".setup-todo"))
-                    .contains("现在是沙盒", "还没有收到过消息")
-                    .doesNotContain("目录", "菜单", "工作人员", "每个单元有人管");
+                    .contains("现在是试用模式", "还没有收到过消息")
+                    .doesNotContain("小区和楼栋", "菜单", "工作人员", "每个单元有人管");
             String code = aStewardIsInvited(desk);
             aStewardWorksInTheYard(desk, code, folder);
             desk.go(program.address() + "/inbox/setup");

@@ -111,7 +111,7 @@ public class QueueRepository {
     public record Reader(TicketVisibility visibility, boolean conversations) {}
 
     /** The row counts of the views, each capped at about {@link #MAX_COUNT}. */
-    record Counts(long mine, long unassigned, long overdue) {}
+    record Counts(long open, long mine, long unassigned, long overdue) {}
 
     /** The views of the queue. */
     public enum View {
@@ -256,7 +256,8 @@ public class QueueRepository {
 
     public Mono<Counts> counts(Reader reader) {
         return query(Counts.class, reader, CONVERSATIONS + """
-                select (select count(*) from (select from tickets where open and assignee_id = $3 limit $6) t) + count(distinct resident_id) filter (where owner_id = $3) as mine,
+                select (select count(*) from (select from tickets where open limit $6) t) + count(distinct resident_id) as open,
+                    (select count(*) from (select from tickets where open and assignee_id = $3 limit $6) t) + count(distinct resident_id) filter (where owner_id = $3) as mine,
                     (select count(*) from (select from tickets where open and assignee_id is null limit $6) t) + count(distinct resident_id) filter (where owner_id is null) as unassigned,
                     (select count(*) from (select from tickets where open and (late_since is not null or due_at <= $5) and missed is not null limit $6) t) as overdue
                 from conversations where ticket_id is null""", MAX_COUNT).next();

@@ -116,6 +116,13 @@ public class NotificationService {
                 first,
                 json.writeValueAsString(render(notice)));
     }
+    /** Drops the waiting broadcasts of the notice with this name and {@code number}. */
+    public Mono<Void> withdrawBroadcasts(String notice, long number) {
+        return sql.execute(
+                "delete from broadcast where notification -> 'notice' @> $1::jsonb",
+                json.writeValueAsString(Map.of("name", notice, "facts", Map.of("number", String.valueOf(number)))));
+    }
+
     /** Withdraws a question from residents who have not received it yet. */
     public Mono<Void> withdraw(String command, long subject) {
         return sql.execute("""

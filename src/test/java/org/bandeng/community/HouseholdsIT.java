@@ -325,7 +325,7 @@ class HouseholdsIT {
         assertThat(loggedIn(StaffMember.Role.VIEWER, "翠竹苑").get(own).statusCode())
                 .isEqualTo(403);
         assertThat(page("/inbox/audit").text())
-                .contains("看了一户的台账 " + own.replace("/inbox/flats/", ""), "导入台账 flats=2")
+                .contains("看了一户的台账 " + own.replace("/inbox/flats/", ""), "导入台账 户数=2")
                 .doesNotContain("沈一");
     }
 

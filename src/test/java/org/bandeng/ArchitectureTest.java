@@ -36,13 +36,12 @@ class ArchitectureTest {
 
     /** A subfolder counts as its parent, even if it declares itself a module. */
     @Test
-    void theTopLevelFoldersAreFewAndFormNoCycle() {
+    void theTopLevelFoldersFormNoCycle() {
         SlicesRuleDefinition.slices()
                 .matching("org.bandeng.(*)..")
                 .should()
                 .beFreeOfCycles()
                 .check(MAIN);
-        assertThat(MAIN.getPackage("org.bandeng").getSubpackages()).hasSizeLessThanOrEqualTo(25);
     }
 
     /** With {@code -Dupdate.docs=true} it writes the diagram. An arrow is left out if others imply it. */

@@ -639,7 +639,7 @@
                     <available file="${project.build.outputDirectory}/understanding/models.bin"/>
                     <uptodate targetfile="${trainer}/inputs.digest">
                       <srcresources>
-                        <fileset dir="." includes="dialogs/**,src/main/resources/understanding/*,src/*/java/org/bandeng/nlu/*,src/main/java/org/bandeng/chinese/*"/>
+                        <fileset dir="." includes="dialogs/**,src/main/resources/understanding/*,src/*/java/org/bandeng/nlu/**,src/main/java/org/bandeng/chinese/*"/>
                         <!-- A deleted script touches only its folder. -->
                         <dirset dir="dialogs"/>
                       </srcresources>

@@ -137,6 +137,11 @@ class ArchitectureTest {
                         "org.bandeng.dialog..",
                         "org.bandeng.nlu..",
                         "org.bandeng.community..",
+                        "org.bandeng.crypto..",
+                        "org.bandeng.spreadsheet..",
+                        "org.bandeng.directory..",
+                        "org.bandeng.publishing..",
+                        "org.bandeng.knowledge..",
                         "org.bandeng.ticket..",
                         "org.bandeng.conversation..",
                         "org.bandeng.notification..")

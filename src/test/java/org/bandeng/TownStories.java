@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.community.LinkCodes;
 import org.bandeng.community.StaffId;
-import org.bandeng.community.importer.DirectoryImportService;
+import org.bandeng.directory.importer.DirectoryImportService;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.MutableClock;

@@ -3,7 +3,7 @@ package org.bandeng.account;
 import java.time.Duration;
 import java.util.Locale;
 import lombok.RequiredArgsConstructor;
-import org.bandeng.data.RandomCodes;
+import org.bandeng.crypto.RandomCodes;
 import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
 import org.springframework.http.HttpCookie;
 import org.springframework.http.ResponseCookie;

@@ -14,7 +14,7 @@ import lombok.RequiredArgsConstructor;
 import org.bandeng.account.web.RequiredSecondFactorFilter;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffRepository;
-import org.bandeng.data.RandomCodes;
+import org.bandeng.crypto.RandomCodes;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 

@@ -21,7 +21,7 @@ import reactor.core.publisher.Mono;
 @RequiredArgsConstructor
 public class ActivityRepository implements PersonalDataStore, ParticipationSource, PlaceListener {
 
-    /** Nobody signs up for an outage, so {@link OutageRepository} reads those. */
+    /** Nobody signs up for an outage, so {@code OutageRepository} reads those. */
     private static final String ALL = "select * from activity where kind <> 'outage' ";
 
     private final Sql sql;

@@ -11,18 +11,18 @@ import reactor.core.publisher.Mono;
  * Keeps the result of a query on the open activities in memory. Each turn learns with its {@link Arrival} whether they have changed, on
  * whichever instance. Any other caller runs the query.
  */
-final class OpenActivities<T> {
+public final class OpenActivities<T> {
 
     private final Supplier<Flux<T>> query;
     private volatile Copy<T> copy = new Copy<>("", List.of());
 
     private record Copy<T>(String revision, List<T> rows) {}
 
-    OpenActivities(Supplier<Flux<T>> query) {
+    public OpenActivities(Supplier<Flux<T>> query) {
         this.query = query;
     }
 
-    Flux<T> get() {
+    public Flux<T> get() {
         Mono<List<T>> load = Flux.defer(query).collectList();
         return Arrival.current()
                 .map(Arrival::activities)

@@ -14,7 +14,7 @@ import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.JobHandler;
 import org.bandeng.data.JobScheduler;
-import org.bandeng.nlu.PersonalData;
+import org.bandeng.nlu.privacy.PersonalData;
 import org.bandeng.notification.Notice;
 import org.bandeng.notification.NotificationService;
 import org.bandeng.ticket.Actor;

@@ -4,7 +4,7 @@ import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.ticket.TicketVisibility;
-import org.bandeng.ticket.chat.TicketViewers;
+import org.bandeng.ticket.notification.TicketViewers;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 

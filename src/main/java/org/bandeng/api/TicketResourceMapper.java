@@ -8,7 +8,7 @@ import java.util.function.UnaryOperator;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffRepository;
-import org.bandeng.conversation.release.PublishedDialogs;
+import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ticket.Confidentiality;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketId;

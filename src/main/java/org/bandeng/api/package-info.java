@@ -2,23 +2,22 @@
 @ApplicationModule(
         allowedDependencies = {
             "account",
-            "activity",
             "chinese",
-            "chinese :: text",
             "community",
             "community :: settings",
-            "conversation :: release",
+            "crypto",
             "data",
             "dialog",
             "inbox",
             "nlu :: place",
+            "outage",
+            "publishing",
             "ticket",
             "ticket :: chat",
-            "ticket :: manual",
-            "ticket :: mention",
-            "ticket :: panel",
+            "ticket :: notification",
             "ticket :: routing",
             "ticket :: search",
+            "ticket :: staff",
             "ticket :: survey",
             "ui"
         })

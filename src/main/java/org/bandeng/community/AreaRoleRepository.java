@@ -3,7 +3,6 @@ package org.bandeng.community;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.bandeng.community.DirectoryCache.Part;
-import org.bandeng.community.importer.PeopleFile;
 import org.bandeng.data.Sql;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;

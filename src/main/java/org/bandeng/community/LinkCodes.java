@@ -9,7 +9,7 @@ import java.util.HexFormat;
 import java.util.Locale;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.DirectoryCache.Part;
-import org.bandeng.data.RandomCodes;
+import org.bandeng.crypto.RandomCodes;
 import org.bandeng.data.Sql;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Mono;

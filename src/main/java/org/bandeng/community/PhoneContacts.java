@@ -12,6 +12,8 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.chinese.PhoneNumber;
+import org.bandeng.crypto.Encryption;
+import org.bandeng.crypto.Secrets;
 import org.bandeng.data.Sql;
 import org.bandeng.data.UnitOfWork;
 import org.bandeng.data.Write;

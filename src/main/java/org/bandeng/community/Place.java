@@ -2,7 +2,7 @@ package org.bandeng.community;
 
 import java.util.List;
 import lombok.With;
-import org.bandeng.community.spreadsheet.Numbering;
+import org.bandeng.spreadsheet.Numbering;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.bandeng.community.DirectoryCache.Part;
-import org.bandeng.community.importer.DirectoryFile;
 import org.bandeng.data.Sql;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;

@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.bandeng.chinese.PhoneNumber;
 import org.bandeng.community.DirectoryCache.Part;
+import org.bandeng.crypto.Encryption;
+import org.bandeng.crypto.Secrets;
 import org.bandeng.data.Sql;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DuplicateKeyException;

@@ -13,6 +13,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.community.DirectoryCache.Part;
+import org.bandeng.crypto.Encryption;
+import org.bandeng.crypto.Secrets;
 import org.bandeng.data.PersonalDataStore;
 import org.bandeng.data.Sql;
 import org.jspecify.annotations.Nullable;

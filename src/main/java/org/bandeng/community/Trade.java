@@ -4,7 +4,7 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.bandeng.community.spreadsheet.CellText;
+import org.bandeng.spreadsheet.CellText;
 
 /** A line of work. Staff keep their office's own titles, and the words of a title tell its trades. */
 public enum Trade {

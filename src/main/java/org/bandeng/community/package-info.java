@@ -1,5 +1,5 @@
 /** Places, residents, staff and their areas of responsibility. */
-@ApplicationModule(allowedDependencies = {"chinese", "chinese :: text", "data", "yaml"})
+@ApplicationModule(allowedDependencies = {"chinese", "crypto", "data", "spreadsheet", "yaml"})
 @NullMarked
 package org.bandeng.community;
 

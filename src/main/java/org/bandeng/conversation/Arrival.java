@@ -4,6 +4,7 @@ import java.time.Instant;
 import org.bandeng.community.OpenId;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.Resident;
+import org.bandeng.conversation.inbound.InboundMessage;
 import org.bandeng.data.UnitOfWork;
 import org.bandeng.notification.MessagingWindow;
 import org.bandeng.notification.Outbox;

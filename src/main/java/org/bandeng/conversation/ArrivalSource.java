@@ -1,5 +1,6 @@
 package org.bandeng.conversation;
 
+import org.bandeng.conversation.inbound.InboundMessage;
 import reactor.core.publisher.Mono;
 
 /** The port that reads the sender of a message, and with the same statement the tickets that the turn will ask for. */

@@ -2,7 +2,7 @@ package org.bandeng.conversation;
 
 import java.time.Duration;
 import java.time.LocalTime;
-import org.bandeng.notification.BroadcastHours;
+import org.bandeng.notification.broadcast.BroadcastHours;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 

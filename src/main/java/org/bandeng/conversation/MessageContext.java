@@ -10,8 +10,8 @@ import org.bandeng.community.PlaceId;
 import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.settings.OfficeSettings;
-import org.bandeng.conversation.answer.FoundAnswer;
-import org.bandeng.conversation.release.DialogRelease;
+import org.bandeng.conversation.inbound.InboundMessage;
+import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.ConversationState;
@@ -21,6 +21,8 @@ import org.bandeng.dialog.Variables;
 import org.bandeng.interpreter.HomeAddress;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.MessageReader;
+import org.bandeng.knowledge.FoundAnswer;
+import org.bandeng.publishing.DialogRelease;
 import org.jspecify.annotations.Nullable;
 
 /**

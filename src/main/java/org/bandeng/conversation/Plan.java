@@ -4,14 +4,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import lombok.With;
-import org.bandeng.conversation.answer.FoundAnswer;
+import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.dialog.EngineResult;
-import org.bandeng.interpreter.CommandPolicy;
-import org.bandeng.interpreter.Decision;
 import org.bandeng.interpreter.Interpretation;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Situation;
-import org.bandeng.nlu.RescueCalls;
+import org.bandeng.interpreter.policy.CommandPolicy;
+import org.bandeng.interpreter.policy.Decision;
+import org.bandeng.knowledge.FoundAnswer;
+import org.bandeng.nlu.danger.RescueCalls;
 
 /**
  * What will be done about a message.

@@ -1,6 +1,8 @@
 package org.bandeng.conversation;
 
 import org.bandeng.community.ResidentId;
+import org.bandeng.conversation.reply.Reply;
+import org.bandeng.conversation.state.StoredConversation;
 
 /**
  * A message whose turn is stored.
@@ -8,4 +10,4 @@ import org.bandeng.community.ResidentId;
  * @param again whether an earlier delivery of it had been answered
  * @param waited whether an earlier turn held the lock when it arrived
  */
-record Processed(ResidentId sender, StoredConversation after, Reply reply, boolean again, boolean waited) {}
+public record Processed(ResidentId sender, StoredConversation after, Reply reply, boolean again, boolean waited) {}

@@ -7,9 +7,10 @@ import java.util.List;
 import java.util.Objects;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.conversation.command.FeatureQuestions;
-import org.bandeng.interpreter.Confirmation;
+import org.bandeng.conversation.history.Transcript;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.command.Confirmation;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 

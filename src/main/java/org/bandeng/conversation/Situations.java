@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.dialog.DialogEngine;
 import org.bandeng.dialog.DialogFrame;
 import org.bandeng.dialog.Question;
@@ -13,10 +14,10 @@ import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
 import org.bandeng.dialog.Step;
 import org.bandeng.dialog.slot.SlotType;
-import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.command.Confirmation;
 import org.jspecify.annotations.Nullable;
 
 /** Puts the stored conversation and what was loaded beside it together. Stories use it with tickets in memory. */

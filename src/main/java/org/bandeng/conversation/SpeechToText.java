@@ -2,6 +2,8 @@ package org.bandeng.conversation;
 
 import java.time.Duration;
 import org.bandeng.community.OpenId;
+import org.bandeng.conversation.inbound.InboundMessage;
+import org.bandeng.conversation.state.StoredConversation;
 import reactor.core.publisher.Mono;
 
 /** The port that transcribes voice messages which arrive without text. It has a bean only if a service is configured. */

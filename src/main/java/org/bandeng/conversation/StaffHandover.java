@@ -13,10 +13,13 @@ import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.handler.CommandHandler;
 import org.bandeng.conversation.handler.CommandHandlers;
+import org.bandeng.conversation.history.Transcript;
+import org.bandeng.conversation.reply.HelplineReplies;
+import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.dialog.ReplyPart;
-import org.bandeng.interpreter.GeneralCommand;
 import org.bandeng.interpreter.QuestionReader;
 import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.command.GeneralCommand;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 

@@ -5,13 +5,13 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bandeng.conversation.answer.AnswerLookup;
 import org.bandeng.conversation.command.FeatureCommands;
-import org.bandeng.interpreter.Command;
 import org.bandeng.interpreter.ExactCommands;
 import org.bandeng.interpreter.Interpretation;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.VisitBesideStaff;
+import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.learned.LearnedInterpreter;
 import reactor.core.publisher.Mono;
 

@@ -1,8 +1,8 @@
 package org.bandeng.conversation;
 
 import java.util.List;
-import org.bandeng.interpreter.Command;
 import org.bandeng.interpreter.KnownTicket;
+import org.bandeng.interpreter.command.Command;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 

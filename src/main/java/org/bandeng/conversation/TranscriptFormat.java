@@ -1,6 +1,6 @@
 package org.bandeng.conversation;
 
-import org.bandeng.conversation.InboundMessage.Content;
+import org.bandeng.conversation.inbound.InboundMessage.Content;
 
 /** Formats the content of inbound messages for the transcript. */
 final class TranscriptFormat {

@@ -6,6 +6,7 @@ import java.time.Instant;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.conversation.history.DialogTurn;
+import org.bandeng.conversation.reply.Reply;
 import org.bandeng.data.Sql;
 import org.bandeng.data.UnitsOfWork;
 import org.bandeng.data.Write;

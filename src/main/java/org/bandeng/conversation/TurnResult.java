@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import lombok.With;
 import org.bandeng.conversation.correction.StoredInterpretation;
 import org.bandeng.conversation.history.DialogTurn;
+import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.dialog.ReplyComposer;
 import org.bandeng.dialog.ReplyPart;
 import org.jspecify.annotations.Nullable;

@@ -4,31 +4,27 @@
  */
 @ApplicationModule(
         allowedDependencies = {
-            "account",
-            "account :: web",
             "chinese",
-            "chinese :: text",
             "community",
-            "community :: live",
             "community :: settings",
-            "community :: spreadsheet",
             "data",
             "dialog",
-            "dialog :: check",
-            "dialog :: json",
             "dialog :: slot",
-            "dialog :: yaml",
             "interpreter",
+            "interpreter :: command",
             "interpreter :: learned",
             "interpreter :: llm",
+            "interpreter :: policy",
+            "knowledge",
             "nlu",
+            "nlu :: danger",
             "nlu :: passage",
-            "nlu :: place",
-            "nlu :: time",
+            "nlu :: privacy",
+            "nlu :: question",
             "notification",
-            "notification :: held",
-            "ui",
-            "yaml"
+            "notification :: broadcast",
+            "notification :: staff",
+            "publishing"
         })
 @NullMarked
 package org.bandeng.conversation;

@@ -5,14 +5,14 @@ import org.bandeng.account.StaffUser;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.ResidentRepository;
-import org.bandeng.conversation.Transcript;
+import org.bandeng.conversation.history.Transcript;
 import org.bandeng.media.MediaService;
 import org.bandeng.ticket.CallerVisibility;
 import org.bandeng.ticket.TicketId;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketVisibility;
-import org.bandeng.ticket.chat.TicketViewers;
+import org.bandeng.ticket.notification.TicketViewers;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 

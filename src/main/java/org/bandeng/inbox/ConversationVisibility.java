@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.bandeng.conversation.Transcript.LinkedMessage;
+import org.bandeng.conversation.history.Transcript.LinkedMessage;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketVisibility;

@@ -14,7 +14,7 @@ import org.bandeng.data.Sql;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketVisibility;
-import org.bandeng.ticket.mention.Mentions;
+import org.bandeng.ticket.staff.Mentions;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;

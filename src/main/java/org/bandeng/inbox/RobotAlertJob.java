@@ -10,7 +10,7 @@ import lombok.extern.slf4j.Slf4j;
 import org.bandeng.account.web.PublicAddress;
 import org.bandeng.data.DueJob;
 import org.bandeng.data.Sql;
-import org.bandeng.notification.GroupRobot;
+import org.bandeng.notification.staff.GroupRobot;
 import org.bandeng.ticket.TicketVisibility;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;

@@ -9,11 +9,16 @@ import org.bandeng.dialog.Input;
 import org.bandeng.dialog.YesNo;
 import org.bandeng.dialog.slot.SlotMatch;
 import org.bandeng.dialog.slot.SlotType;
-import org.bandeng.nlu.DangerSigns;
+import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.Confirmation;
+import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.command.Label;
+import org.bandeng.interpreter.policy.PlaceAnswer;
+import org.bandeng.nlu.danger.DangerSigns;
 import org.bandeng.notification.ChatQuestion;
 
 /** Makes the command for words that a model takes for the answer to an open question. */
-record AnswerBuilder(Situation situation, Message message) {
+public record AnswerBuilder(Situation situation, Message message) {
 
     private static final SlotType.ParseContext FIRST_TRY =
             new SlotType.ParseContext(0, List.of(), Answer.NOTHING, false);
@@ -93,7 +98,7 @@ record AnswerBuilder(Situation situation, Message message) {
     }
 
     /** Raises the alarm for the message that led to the question about danger. */
-    Command confirmedAlarm(Confirmation asked) {
+    public Command confirmedAlarm(Confirmation asked) {
         String kind = message.analyses().dangerSign(asked.words())
                 .map(DangerSigns.Sign::kind)
                 .orElseGet(() -> message.reader().understanding().detectEmergency(asked.words(), 0));

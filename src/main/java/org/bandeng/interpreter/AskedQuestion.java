@@ -43,7 +43,7 @@ public record AskedQuestion(String words, Topic topic) {
         }
 
         /** Returns whether the script {@code ticket-question} answers it. */
-        boolean isScripted() {
+        public boolean isScripted() {
             return !isAboutOffice() && compareTo(OTHER) < 0;
         }
 

@@ -40,7 +40,7 @@ public final class Clauses {
     }
 
     /** Returns all clauses of a text, without their punctuation; the text itself if it has none. */
-    static List<String> of(String text) {
+    public static List<String> of(String text) {
         List<String> clauses = Collections.list(new StringTokenizer(text, PAUSES + STOPS + "：")).stream()
                 .map(String::valueOf)
                 .toList();
@@ -74,7 +74,7 @@ public final class Clauses {
         return text.substring(from, end);
     }
 
-    static boolean isPunctuation(char sign) {
+    public static boolean isPunctuation(char sign) {
         return PAUSES.indexOf(sign) >= 0 || STOPS.indexOf(sign) >= 0;
     }
 

@@ -19,8 +19,16 @@ import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.dialog.RatingParser;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.slot.SlotType;
-import org.bandeng.nlu.PersonalData;
-import org.bandeng.nlu.RescueCalls;
+import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.Confirmation;
+import org.bandeng.interpreter.command.DialogCommand;
+import org.bandeng.interpreter.command.EmergencyCommand;
+import org.bandeng.interpreter.command.FollowUpCommand;
+import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.command.Label;
+import org.bandeng.interpreter.command.Verb;
+import org.bandeng.nlu.danger.RescueCalls;
+import org.bandeng.nlu.privacy.PersonalData;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the labels that a model has chosen into commands, with the values that the readers find in their words. */

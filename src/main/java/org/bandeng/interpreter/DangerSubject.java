@@ -7,9 +7,10 @@ import java.util.stream.Stream;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.dialog.Script;
+import org.bandeng.interpreter.policy.CommandPolicy;
 import org.bandeng.nlu.DeadlineProtest;
-import org.bandeng.nlu.Helpline;
 import org.bandeng.nlu.TextAnalyses;
+import org.bandeng.nlu.danger.Helpline;
 
 /**
  * Finds the report that a danger belongs to: 电梯坏了, then 里面有人. An unrelated danger belongs to none, or the repair would end

@@ -6,12 +6,15 @@ import java.util.Optional;
 import java.util.Set;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.PlaceMatch;
-import org.bandeng.nlu.AdviceTopics;
-import org.bandeng.nlu.AlarmDenial;
-import org.bandeng.nlu.RescueCalls;
+import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.Confirmation;
+import org.bandeng.interpreter.command.EmergencyCommand;
+import org.bandeng.nlu.danger.AdviceTopics;
+import org.bandeng.nlu.danger.AlarmDenial;
+import org.bandeng.nlu.danger.RescueCalls;
 
 /** Makes the commands for an emergency. */
-record EmergencyBuilder(Situation situation, Message message) {
+public record EmergencyBuilder(Situation situation, Message message) {
 
     private static final String UNSPECIFIC = "help";
 
@@ -27,7 +30,7 @@ record EmergencyBuilder(Situation situation, Message message) {
     /** Within this time, an alarm without a place is at the place of the last report: 电梯坏了, then 里面有人. */
     private static final Duration SAME_PLACE = Duration.ofMinutes(10);
 
-    Command alarm(String kind, String text) {
+    public Command alarm(String kind, String text) {
         Input.Words words = message.words(text);
         String known = kind.isEmpty() ? UNSPECIFIC : kind;
         DangerSubject subject = new DangerSubject(situation, known, words, message.analyses());
@@ -77,7 +80,7 @@ record EmergencyBuilder(Situation situation, Message message) {
     }
 
     /** @param kind the label's kind: empty, {@code hurry}, {@code called} or {@code question} */
-    EmergencyCommand.UpdateEmergency update(Situation.Emergency open, String kind, boolean called) {
+    public EmergencyCommand.UpdateEmergency update(Situation.Emergency open, String kind, boolean called) {
         String danger = presentDanger(open);
         boolean other = !danger.equals(open.kind());
         String need = AdviceTopics.of(danger, message.text());
@@ -125,7 +128,7 @@ record EmergencyBuilder(Situation situation, Message message) {
     }
 
     /** Frightened people give their address in pieces, so a unit alone is in the emergency's building. */
-    EmergencyCommand.UpdateEmergency at(EmergencyCommand.UpdateEmergency update, String placeWords) {
+    public EmergencyCommand.UpdateEmergency at(EmergencyCommand.UpdateEmergency update, String placeWords) {
         PlaceMatch place = message.reader().correctedPlace(placeWords, update.ticket());
         boolean news = place.isClear()
                 && !update.ticket().place().startsWith(place.one().name());
@@ -141,7 +144,7 @@ record EmergencyBuilder(Situation situation, Message message) {
     }
 
     /** Returns whether a danger needs a ticket of its own, because it is in another building or follows the all-clear. */
-    boolean isSecondEmergency(Situation.Emergency open) {
+    public boolean isSecondEmergency(Situation.Emergency open) {
         PlaceMatch place = message.words().analysis().place();
         boolean otherKind = !List.of(UNSPECIFIC, open.kind()).contains(message.alarm());
         return message.reader().isOtherBuilding(place, open.ticket().placeId())

@@ -17,6 +17,9 @@ import org.bandeng.dialog.Script;
 import org.bandeng.dialog.ValueType;
 import org.bandeng.dialog.YesNo;
 import org.bandeng.dialog.slot.PlaceSlot;
+import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.DialogCommand;
+import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.notification.ChatQuestion;
 
 /** Reads what needs no model: taps, codes, numbers, the scripts' start phrases and the exact words of an answer. */

@@ -9,9 +9,15 @@ import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.YesNo;
+import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.Confirmation;
+import org.bandeng.interpreter.command.DialogCommand;
+import org.bandeng.interpreter.command.FollowUpCommand;
+import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.policy.PlaceRule;
 
 /** Reads the exact answers to a confirmation. A yes returns the commands that were waiting. */
-record ExactConfirmation(Situation situation, Message message) {
+public record ExactConfirmation(Situation situation, Message message) {
 
     private static final String BESIDE_NUMBERS = "撤回和跟第个号编是就了吧";
 
@@ -37,7 +43,7 @@ record ExactConfirmation(Situation situation, Message message) {
         };
     }
 
-    static YesNo answer(String text, Confirmation.Kind kind, NotificationTexts texts) {
+    public static YesNo answer(String text, Confirmation.Kind kind, NotificationTexts texts) {
         return kind == Confirmation.Kind.DANGER || kind == Confirmation.Kind.STILL_DANGER
                 ? YesNo.toDanger(text, texts)
                 : YesNo.toConfirmation(text, kind.code(), texts);

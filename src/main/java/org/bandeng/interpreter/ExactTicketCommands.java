@@ -12,6 +12,10 @@ import org.bandeng.chinese.TextPattern;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.RatingParser;
+import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.FollowUpCommand;
+import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.policy.CommandPolicy;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the exact commands about tickets: 撤回 and 恢复, a score, a ticket's number and a position in a list. */

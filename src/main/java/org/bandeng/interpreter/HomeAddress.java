@@ -55,7 +55,7 @@ public record HomeAddress(Place place, String name, PlaceDirectory directory) {
         return (named ? match(reading) : matchUsingHome(words, reading, homeAddress)).outdoors();
     }
 
-    static boolean isOutdoors(String words) {
+    public static boolean isOutdoors(String words) {
         return OUTDOORS.occursIn(words);
     }
 

@@ -1,6 +1,8 @@
 package org.bandeng.interpreter;
 
 import java.util.List;
+import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.Label;
 
 /**
  * One reading of a message.

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param place null if the directory does not have it
  * @param name the place as text, with its floor, room or bay
  */
-record KnownPlace(MessageReader reader, @Nullable Place place, String name) {
+public record KnownPlace(MessageReader reader, @Nullable Place place, String name) {
 
     /** A room that nothing marks as one. A correction often names the resident's own too: 703是我家 吵的是803. */
     private static final Pattern ROOM =
@@ -32,13 +32,13 @@ record KnownPlace(MessageReader reader, @Nullable Place place, String name) {
     private static final Pattern LEVEL = Pattern.compile("(?<![0-9、至])(负?[0-9]{1,2})层|([0-9]{1,2})[0-9]{2}[A-Z]?室?$");
 
     /** Returns the place that the words put in the stead of this one. */
-    PlaceMatch correctedBy(String words) {
+    public PlaceMatch correctedBy(String words) {
         PlaceMatch match = with(CorrectionParser.withoutNegatedPart(words));
         return match.named() ? match : reader.place(words, null).outdoors();
     }
 
     /** Returns this place with the parts that the words name; no place if they name none. */
-    PlaceMatch with(String words) {
+    public PlaceMatch with(String words) {
         Place context = place == null ? null : reader.buildingOf(place);
         PlaceReading reading =
                 reader.understanding().place(BEFORE_FLOOR.matcher(words).replaceAll(" "), reader.directory(), context);
@@ -67,12 +67,12 @@ record KnownPlace(MessageReader reader, @Nullable Place place, String name) {
     }
 
     /** Returns whether a match is another place, or says more than this one. */
-    boolean isChangedBy(PlaceMatch match) {
+    public boolean isChangedBy(PlaceMatch match) {
         return match.isClear() && !name.startsWith(match.one().name());
     }
 
     /** Returns whether a match lies within this place and contradicts nothing of it. */
-    boolean isRefinedBy(PlaceMatch match) {
+    public boolean isRefinedBy(PlaceMatch match) {
         Place other = reader.placeWithId(match.one().value());
         if (place == null || other == null) {
             return name.isEmpty();
@@ -91,7 +91,7 @@ record KnownPlace(MessageReader reader, @Nullable Place place, String name) {
                 && (floor.equals(level(other)) || List.of(other.split("[、至层]")).contains(floor));
     }
 
-    String detail() {
+    public String detail() {
         return place != null && name.startsWith(place.fullName())
                 ? name.substring(place.fullName().length())
                 : "";
@@ -145,7 +145,7 @@ record KnownPlace(MessageReader reader, @Nullable Place place, String name) {
         return !level.find() ? "" : level.group(1) == null ? level.group(2) : level.group(1);
     }
 
-    static boolean isIndoors(@Nullable Place place) {
+    public static boolean isIndoors(@Nullable Place place) {
         return place != null && (place.kind() == Place.Kind.UNIT || place.kind() == Place.Kind.BUILDING);
     }
 }

@@ -13,7 +13,7 @@ import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
-import org.bandeng.nlu.Helpline;
+import org.bandeng.nlu.danger.Helpline;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -124,7 +124,7 @@ public record KnownTicket(
     }
 
     /** Returns whether a place is this ticket's, lies within it or holds it. */
-    boolean isAt(String name) {
+    public boolean isAt(String name) {
         return place.startsWith(name) || name.startsWith(place);
     }
 
@@ -146,7 +146,7 @@ public record KnownTicket(
     }
 
     /** Returns the words as if they had named this ticket's place. */
-    Input.Words locate(Input.Words words) {
+    public Input.Words locate(Input.Words words) {
         if (placeId == null) {
             return words;
         }

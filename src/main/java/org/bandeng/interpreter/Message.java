@@ -3,8 +3,8 @@ package org.bandeng.interpreter;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.bandeng.chinese.Markup;
 import org.bandeng.chinese.MessageText;
-import org.bandeng.chinese.text.Markup;
 import org.bandeng.community.Place;
 import org.bandeng.dialog.Input;
 import org.bandeng.interpreter.learned.LearnedInterpreter;
@@ -64,7 +64,7 @@ public final class Message {
     }
 
     /** Returns how the model would read words if they were a whole message in another situation. */
-    List<LearnedInterpreter.Reading> readAlone(String words, TurnSituation imagined, Situation real) {
+    public List<LearnedInterpreter.Reading> readAlone(String words, TurnSituation imagined, Situation real) {
         return readAlone.computeIfAbsent(new Alone(words, imagined), key -> {
             Situation situation = imagined.toSituation(real.scripts(), real.texts(), reader);
             Message alone = reader.read(words, "", real.scripts(), situation.dialog());

@@ -70,27 +70,27 @@ public record MessageReader(
     }
 
     /** Reads the place that replaces a ticket's. What the words leave out stays: the building, the unit, the floor or the flat. */
-    PlaceMatch correctedPlace(String text, KnownTicket ticket) {
+    public PlaceMatch correctedPlace(String text, KnownTicket ticket) {
         return placeOf(ticket).correctedBy(text);
     }
 
-    KnownPlace placeOf(KnownTicket ticket) {
+    public KnownPlace placeOf(KnownTicket ticket) {
         return new KnownPlace(this, placeWithId(ticket.placeId()), ticket.place());
     }
 
     /** Returns the floor, room or bay that the words name at a place; empty if they name none. */
-    String detailAt(Place place, String text) {
+    public String detailAt(Place place, String text) {
         String words = OF_SPEAKER.matcher(text).replaceAll("");
         return understanding.place(place.fullName() + " " + words, directory).detail();
     }
 
-    static PlaceMatch only(Place place, String detail) {
+    public static PlaceMatch only(Place place, String detail) {
         return new PlaceMatch(
                 List.of(new Candidate(String.valueOf(place.id().value()), place.fullName() + detail)), true, true);
     }
 
     /** Gives words the place of a ticket. A floor or a room that they name replaces the ticket's: 四楼的灯也坏了. */
-    Input.Words atPlaceOf(KnownTicket ticket, Input.Words words) {
+    public Input.Words atPlaceOf(KnownTicket ticket, Input.Words words) {
         Place before = placeWithId(ticket.placeId());
         String detail = before == null ? "" : detailAt(before, words.text());
         return before == null || detail.isEmpty()
@@ -130,7 +130,7 @@ public record MessageReader(
         return new Input.Position(label, position, HomeAddress.match(place));
     }
 
-    @Nullable Place placeWithId(String id) {
+    public @Nullable Place placeWithId(String id) {
         return id.isEmpty() ? null : placeWithId(new PlaceId(Long.parseLong(id)));
     }
 
@@ -138,7 +138,7 @@ public record MessageReader(
         return id == null ? null : directory.place(id).orElse(null);
     }
 
-    Place buildingOf(Place place) {
+    public Place buildingOf(Place place) {
         return place.kind() != Place.Kind.UNIT || place.parent() == null
                 ? place
                 : directory.place(place.parent()).orElse(place);

@@ -4,6 +4,7 @@ import java.time.Duration;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.slot.SlotMatch;
 import org.bandeng.dialog.slot.SlotType;
+import org.bandeng.interpreter.command.Confirmation;
 import org.bandeng.notification.ChatQuestion;
 
 /** A question that waits for the sender's answer. */

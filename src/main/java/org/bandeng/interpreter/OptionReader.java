@@ -85,7 +85,7 @@ public record OptionReader(ChatQuestion question, Recency recency) {
     }
 
     /** Returns whether a text is just the number or a wording of the first option, apart from polite words. */
-    boolean isExactlyFirst(String text) {
+    public boolean isExactlyFirst(String text) {
         String words = normalize(text).replaceAll("^(?:好的?)?(?:我们?)?也?|谢谢$", "");
         return words.equals("1")
                 || question.options().stream()

@@ -46,7 +46,7 @@ public enum QuestionForms {
         return false;
     }
 
-    String removeFrom(String text) {
+    public String removeFrom(String text) {
         String rest = text;
         for (TextPattern pattern : patterns()) {
             rest = pattern.replaceAll(rest, "_");

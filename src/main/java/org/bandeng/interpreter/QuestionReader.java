@@ -7,11 +7,14 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bandeng.community.Fact;
+import org.bandeng.community.settings.Fact;
 import org.bandeng.interpreter.AskedQuestion.Topic;
+import org.bandeng.interpreter.command.Label;
+import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.learned.LearnedInterpreter;
 import org.bandeng.interpreter.learned.TurnSituation;
-import org.bandeng.nlu.EverydayQuestions;
+import org.bandeng.interpreter.policy.CommandPolicy;
+import org.bandeng.nlu.question.EverydayQuestions;
 
 /**
  * Finds the questions in a message, whatever wish was read into it. A clause is one if it has the form of a question, and if the
@@ -62,7 +65,7 @@ public record QuestionReader(Situation situation, Message message) {
     }
 
     /** Returns the message's questions in order. */
-    List<AskedQuestion> read() {
+    public List<AskedQuestion> read() {
         String text = message.text();
         List<AskedQuestion> questions = CLAUSE_END
                 .splitAsStream(text)
@@ -87,7 +90,7 @@ public record QuestionReader(Situation situation, Message message) {
     }
 
     /** Returns the clauses of a text that are none of the questions. */
-    static List<String> besides(List<AskedQuestion> questions, String text) {
+    public static List<String> besides(List<AskedQuestion> questions, String text) {
         return CLAUSE_END
                 .splitAsStream(text)
                 .filter(clause -> !clause.isEmpty()
@@ -97,7 +100,7 @@ public record QuestionReader(Situation situation, Message message) {
     }
 
     /** Returns whether words ask something in any form: 我想办居住证. */
-    boolean asksSomething(String words) {
+    public boolean asksSomething(String words) {
         return !QuestionForms.RHETORICAL.occurIn(words)
                 && (words.contains("问") || total(learnedTopics(words)) >= LIKELY);
     }
@@ -125,7 +128,7 @@ public record QuestionReader(Situation situation, Message message) {
     }
 
     /** 马桶堵了通一下多少钱 reports and asks without a pause. */
-    boolean isReportWithPrice(String clause) {
+    public boolean isReportWithPrice(String clause) {
         return QuestionForms.PRICE.occurIn(clause) && namesProblem(clause);
     }
 
@@ -168,7 +171,7 @@ public record QuestionReader(Situation situation, Message message) {
     }
 
     /** Returns whether the words ask for an everyday fact that is the same whatever ticket the resident has. */
-    static boolean asksForFact(String words) {
+    public static boolean asksForFact(String words) {
         return EverydayQuestions.factsIn(words).stream().anyMatch(fact -> fact != Fact.REPAIR_COST);
     }
 
@@ -177,7 +180,7 @@ public record QuestionReader(Situation situation, Message message) {
     }
 
     /** Returns whether the words would be a report as a first message. */
-    boolean namesProblem(String words) {
+    public boolean namesProblem(String words) {
         return message.readAlone(words, TurnSituation.NONE, situation).stream()
                         .filter(reading -> reading.labels().stream().anyMatch(Label::isReport))
                         .mapToDouble(LearnedInterpreter.Reading::probability)

@@ -13,9 +13,17 @@ import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Subjects;
 import org.bandeng.dialog.YesNo;
+import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.Confirmation;
+import org.bandeng.interpreter.command.CorrectionCommand;
+import org.bandeng.interpreter.command.FollowUpCommand;
+import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.command.Repair;
+import org.bandeng.interpreter.policy.CommandPolicy;
+import org.bandeng.interpreter.policy.ProblemReader;
 
 /** Reads the exact commands of the {@link Repair}s, typed or tapped, and the answers to their questions. */
-record RepairReader(Situation situation, Message message) {
+public record RepairReader(Situation situation, Message message) {
 
     private static final TextPattern NUMBER = TextPattern.compile("(?:编号|工单)?\\s*(?<![0-9])([0-9]{4,9})(?![0-9室])");
     private static final TextPattern EDGES = TextPattern.compile("^[\\s\\p{P}]*+(?:改?[成到为]|应该是|是)?\\s*|[\\s。!！]++$");
@@ -53,7 +61,7 @@ record RepairReader(Situation situation, Message message) {
     }
 
     /** Returns whether the command holds free words, in which the danger detector has the last say. */
-    static boolean holdsFreeWords(Command command) {
+    public static boolean holdsFreeWords(Command command) {
         return command instanceof FollowUpCommand.Relocate
                 || command instanceof FollowUpCommand.Recategorize
                 || command instanceof CorrectionCommand;

@@ -12,14 +12,20 @@ import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Subjects;
 import org.bandeng.dialog.slot.TextSlot;
-import org.bandeng.nlu.Faq;
+import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.DialogCommand;
+import org.bandeng.interpreter.command.FollowUpCommand;
+import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.command.Label;
+import org.bandeng.interpreter.policy.ReportParts;
+import org.bandeng.nlu.question.Faq;
 
 /**
  * Makes the commands that start a script.
  *
  * @param chosen the category that a language model has chosen for parts of the message
  */
-record ReportBuilder(Situation situation, Message message, Map<String, Script> chosen) {
+public record ReportBuilder(Situation situation, Message message, Map<String, Script> chosen) {
 
     /** A shorter report that fits no category says too little to send anybody. */
     private static final int MIN_CATCH_ALL_LETTERS = 8;
@@ -27,7 +33,7 @@ record ReportBuilder(Situation situation, Message message, Map<String, Script> c
     /** Within this time, a question without an answer joins the one that was passed to the office. */
     private static final Duration SAME_ENQUIRY = Duration.ofMinutes(10);
 
-    ReportBuilder(Situation situation, Message message) {
+    public ReportBuilder(Situation situation, Message message) {
         this(situation, message, Map.of());
     }
 
@@ -39,7 +45,7 @@ record ReportBuilder(Situation situation, Message message, Map<String, Script> c
         return new ScriptChoice(situation.scripts(), message.reader().understanding());
     }
 
-    Optional<Command> start(Label label) {
+    public Optional<Command> start(Label label) {
         Input.Words words = message.words(label.words());
         Optional<KnownTicket> ticket = situation.ticket(label.target());
         return switch (label.kind()) {
@@ -64,14 +70,14 @@ record ReportBuilder(Situation situation, Message message, Map<String, Script> c
     }
 
     /** Starts a script by its exact phrase. An address or a subject that came just before belongs to the report. */
-    Command start(Script script, Input.Words words) {
+    public Command start(Script script, Input.Words words) {
         boolean joins = script.opensTicket() && !vagueOpening().isEmpty();
         Input.Words request = joins ? joined(words) : words;
         return new DialogCommand.Start(request.withAnalysis(request.analysis().withScript(script.name())), joins);
     }
 
     /** A chosen category counts at once if it is specific and begins another matter than the open dialog's. */
-    Command report(Input.Words words) {
+    public Command report(Input.Words words) {
         return Optional.ofNullable(chosen.get(words.text()))
                 .filter(script -> !script.equals(situation.askingScript().orElse(null))
                         && !script.equals(choice().catchAll().orElse(null)))
@@ -159,7 +165,7 @@ record ReportBuilder(Situation situation, Message message, Map<String, Script> c
     }
 
     /** Returns a report if the words fit a category and name one of its subjects. */
-    Optional<Command> problemIn(Input.Words words) {
+    public Optional<Command> problemIn(Input.Words words) {
         return choice().specific(words.text())
                 .filter(script ->
                         script.asksForPlace() && script.head().about().stream().anyMatch(words.text()::contains))
@@ -179,7 +185,7 @@ record ReportBuilder(Situation situation, Message message, Map<String, Script> c
     }
 
     /** Asks the office. A follow-up question takes its subject from the one before: 居住证怎么办, then 要带啥材料. */
-    Optional<Command> ask(Label label) {
+    public Optional<Command> ask(Label label) {
         Input.Words words = message.words(label.words());
         if (label.kind().equals("instead")) {
             return insteadOfReport(words);
@@ -261,7 +267,7 @@ record ReportBuilder(Situation situation, Message message, Map<String, Script> c
     }
 
     /** Returns the message that the bot is asking the resident to explain; empty if it asks something else. */
-    String vagueOpening() {
+    public String vagueOpening() {
         return situation
                 .dialogQuestion()
                 .filter(OpenQuestion.OfDialog::vague)

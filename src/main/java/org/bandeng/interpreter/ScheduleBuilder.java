@@ -17,14 +17,20 @@ import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.CorrectionParser;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.YesNo;
-import org.bandeng.interpreter.FollowUpCommand.Schedule;
+import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.FollowUpCommand;
+import org.bandeng.interpreter.command.FollowUpCommand.Schedule;
+import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.command.Label;
+import org.bandeng.interpreter.command.Verb;
+import org.bandeng.interpreter.policy.CommandPolicy;
 import org.bandeng.nlu.time.VisitTimeChange;
 import org.bandeng.nlu.time.VisitTimeReader;
 
 /** Makes the commands about the time of a visit. The label says what the sender does, and {@link VisitTimeReader} finds the time. */
-record ScheduleBuilder(Situation situation, Message message) {
+public record ScheduleBuilder(Situation situation, Message message) {
 
-    static final String TELL_RESIDENT = "tell-resident";
+    public static final String TELL_RESIDENT = "tell-resident";
 
     private static final String TIME = "visit-time";
     private static final String YES = "visit-yes";

@@ -12,7 +12,7 @@ import org.bandeng.nlu.Analysis;
 import org.bandeng.nlu.Understanding;
 
 /** Chooses the script for a report or for small talk from the category model. Residents are never asked for a category. */
-record ScriptChoice(Scripts scripts, Understanding understanding) {
+public record ScriptChoice(Scripts scripts, Understanding understanding) {
 
     /** A less probable category is no better than the catch-all script. */
     private static final double POSSIBLE = 0.2;
@@ -27,20 +27,20 @@ record ScriptChoice(Scripts scripts, Understanding understanding) {
     private static final int SHORTEST_CHAT = 3;
 
     /** Returns the script of a report; empty if only the catch-all script fits. */
-    Optional<Script> specific(String words) {
+    public Optional<Script> specific(String words) {
         return written(words)
                 .filter(Script::opensTicket)
                 .or(() -> byKeyword(words))
                 .or(() -> byModel(words));
     }
 
-    boolean isLikely(Script script, String words) {
+    public boolean isLikely(Script script, String words) {
         return script.isNamedIn(words)
                 || understanding.categories(words).stream()
                         .anyMatch(guess -> guess.category().equals(script.name()) && guess.probability() >= PROBABLE);
     }
 
-    Optional<Script> catchAll() {
+    public Optional<Script> catchAll() {
         return scripts.ticketScripts().stream()
                 .filter(script -> script.head().about().isEmpty()
                         && !script.head().examples().isEmpty())

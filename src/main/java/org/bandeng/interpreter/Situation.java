@@ -10,8 +10,11 @@ import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
-import org.bandeng.nlu.Helpline;
+import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.Confirmation;
+import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.nlu.TextAnalyses;
+import org.bandeng.nlu.danger.Helpline;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,7 +100,7 @@ public record Situation(
     }
 
     /** Returns whether a command starts a script that opens a ticket. */
-    boolean startsReport(Command command) {
+    public boolean startsReport(Command command) {
         return command instanceof DialogCommand.Start start
                 && scripts.named(start.script()).filter(Script::opensTicket).isPresent();
     }
@@ -150,7 +153,7 @@ public record Situation(
     }
 
     /** Returns the one ticket whose number the message names. A room can have the same number. */
-    Optional<KnownTicket> ticketNamedIn(Message message) {
+    public Optional<KnownTicket> ticketNamedIn(Message message) {
         List<KnownTicket> named = reported().stream()
                 .filter(ticket -> message.text().contains(ticket.number()))
                 .filter(ticket -> List.of(message.text().split("[^0-9]+")).contains(ticket.number()))

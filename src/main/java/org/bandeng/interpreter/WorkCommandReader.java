@@ -9,6 +9,8 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.GeneralCommand;
 
 /** Reads assignees' commands, tapped or typed, such as 接单 or 办结 1013 换了灯泡, and the code that links an account. */
 final class WorkCommandReader {

@@ -5,7 +5,6 @@
 @ApplicationModule(
         allowedDependencies = {
             "chinese",
-            "chinese :: text",
             "community",
             "community :: settings",
             "data",
@@ -13,8 +12,11 @@
             "dialog",
             "dialog :: slot",
             "nlu",
+            "nlu :: danger",
             "nlu :: passage",
             "nlu :: place",
+            "nlu :: privacy",
+            "nlu :: question",
             "nlu :: time",
             "notification"
         })

@@ -2,11 +2,11 @@ package org.bandeng.legacy;
 
 import lombok.RequiredArgsConstructor;
 import org.bandeng.conversation.MessageContext;
-import org.bandeng.conversation.StoredConversation;
 import org.bandeng.conversation.TurnResult;
 import org.bandeng.conversation.command.ChatCommand;
 import org.bandeng.conversation.command.ChatFeature;
 import org.bandeng.conversation.command.FeatureHandlers;
+import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.notification.Notice;
 import org.bandeng.notification.NotificationService;
 import org.springframework.beans.factory.ObjectProvider;

@@ -3,13 +3,13 @@
         allowedDependencies = {
             "chinese",
             "community",
-            "community :: live",
-            "community :: settings",
-            "community :: spreadsheet",
             "conversation",
             "conversation :: command",
+            "conversation :: inbound",
+            "conversation :: state",
             "data",
-            "data :: outside"
+            "data :: outside",
+            "spreadsheet"
         })
 @NullMarked
 package org.bandeng.media;

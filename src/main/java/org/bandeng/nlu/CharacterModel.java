@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Classifies text by logistic regression over character n-grams. Takes a few microseconds per message. */
-final class CharacterModel {
+public final class CharacterModel {
 
     /** The inverse regularisation strength; chosen among 5, 10, 20 and 50 on residents' messages. */
     private static final double COST = 10;
@@ -160,7 +160,7 @@ final class CharacterModel {
     }
 
     /** Returns the probability of each label; they sum to 1. All are equal if the text has no known character. */
-    Map<String, Double> probabilities(String text) {
+    public Map<String, Double> probabilities(String text) {
         return probabilitiesOfPlain(PlainText.withoutAddress(text));
     }
 

@@ -11,7 +11,7 @@ import java.util.function.Function;
  * Searches many embeddings, but compares only those whose {@link SimHash} is near. They lie in flat arrays, because fetching
  * scattered objects from memory would take longer than comparing them.
  */
-final class EmbeddingIndex {
+public final class EmbeddingIndex {
 
     /** Covers the error of the hashes, in bits. Each further bit finds a few more of the nearest, among a quarter more candidates. */
     private static final int MARGIN = 12;
@@ -22,10 +22,10 @@ final class EmbeddingIndex {
     private final long[] hashes;
 
     /** @param position where the embedding stood in the indexed list */
-    record Match(int position, float similarity) {}
+    public record Match(int position, float similarity) {}
 
     /** @param encoder is called item by item, so that the embeddings are never in memory twice */
-    <T> EmbeddingIndex(List<T> items, Function<T, SentenceEmbedding> encoder) {
+    public <T> EmbeddingIndex(List<T> items, Function<T, SentenceEmbedding> encoder) {
         dimensions = items.isEmpty() ? 0 : encoder.apply(items.get(0)).dimensions();
         values = new byte[items.size() * dimensions];
         units = new float[items.size()];
@@ -53,7 +53,7 @@ final class EmbeddingIndex {
     }
 
     /** Returns nearly all embeddings that reach a similarity. */
-    List<Match> similar(SentenceEmbedding embedding, double least) {
+    public List<Match> similar(SentenceEmbedding embedding, double least) {
         long[] hash = SimHash.of(embedding);
         int limit = SimHash.distanceAt(least) + MARGIN;
         List<Match> similar = new ArrayList<>();

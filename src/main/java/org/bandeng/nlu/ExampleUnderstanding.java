@@ -18,8 +18,12 @@ import org.bandeng.chinese.TextPattern;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.Position;
+import org.bandeng.nlu.danger.AlarmDenial;
+import org.bandeng.nlu.danger.EmergencyDetector;
 import org.bandeng.nlu.place.PlaceReader;
 import org.bandeng.nlu.place.PlaceReading;
+import org.bandeng.nlu.question.Faq;
+import org.bandeng.nlu.question.FaqMatcher;
 import org.bandeng.nlu.time.TimeReader;
 import org.jspecify.annotations.Nullable;
 

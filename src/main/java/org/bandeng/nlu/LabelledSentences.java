@@ -12,12 +12,12 @@ import java.util.stream.Collectors;
 import org.springframework.core.io.ClassPathResource;
 
 /** Reads packaged examples from a TSV file: a header, then one sentence and its label per line. */
-final class LabelledSentences {
+public final class LabelledSentences {
 
     private LabelledSentences() {}
 
     /** The sentences by label. */
-    static Map<String, List<String>> read(String resource) {
+    public static Map<String, List<String>> read(String resource) {
         try (BufferedReader lines = new BufferedReader(
                 new InputStreamReader(new ClassPathResource(resource).getInputStream(), StandardCharsets.UTF_8))) {
             return lines.lines()

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** A nearest-neighbour classifier over sentence embeddings. It recognises paraphrases that the character model misses. */
-final class NearestExamples {
+public final class NearestExamples {
 
     /** The number of neighbours that vote; chosen among 8, 10, 12 and 16. */
     private static final int NEIGHBOURS = 12;
@@ -32,7 +32,7 @@ final class NearestExamples {
     private final Map<String, Double> weights = new HashMap<>();
 
     /** @param sentences by label */
-    NearestExamples(Map<String, List<String>> sentences) {
+    public NearestExamples(Map<String, List<String>> sentences) {
         List<String> examples = new ArrayList<>();
         // Which of two equally near examples votes must not depend on the order of a map.
         new TreeMap<>(sentences)
@@ -49,7 +49,7 @@ final class NearestExamples {
     }
 
     /** Returns the probability of each label; they sum to 1. */
-    Map<String, Double> probabilities(String sentence, TextAnalyses analyses) {
+    public Map<String, Double> probabilities(String sentence, TextAnalyses analyses) {
         return analyses.once(this, analyses.withoutAddress(sentence), () -> vote(analyses.meaning(sentence)));
     }
 
@@ -76,7 +76,7 @@ final class NearestExamples {
      *
      * @param besides sentences of the category that also count as outside, without addresses
      */
-    boolean hasOutside(String category, Set<String> besides, SentenceEmbedding vector, double similarity) {
+    public boolean hasOutside(String category, Set<String> besides, SentenceEmbedding vector, double similarity) {
         Set<Integer> hashes = besides.stream().map(String::hashCode).collect(Collectors.toSet());
         return index.similar(vector, similarity).stream()
                 .map(EmbeddingIndex.Match::position)

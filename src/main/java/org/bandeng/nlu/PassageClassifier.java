@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import org.bandeng.chinese.Excerpt;
 
 /** Finds what any passage of a message says. In a long message, anger and background would dilute the words that matter. */
-final class PassageClassifier {
+public final class PassageClassifier {
 
     /** The label of examples that say none of the things looked for. */
     static final String NONE = "-";
@@ -29,12 +29,12 @@ final class PassageClassifier {
     private final Categorizer categorizer;
 
     /** Takes the packaged model for these sentences by label, or trains one in a few seconds. */
-    PassageClassifier(Map<String, List<String>> examples) {
+    public PassageClassifier(Map<String, List<String>> examples) {
         categorizer = new Categorizer(examples, TrainedModels.shipped().get(examples, false));
     }
 
     /** Returns for each label how probable it is that the text or one of its passages says it. */
-    Map<String, Double> probabilities(String text, TextAnalyses analyses) {
+    public Map<String, Double> probabilities(String text, TextAnalyses analyses) {
         return analyses.once(this, text, () -> classify(Excerpt.start(text, MAX_LENGTH), analyses));
     }
 

@@ -20,12 +20,12 @@ public final class PlainText {
     private PlainText() {}
 
     /** Removes what is not the resident's own words. */
-    static String withoutCodes(String text) {
+    public static String withoutCodes(String text) {
         return hasAny(text, ":.@[") ? CODES.replaceAll(text, " ") : text;
     }
 
     /** Keeps only letters and digits, in half-width lower case. */
-    static String of(String text) {
+    public static String of(String text) {
         if (isOnlyHan(text)) {
             return text;
         }

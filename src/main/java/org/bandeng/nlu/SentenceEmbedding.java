@@ -4,7 +4,7 @@ package org.bandeng.nlu;
  * The meaning of a sentence as a unit vector. Each component takes one byte, so tens of thousands of examples need little
  * memory.
  */
-final class SentenceEmbedding {
+public final class SentenceEmbedding {
 
     private final byte[] values;
 

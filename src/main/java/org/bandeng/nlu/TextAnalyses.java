@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.bandeng.nlu.danger.DangerSigns;
+import org.bandeng.nlu.privacy.PersonalData;
 import org.bandeng.nlu.time.TimeReader;
 import org.bandeng.nlu.time.TimeReading;
 
@@ -45,7 +47,7 @@ public final class TextAnalyses {
         return once(SentenceEncoder.class, plain, () -> SentenceEncoder.shipped().encode(plain));
     }
 
-    Map<String, Double> probabilities(CharacterModel model, String text) {
+    public Map<String, Double> probabilities(CharacterModel model, String text) {
         String plain = withoutAddress(text);
         return once(model, plain, () -> Collections.unmodifiableMap(model.probabilitiesOfPlain(plain)));
     }
@@ -57,7 +59,7 @@ public final class TextAnalyses {
      * @param input all else that the result and its type depend on
      */
     @SuppressWarnings("unchecked")
-    synchronized <T> T once(Object analyser, Object input, Supplier<T> analysis) {
+    public synchronized <T> T once(Object analyser, Object input, Supplier<T> analysis) {
         Map<Object, Object> known = results.computeIfAbsent(analyser, first -> new HashMap<>());
         // One analysis may ask for another, which computeIfAbsent forbids.
         Object result = known.get(input);

@@ -29,7 +29,7 @@ public record TextVector(long[] grams, float[] weights, SentenceEmbedding meanin
         return meaning.similarity(other.meaning);
     }
 
-    double lexicalSimilarity(TextVector other) {
+    public double lexicalSimilarity(TextVector other) {
         double words = 0;
         int ours = 0;
         int theirs = 0;

@@ -26,7 +26,7 @@ import org.springframework.core.io.ClassPathResource;
  * start-up only has to read them.
  */
 @Slf4j
-final class TrainedModels {
+public final class TrainedModels {
 
     /** The resource with the packaged models. */
     static final String FILE = "understanding/models.bin";
@@ -40,7 +40,7 @@ final class TrainedModels {
         this.models = models;
     }
 
-    static TrainedModels shipped() {
+    public static TrainedModels shipped() {
         return Shipped.MODELS;
     }
 
@@ -66,7 +66,7 @@ final class TrainedModels {
     }
 
     /** Returns a packaged model by name. The application lacks what is needed to train such a model. */
-    CharacterModel named(String name) {
+    public CharacterModel named(String name) {
         return Objects.requireNonNull(models.get(key(name)), name);
     }
 
@@ -75,7 +75,7 @@ final class TrainedModels {
     }
 
     /** Returns the model for the examples. If there is none, retrains the model that shares the most labels. */
-    CharacterModel get(Map<String, List<String>> examples, boolean extended) {
+    public CharacterModel get(Map<String, List<String>> examples, boolean extended) {
         CharacterModel known = models.get(key(examples, extended));
         return known != null
                 ? known

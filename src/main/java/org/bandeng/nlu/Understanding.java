@@ -9,6 +9,7 @@ import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.Position;
 import org.bandeng.nlu.place.PlaceReading;
+import org.bandeng.nlu.question.Faq;
 import org.jspecify.annotations.Nullable;
 
 /** Analyses residents' messages (NLU). */

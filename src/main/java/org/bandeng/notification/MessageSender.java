@@ -8,7 +8,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
-import org.bandeng.community.live.ChangeFeed;
+import org.bandeng.community.ChangeFeed;
 import org.bandeng.notification.Delivery.Outcome;
 import org.bandeng.notification.RouteSelector.OpenRoutes;
 import org.bandeng.notification.SendResult.Status;

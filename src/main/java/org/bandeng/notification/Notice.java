@@ -45,7 +45,7 @@ public record Notice(
         return new Notice(name, facts, question, 0, confidential, expiresAt);
     }
 
-    Priority priority() {
+    public Priority priority() {
         return reserve == 0 ? Priority.URGENT : Priority.LOW;
     }
 

@@ -16,6 +16,7 @@ import org.bandeng.data.SqlParameters;
 import org.bandeng.data.StatusCount;
 import org.bandeng.data.UnitOfWork;
 import org.bandeng.data.Write;
+import org.bandeng.notification.broadcast.Invitations;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
@@ -103,7 +104,7 @@ public class Outbox {
      *
      * @param bystanders whether the residents get it only because they live at a place
      */
-    Mono<Void> putAll(List<ResidentId> residents, Notification notification, boolean bystanders) {
+    public Mono<Void> putAll(List<ResidentId> residents, Notification notification, boolean bystanders) {
         Notice notice = notification.notice();
         boolean unasked = Invitations.isUnasked(notice, bystanders);
         Instant expires =

@@ -26,7 +26,7 @@ public record PendingMessage(
         ResidentId resident,
         OpenId openId,
         @With(AccessLevel.PRIVATE) String notice,
-        @With(AccessLevel.PACKAGE) Map<String, String> facts,
+        @With Map<String, String> facts,
         @With String text,
         @With(AccessLevel.PRIVATE) Map<String, String> choices,
         @Nullable Long media,

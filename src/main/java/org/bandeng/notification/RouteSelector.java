@@ -3,6 +3,7 @@ package org.bandeng.notification;
 import java.util.List;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.notification.SendResult.Status;
+import org.bandeng.notification.broadcast.BusyResidents;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;

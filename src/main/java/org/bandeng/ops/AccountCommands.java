@@ -4,7 +4,7 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.function.Function;
 import lombok.RequiredArgsConstructor;
-import org.bandeng.community.settings.Settings;
+import org.bandeng.data.Settings;
 import org.bandeng.wechat.AccountMenu;
 import org.bandeng.wechat.PlaceQrCodes;
 import org.springframework.context.ApplicationContext;

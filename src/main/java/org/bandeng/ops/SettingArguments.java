@@ -46,7 +46,7 @@ public final class SettingArguments {
     }
 
     /** Returns the settings for a command. It takes a free local port, because a server may run with the same settings. */
-    List<String> forCommand(String name) {
+    public List<String> forCommand(String name) {
         return Stream.concat(
                         toList().stream()
                                 .filter(each ->

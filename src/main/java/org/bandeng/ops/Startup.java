@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
-import org.bandeng.community.importer.DirectoryMistakesException;
 import org.bandeng.data.CannotStartException;
+import org.bandeng.directory.importer.DirectoryMistakesException;
 import org.bandeng.ops.embedded.ConfiguredStores;
 import org.bandeng.yaml.ProblemsException;
 import org.jspecify.annotations.Nullable;
@@ -77,7 +77,7 @@ public final class Startup {
      *
      * @throws FailedException if a setting is wrong or a store does not answer
      */
-    static ConfigurableApplicationContext openStores(List<String> settings) {
+    public static ConfigurableApplicationContext openStores(List<String> settings) {
         SpringApplication stores = new SpringApplication(NoBeans.class);
         stores.setWebApplicationType(WebApplicationType.NONE);
         return run(stores, settings);

@@ -6,12 +6,13 @@ import java.util.Optional;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.account.web.PublicAddress;
 import org.bandeng.community.ResidentId;
-import org.bandeng.notification.held.PictureLinks;
+import org.bandeng.crypto.SignedTokens;
+import org.bandeng.notification.PictureLinks;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.chat.TicketLinks;
-import org.bandeng.ticket.referral.Referral;
-import org.bandeng.ticket.referral.ReferralLinks;
+import org.bandeng.ticket.routing.Referral;
+import org.bandeng.ticket.routing.ReferralLinks;
 import org.springframework.stereotype.Service;
 
 /**

@@ -12,12 +12,13 @@ import org.bandeng.account.web.PublicAddress;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
+import org.bandeng.crypto.SignedTokens;
 import org.bandeng.notification.staff.WorkLinks;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketEvent;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRepository;
-import org.bandeng.ticket.chat.TicketViewers;
+import org.bandeng.ticket.notification.TicketViewers;
 import org.springframework.stereotype.Service;
 import reactor.core.publisher.Mono;
 

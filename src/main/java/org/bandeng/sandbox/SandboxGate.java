@@ -3,7 +3,7 @@ package org.bandeng.sandbox;
 import java.util.List;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
-import org.bandeng.community.settings.Settings;
+import org.bandeng.data.Settings;
 import org.bandeng.wechat.SandboxMode;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.core.Ordered;

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
-import org.bandeng.data.RandomCodes;
+import org.bandeng.crypto.RandomCodes;
 import org.bandeng.wechat.SandboxMode;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Conditional;

@@ -3,7 +3,7 @@ package org.bandeng.sandbox;
 import java.time.Duration;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
-import org.bandeng.community.settings.Settings;
+import org.bandeng.data.Settings;
 import org.bandeng.wechat.AccountMenu;
 import org.bandeng.wechat.SandboxMode;
 import org.springframework.beans.factory.DisposableBean;

@@ -5,10 +5,11 @@
 @ApplicationModule(
         allowedDependencies = {
             "account :: web",
-            "community :: settings",
+            "crypto",
             "data",
             "wechat",
             "wechat :: rights",
+            "wechat :: webhook",
             "wechat :: wecom"
         })
 @NullMarked

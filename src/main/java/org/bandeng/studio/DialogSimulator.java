@@ -9,9 +9,8 @@ import java.util.Set;
 import java.util.function.Function;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
-import org.bandeng.conversation.StoredConversation;
 import org.bandeng.conversation.TurnResult;
-import org.bandeng.conversation.release.DialogRelease;
+import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.DialogAction;
@@ -22,6 +21,7 @@ import org.bandeng.dialog.ReplyComposer;
 import org.bandeng.dialog.ReplyPart;
 import org.bandeng.interpreter.HomeAddress;
 import org.bandeng.interpreter.MessageReader;
+import org.bandeng.publishing.DialogRelease;
 import org.jspecify.annotations.Nullable;
 
 /** Simulates a conversation without a server. Scripts, language understanding and places are real; tickets are in memory. */

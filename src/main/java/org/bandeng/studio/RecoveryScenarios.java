@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bandeng.community.PlaceDirectory;
-import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.dialog.Answer;
 import org.bandeng.dialog.DialogEngine;
 import org.bandeng.dialog.DialogFrame;
@@ -15,6 +14,7 @@ import org.bandeng.dialog.Question;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.slot.ChoiceSlot;
 import org.bandeng.dialog.slot.NumberSlot;
+import org.bandeng.publishing.DialogRelease;
 
 /**
  * Runs the standard recovery scenarios at every question on each script's happy path. They cover correction, cancelling a

@@ -11,12 +11,12 @@ import java.util.regex.Pattern;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
 import org.bandeng.conversation.history.DialogHistory;
-import org.bandeng.conversation.release.DialogRelease;
+import org.bandeng.conversation.state.DialogJson;
 import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Variables;
-import org.bandeng.dialog.json.DialogJson;
 import org.bandeng.interpreter.HomeAddress;
+import org.bandeng.publishing.DialogRelease;
 import org.jspecify.annotations.Nullable;
 
 /**

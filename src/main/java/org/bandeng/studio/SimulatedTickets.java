@@ -9,14 +9,14 @@ import lombok.With;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
-import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Script;
 import org.bandeng.interpreter.KnownTicket;
-import org.bandeng.nlu.Helpline;
-import org.bandeng.nlu.ParkingReader;
+import org.bandeng.nlu.danger.Helpline;
+import org.bandeng.nlu.privacy.ParkingReader;
+import org.bandeng.publishing.DialogRelease;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the ticket of a story in memory, and fakes the outcomes of actions. */

@@ -28,12 +28,12 @@ import org.bandeng.yaml.YamlMap;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the stories beside the scripts: {@code NAME.test.yaml}. */
-final class StoryFile {
+public final class StoryFile {
 
     private static final String ENDING = ".test.yaml";
 
     /** A Tuesday morning in office hours. */
-    static final LocalDateTime NOW = LocalDateTime.of(2026, 11, 24, 10, 0);
+    public static final LocalDateTime NOW = LocalDateTime.of(2026, 11, 24, 10, 0);
 
     private static final Pattern SPAN = Pattern.compile("([0-9]{1,4})(m|h|d)");
 

@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.bandeng.community.PlaceDirectory;
-import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.DialogFrame;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Script;
+import org.bandeng.publishing.DialogRelease;
 import org.jspecify.annotations.Nullable;
 
 /** Plays stories and compares the actual results with the expected ones. */

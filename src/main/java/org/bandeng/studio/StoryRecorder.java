@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.conversation.history.DialogHistory;
-import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.DialogFrame;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Variables;
+import org.bandeng.publishing.DialogRelease;
 import org.jspecify.annotations.Nullable;
 
 /** Converts a recorded conversation into a story for a {@code NAME.test.yaml} file. */

@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bandeng.community.PlaceDirectory;
-import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.dialog.DialogFrame;
 import org.bandeng.dialog.slot.ChoiceSlot;
+import org.bandeng.publishing.DialogRelease;
 
 /**
  * Makes the stories follow a change that its author intends. A story that failed before the change stays as it is.

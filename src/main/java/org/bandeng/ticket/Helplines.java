@@ -1,8 +1,8 @@
 package org.bandeng.ticket;
 
 import lombok.RequiredArgsConstructor;
-import org.bandeng.conversation.Transcript;
-import org.bandeng.nlu.Helpline;
+import org.bandeng.conversation.history.Transcript;
+import org.bandeng.nlu.danger.Helpline;
 import org.springframework.stereotype.Service;
 import reactor.core.publisher.Mono;
 

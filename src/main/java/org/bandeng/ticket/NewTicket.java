@@ -1,10 +1,10 @@
 package org.bandeng.ticket;
 
-import org.bandeng.chinese.text.Markup;
+import org.bandeng.chinese.Markup;
 import org.bandeng.community.ParkingDetails;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.ResidentId;
-import org.bandeng.nlu.ParkingReader;
+import org.bandeng.nlu.privacy.ParkingReader;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,6 @@
 package org.bandeng.ticket;
 
-import org.bandeng.nlu.Helpline;
+import org.bandeng.nlu.danger.Helpline;
 
 /** Keeps alarms apart that may concern different people, however alike their words are. */
 public final class PersonalAlarms {

@@ -14,7 +14,7 @@ import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Scope;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.ValidationException;
-import org.bandeng.ticket.mention.MentionException;
+import org.bandeng.ticket.staff.MentionException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import reactor.core.publisher.Flux;

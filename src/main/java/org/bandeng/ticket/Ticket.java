@@ -13,7 +13,7 @@ import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
-import org.bandeng.nlu.ParkingReader;
+import org.bandeng.nlu.privacy.ParkingReader;
 import org.bandeng.ticket.appointment.Appointment;
 import org.bandeng.ticket.appointment.AppointmentChange;
 import org.bandeng.ticket.appointment.Proposal;

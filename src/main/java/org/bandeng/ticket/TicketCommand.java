@@ -2,9 +2,9 @@ package org.bandeng.ticket;
 
 import java.time.Instant;
 import lombok.With;
-import org.bandeng.chinese.text.Markup;
+import org.bandeng.chinese.Markup;
 import org.bandeng.community.StaffId;
-import org.bandeng.ticket.mention.Mentions;
+import org.bandeng.ticket.staff.Mentions;
 import org.jspecify.annotations.Nullable;
 
 /**

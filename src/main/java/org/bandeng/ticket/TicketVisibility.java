@@ -8,7 +8,7 @@ import org.bandeng.community.ResidentId;
 import org.bandeng.community.Scope;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember.Role;
-import org.bandeng.nlu.PersonalData;
+import org.bandeng.nlu.privacy.PersonalData;
 import org.jspecify.annotations.Nullable;
 
 /**

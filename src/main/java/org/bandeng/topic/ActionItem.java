@@ -2,7 +2,7 @@ package org.bandeng.topic;
 
 import java.time.LocalDate;
 import org.bandeng.community.StaffMember;
-import org.bandeng.nlu.PersonalData;
+import org.bandeng.nlu.privacy.PersonalData;
 import org.bandeng.ticket.Resolution;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketStatus;

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.bandeng.conversation.release.FeatureFile;
+import org.bandeng.publishing.FeatureFile;
 import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.YamlFile;
 import org.bandeng.yaml.YamlMap;

@@ -13,7 +13,7 @@ import org.bandeng.chinese.ChineseDates;
 import org.bandeng.chinese.ChineseNumerals;
 import org.bandeng.chinese.Excerpt;
 import org.bandeng.community.StaffMember;
-import org.bandeng.nlu.PersonalData;
+import org.bandeng.nlu.privacy.PersonalData;
 
 /** Reads what the chair of a meeting writes. Pure. */
 public final class MeetingLines {

@@ -1,5 +1,5 @@
 /** What the pages of all features share: forms, times and QR codes. */
-@ApplicationModule(allowedDependencies = {"account", "chinese", "chinese :: text", "community", "data"})
+@ApplicationModule(allowedDependencies = {"account", "chinese", "community", "data"})
 @NullMarked
 package org.bandeng.ui;
 

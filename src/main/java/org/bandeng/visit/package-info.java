@@ -5,6 +5,7 @@
             "community",
             "conversation",
             "conversation :: command",
+            "crypto",
             "data",
             "notification",
             "ui"

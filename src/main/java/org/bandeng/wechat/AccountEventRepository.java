@@ -27,7 +27,7 @@ public class AccountEventRepository {
                 AccountEvent.class, "select kind, detail, at from account_event order by id desc limit $1", limit);
     }
 
-    Mono<Void> store(String key, AccountEvent event) {
+    public Mono<Void> store(String key, AccountEvent event) {
         return sql.execute("""
                         insert into account_event (dedup_key, kind, detail, at) values ($1, $2, $3, $4)
                         on conflict (dedup_key) do nothing""", key, event.kind(), event.detail(), event.at());

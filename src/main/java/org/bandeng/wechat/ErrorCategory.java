@@ -3,7 +3,7 @@ package org.bandeng.wechat;
 import java.util.Set;
 
 /** Groups WeChat's errcodes by how the caller should react ("全局返回码", WeChat docs, and reported practice). */
-enum ErrorCategory {
+public enum ErrorCategory {
     /** The access token is invalid. Refresh it and retry once. */
     REFRESH_TOKEN(40001, 40014, 41001, 42001),
     /** WeChat is busy. Retry later. */
@@ -49,7 +49,7 @@ enum ErrorCategory {
         this.codes = Set.of(codes);
     }
 
-    static ErrorCategory of(int errcode) {
+    public static ErrorCategory of(int errcode) {
         for (ErrorCategory each : values()) {
             if (each.codes.contains(errcode)) {
                 return each;

@@ -8,8 +8,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.dialog.NotificationTexts;
-import org.bandeng.interpreter.Repair;
+import org.bandeng.interpreter.command.Repair;
 import org.bandeng.notification.NoticeSource;
+import org.bandeng.wechat.webhook.PassiveReply;
 import org.springframework.stereotype.Component;
 
 /**
@@ -19,7 +20,7 @@ import org.springframework.stereotype.Component;
  */
 @Component
 @RequiredArgsConstructor
-class RepairLinks {
+public class RepairLinks {
 
     private static final Pattern TICKET = Pattern.compile("编号 ?([0-9]{4,9})");
 
@@ -29,7 +30,7 @@ class RepairLinks {
     private final WeChatProperties properties;
     private final NoticeSource texts;
 
-    String addTo(String text) {
+    public String addTo(String text) {
         return properties.replyLinks() ? addTo(text, texts.notices()) : text;
     }
 

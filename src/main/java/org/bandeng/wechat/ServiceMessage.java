@@ -5,9 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.bandeng.community.OpenId;
+import org.bandeng.wechat.webhook.PassiveReply;
 
 /** A customer-service message ("客服接口-发消息", WeChat docs). */
-sealed interface ServiceMessage {
+public sealed interface ServiceMessage {
 
     /** WeChat's name of the type, which is also the name of its object. */
     String msgtype();

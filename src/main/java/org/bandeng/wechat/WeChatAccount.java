@@ -9,7 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.bandeng.community.settings.Settings;
+import org.bandeng.data.Settings;
+import org.bandeng.wechat.webhook.MessageCrypto;
+import org.bandeng.wechat.webhook.MessageSignature;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
@@ -95,7 +97,7 @@ public class WeChatAccount {
         }
 
         /** Finds the token that a call is signed with; empty if none matches. */
-        Optional<String> tokenOf(String signature, String... parts) {
+        public Optional<String> tokenOf(String signature, String... parts) {
             return tokens.stream()
                     .filter(token -> MessageSignature.matches(
                             signature,

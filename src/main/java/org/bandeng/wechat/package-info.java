@@ -7,14 +7,16 @@
             "community :: settings",
             "conversation",
             "conversation :: inbound",
-            "conversation :: release",
+            "conversation :: reply",
+            "crypto",
             "data",
             "dialog",
             "dialog :: yaml",
-            "interpreter",
+            "interpreter :: command",
             "media",
             "notification",
             "notification :: staff",
+            "publishing",
             "ui",
             "yaml"
         })

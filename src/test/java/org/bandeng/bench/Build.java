@@ -9,8 +9,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
-import org.bandeng.community.importer.DemoTown;
-import org.bandeng.community.importer.DirectoryImportService.NamedFile;
+import org.bandeng.directory.importer.DemoTown;
+import org.bandeng.directory.importer.DirectoryImportService.NamedFile;
 import org.springframework.util.FileSystemUtils;
 
 /** A packaged program with its own {@code bin/start}. */

@@ -7,7 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.bandeng.conversation.release.DialogRelease;
+import org.bandeng.publishing.DialogRelease;
 import org.bandeng.support.TestResident;
 
 /** Plays new residents who report something, each in other words. Every run plays the same reports in the same order. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.r2dbc.pool.ConnectionPool;
 import io.r2dbc.spi.ConnectionFactory;
 import java.time.Clock;
+import org.bandeng.crypto.Secrets;
 import org.bandeng.data.Sql;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;

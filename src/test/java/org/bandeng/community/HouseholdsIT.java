@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.bandeng.community.household.OccupantRepository;
-import org.bandeng.community.importer.DirectoryImportService;
+import org.bandeng.directory.importer.DirectoryImportService;
 import org.bandeng.poll.PollService;
 import org.bandeng.support.Browser;
 import org.bandeng.support.Clerk;

@@ -10,6 +10,7 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
+import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.DialogFrame;
 import org.bandeng.dialog.Input;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.dialog.ReplyPart;
 import org.junit.jupiter.api.Test;
 

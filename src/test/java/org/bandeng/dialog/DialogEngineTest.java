@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.bandeng.dialog.json.DialogJson;
+import org.bandeng.conversation.state.DialogJson;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.junit.jupiter.api.Test;
 

@@ -3,7 +3,7 @@ package org.bandeng.dialog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import org.bandeng.conversation.release.DialogRelease;
+import org.bandeng.publishing.DialogRelease;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

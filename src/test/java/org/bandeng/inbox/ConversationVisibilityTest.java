@@ -13,7 +13,7 @@ import org.bandeng.community.ResidentId;
 import org.bandeng.community.Scope;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember.Role;
-import org.bandeng.conversation.Transcript.LinkedMessage;
+import org.bandeng.conversation.history.Transcript.LinkedMessage;
 import org.bandeng.ticket.Assignment;
 import org.bandeng.ticket.Labels;
 import org.bandeng.ticket.Level;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
+import org.bandeng.community.ChangeFeed;
 import org.bandeng.community.ResidentId;
-import org.bandeng.community.live.ChangeFeed;
 import org.bandeng.support.Browser;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestEnvironment;

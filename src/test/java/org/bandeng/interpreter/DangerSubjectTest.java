@@ -1,9 +1,12 @@
 package org.bandeng.interpreter;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bandeng.interpreter.TodayRulesTest.ticket;
+import static org.bandeng.interpreter.policy.TodayRulesTest.ticket;
 
 import java.util.List;
+import org.bandeng.interpreter.command.Confirmation;
+import org.bandeng.interpreter.command.EmergencyCommand;
+import org.bandeng.interpreter.policy.Decision;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -3,9 +3,10 @@ package org.bandeng.interpreter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.YesNo;
+import org.bandeng.interpreter.command.Confirmation;
+import org.bandeng.publishing.DialogRelease;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -4,11 +4,13 @@ import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.List;
 import java.util.stream.DoubleStream;
-import org.bandeng.community.importer.FileDirectory;
-import org.bandeng.conversation.release.DialogRelease;
+import org.bandeng.directory.importer.FileDirectory;
 import org.bandeng.interpreter.learned.LabelledTurn;
 import org.bandeng.interpreter.learned.LearnedInterpreter;
 import org.bandeng.interpreter.learned.TurnSituation;
+import org.bandeng.interpreter.policy.CommandPolicy;
+import org.bandeng.interpreter.policy.Decision;
+import org.bandeng.publishing.DialogRelease;
 
 /** Reads a message as each command that its situation offers, so that a test shows a rule to hold when the model is wrong. */
 public record ForcedReadings(Situation situation, Message message) {

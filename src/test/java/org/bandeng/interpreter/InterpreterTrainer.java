@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import org.bandeng.community.importer.FileDirectory;
-import org.bandeng.conversation.release.DialogRelease;
+import org.bandeng.directory.importer.FileDirectory;
 import org.bandeng.interpreter.learned.CommandModel;
 import org.bandeng.interpreter.learned.CommandModelTrainer;
 import org.bandeng.interpreter.learned.LabelledTurn;
+import org.bandeng.publishing.DialogRelease;
 
 /** Trains the interpreter that comes with the program, for {@code bin/train}. That takes about three minutes. */
 final class InterpreterTrainer {

@@ -1,9 +1,15 @@
 package org.bandeng.interpreter;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bandeng.interpreter.TodayRulesTest.ticket;
+import static org.bandeng.interpreter.policy.TodayRulesTest.ticket;
 
+import org.bandeng.interpreter.command.Confirmation;
+import org.bandeng.interpreter.command.EmergencyCommand;
+import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.learned.LearnedInterpreter;
+import org.bandeng.interpreter.policy.CommandPolicy;
+import org.bandeng.interpreter.policy.Decision;
+import org.bandeng.interpreter.policy.TodayRules;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

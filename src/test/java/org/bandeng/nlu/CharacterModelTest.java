@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.bandeng.conversation.release.DialogRelease;
+import org.bandeng.publishing.DialogRelease;
 import org.junit.jupiter.api.Test;
 
 /** Tests retraining, which starts from the weights of an existing model. */

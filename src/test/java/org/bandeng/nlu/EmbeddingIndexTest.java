@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.bandeng.nlu.EmbeddingIndex.Match;
+import org.bandeng.nlu.danger.EmergencyDetector;
 import org.junit.jupiter.api.Test;
 
 /** Compares the index with a search through everything. */

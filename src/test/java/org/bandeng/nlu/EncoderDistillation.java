@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bandeng.interpreter.learned.LabelledTurn;
 import org.bandeng.nlu.ModelTrainer.TrainingData;
+import org.bandeng.nlu.danger.EmergencyDetector;
 
 /** Learns the sentence encoder from its neural network, which takes minutes; {@code bin/train} runs it. */
 final class EncoderDistillation {

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.yaml.DialogFiles;
+import org.bandeng.nlu.question.Faq;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

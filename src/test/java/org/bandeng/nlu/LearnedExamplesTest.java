@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Map;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
-import org.bandeng.community.importer.FileDirectory;
+import org.bandeng.directory.importer.FileDirectory;
 import org.bandeng.nlu.place.PlaceReading;
+import org.bandeng.nlu.question.Faq;
 import org.junit.jupiter.api.Test;
 
 /** Corrections by staff take precedence over the examples in scripts. */

@@ -14,8 +14,12 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.interpreter.learned.LabelledTurn;
+import org.bandeng.nlu.danger.AdviceTopics;
+import org.bandeng.nlu.danger.AlarmDenial;
+import org.bandeng.nlu.danger.EmergencyDetector;
+import org.bandeng.nlu.danger.LongMessageModel;
+import org.bandeng.publishing.DialogRelease;
 import org.bandeng.yaml.ProblemsException;
 
 /**
@@ -75,7 +79,7 @@ final class ModelTrainer {
                 .forEach(examples ->
                         inputs.writeBytes(new TreeMap<>(examples).toString().getBytes(UTF_8)));
         for (String folder : TRAINING_CODE) {
-            try (Stream<Path> files = Files.list(classes.resolve(folder))) {
+            try (Stream<Path> files = Files.walk(classes.resolve(folder))) {
                 for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
                     Files.copy(file, inputs);
                 }

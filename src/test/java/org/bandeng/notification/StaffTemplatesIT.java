@@ -7,7 +7,7 @@ import java.time.Duration;
 import org.bandeng.TownStories;
 import org.bandeng.community.StaffId;
 import org.bandeng.ticket.TicketNumber;
-import org.bandeng.ticket.referral.ReferralService;
+import org.bandeng.ticket.routing.ReferralService;
 import org.junit.jupiter.api.Test;
 
 class StaffTemplatesIT extends TownStories {

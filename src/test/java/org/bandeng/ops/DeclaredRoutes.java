@@ -16,12 +16,12 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestMethod;
 
 /** Reads the mappings of the controllers from class files, so that those of the sandbox are among them. */
-final class DeclaredRoutes {
+public final class DeclaredRoutes {
 
     private DeclaredRoutes() {}
 
     /** Returns lines such as {@code GET /inbox} for the classes below a folder or in a jar's root. */
-    static Set<String> in(Path root) throws IOException {
+    public static Set<String> in(Path root) throws IOException {
         Set<String> routes = new TreeSet<>();
         try (Stream<Path> files = Files.walk(root)) {
             for (Path file : files.filter(each -> each.toString().matches(".*org/bandeng/.*\\.class"))

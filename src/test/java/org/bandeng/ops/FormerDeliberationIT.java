@@ -2,6 +2,9 @@ package org.bandeng.ops;
 
 import java.io.IOException;
 import java.time.Clock;
+import org.bandeng.ops.backup.EarlierReleasesIT;
+import org.bandeng.ops.backup.ReleaseSample;
+import org.bandeng.ops.backup.SampleStores;
 import org.bandeng.support.TestProgram;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -6,11 +6,14 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.bandeng.conversation.release.DialogRelease;
-import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.dialog.check.ScriptChecker;
 import org.bandeng.dialog.yaml.DialogFileStore;
 import org.bandeng.nlu.Analysis;
+import org.bandeng.ops.backup.EarlierReleasesIT;
+import org.bandeng.ops.backup.ReleaseSample;
+import org.bandeng.ops.backup.SampleStores;
+import org.bandeng.publishing.DialogRelease;
+import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.support.TestProgram;
 import org.junit.jupiter.api.Test;
 

@@ -22,6 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
+import org.bandeng.ops.backup.SampleStores;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestResident;
 import org.jsoup.Jsoup;
@@ -30,7 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Plays the lines of a sample's {@code story.txt} with a running program. {@code README.md} beside the samples lists them. */
-final class SampleStory {
+public final class SampleStory {
 
     private static final Logger LOG = LoggerFactory.getLogger(SampleStory.class);
     private static final Pattern VALUE = Pattern.compile("\\$\\{([a-z]+)}");
@@ -46,7 +47,7 @@ final class SampleStory {
     private String last = "";
 
     /** @param values what {@code ${name}} stands for; {@code remember} adds to it */
-    SampleStory(String address, Clock clock, SampleStores stores, Map<String, String> values) {
+    public SampleStory(String address, Clock clock, SampleStores stores, Map<String, String> values) {
         this.address = address;
         this.clock = clock;
         this.stores = stores;
@@ -54,7 +55,7 @@ final class SampleStory {
     }
 
     /** Plays all lines and fails with every one whose result lacks the words after {@code =>}. */
-    void play(List<String> lines) throws IOException, InterruptedException {
+    public void play(List<String> lines) throws IOException, InterruptedException {
         post("/login", "username=admin&password=" + Staff.PASSWORD, "/login");
         SoftAssertions results = new SoftAssertions();
         for (String line : lines) {
@@ -71,7 +72,7 @@ final class SampleStory {
     }
 
     /** Posts a form as the administrator, with values that a story's line cannot hold. */
-    String submit(String path, Map<String, String> fields) throws IOException, InterruptedException {
+    public String submit(String path, Map<String, String> fields) throws IOException, InterruptedException {
         post("/login", "username=admin&password=" + Staff.PASSWORD, "/login");
         return textOf(post(path, fields.entrySet().stream(), "/inbox/account"));
     }

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
+import org.bandeng.ops.backup.EarlierReleasesIT;
+import org.bandeng.ops.backup.ReleaseSample;
+import org.bandeng.ops.backup.SampleStores;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.PreparedData;
 import org.bandeng.support.TestEnvironment;

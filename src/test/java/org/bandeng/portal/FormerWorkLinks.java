@@ -3,6 +3,7 @@ package org.bandeng.portal;
 import java.time.Duration;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffRepository;
+import org.bandeng.crypto.SignedTokens;
 import org.bandeng.support.TestProgram;
 import org.bandeng.ticket.TicketNumber;
 

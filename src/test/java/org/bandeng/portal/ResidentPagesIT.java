@@ -24,6 +24,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bandeng.community.OpenId;
 import org.bandeng.community.ResidentRepository;
+import org.bandeng.crypto.SignedTokens;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.ResidentTickets;
 import org.bandeng.support.Staff;

@@ -17,8 +17,8 @@ import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
-import org.bandeng.community.importer.DirectoryImportService;
 import org.bandeng.data.DueJob;
+import org.bandeng.directory.importer.DirectoryImportService;
 import org.bandeng.notification.OutboxRelay;
 import org.bandeng.support.PreparedData;
 import org.bandeng.support.Staff;
@@ -43,7 +43,7 @@ final class SimulatedProgram implements AutoCloseable {
 
     /** These jobs follow files, settings and outside services, none of which change here. */
     private static final Pattern IDLE_JOBS = Pattern.compile(
-            "org\\.bandeng\\.(community\\.settings|conversation\\.(release|correction)|wechat|media|api|inbox)\\..*");
+            "org\\.bandeng\\.(community\\.settings|publishing|conversation\\.correction|wechat|media|api|inbox)\\..*");
 
     private static final String PEOPLE = """
             name,role,scope,rank,duty

@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import org.bandeng.inbox.statistics.Summary;
+import org.bandeng.reporting.Summary;
 import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ticket.search.TicketStatistics;
 import org.jspecify.annotations.Nullable;

@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.bandeng.BandengCommand;
-import org.bandeng.conversation.release.PublishedDialogs;
+import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.support.Browser;
 import org.bandeng.support.PreparedData;
 import org.bandeng.support.ShippedDialogs;

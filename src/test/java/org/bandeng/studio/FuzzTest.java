@@ -11,8 +11,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.bandeng.community.importer.FileDirectory;
-import org.bandeng.conversation.release.DialogRelease;
+import org.bandeng.conversation.state.DialogJson;
 import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.DialogEngine;
 import org.bandeng.dialog.Input;
@@ -21,9 +20,10 @@ import org.bandeng.dialog.Question;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Variables;
 import org.bandeng.dialog.check.RandomDialogEnvironment;
-import org.bandeng.dialog.json.DialogJson;
 import org.bandeng.dialog.slot.ChoiceSlot;
+import org.bandeng.directory.importer.FileDirectory;
 import org.bandeng.interpreter.MessageReader;
+import org.bandeng.publishing.DialogRelease;
 import org.junit.jupiter.api.Test;
 
 /**

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
-import org.bandeng.conversation.release.FixedDialogs;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.TinyScripts;
+import org.bandeng.publishing.FixedDialogs;
 import org.bandeng.yaml.Problem;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,6 +1,6 @@
 package org.bandeng.support;
 
-import org.bandeng.conversation.release.DialogPublisher;
+import org.bandeng.publishing.DialogPublisher;
 
 /** Adds {@code confidential: true} to the script for 噪音. Close it, because all tests share the scripts' folder. */
 public final class ConfidentialScript implements AutoCloseable {

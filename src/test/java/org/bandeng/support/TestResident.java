@@ -15,9 +15,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bandeng.ticket.TicketNumber;
-import org.bandeng.wechat.MessageCrypto;
-import org.bandeng.wechat.MessageSignature;
-import org.bandeng.wechat.MessageXml;
+import org.bandeng.wechat.webhook.MessageCrypto;
+import org.bandeng.wechat.webhook.MessageSignature;
+import org.bandeng.wechat.webhook.MessageXml;
 
 /** A simulated resident who posts unencrypted WeChat messages to the webhook. */
 public final class TestResident {

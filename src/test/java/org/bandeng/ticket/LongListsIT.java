@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.bandeng.inbox.statistics.Summary;
+import org.bandeng.reporting.Summary;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestEnvironment;

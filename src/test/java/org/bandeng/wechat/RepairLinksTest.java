@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.interpreter.ForcedReadings;
-import org.bandeng.interpreter.Repair;
+import org.bandeng.interpreter.command.Repair;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -2,7 +2,7 @@ package org.bandeng.account.web;
 
 import java.util.Optional;
 import lombok.RequiredArgsConstructor;
-import org.bandeng.community.settings.Settings;
+import org.bandeng.data.Settings;
 import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.bandeng.account.AdminProperties;
 import org.bandeng.account.StaffUser;
-import org.bandeng.community.settings.Settings;
+import org.bandeng.data.Settings;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.server.PathContainer;

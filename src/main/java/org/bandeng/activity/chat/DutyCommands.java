@@ -26,7 +26,7 @@ import org.bandeng.conversation.command.ChatCommand;
 import org.bandeng.conversation.command.ChatCommand.Arguments;
 import org.bandeng.conversation.command.ChatFeature;
 import org.bandeng.dialog.AnswerPatterns;
-import org.bandeng.nlu.PersonalData;
+import org.bandeng.nlu.privacy.PersonalData;
 import org.bandeng.notification.ChatQuestion;
 import org.bandeng.notification.Notice;
 import org.bandeng.notification.NotificationService;

@@ -15,7 +15,7 @@ import org.bandeng.activity.ActivityService;
 import org.bandeng.activity.DutyService;
 import org.bandeng.activity.WorksService;
 import org.bandeng.data.ValidationException;
-import org.bandeng.notification.Invitations;
+import org.bandeng.notification.broadcast.Invitations;
 import org.bandeng.ticket.PlannedTicketService;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketRepository;

@@ -27,7 +27,7 @@ import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.ticket.Ticket;
-import org.bandeng.ticket.panel.TicketPanel;
+import org.bandeng.ticket.TicketPanel;
 import org.bandeng.ticket.volunteer.VolunteerRepository;
 import org.bandeng.topic.Topic;
 import org.bandeng.topic.TopicRepository;

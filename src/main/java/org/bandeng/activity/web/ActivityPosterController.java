@@ -5,7 +5,7 @@ import org.bandeng.activity.Activity;
 import org.bandeng.activity.ActivityNotices;
 import org.bandeng.activity.ActivityRepository;
 import org.bandeng.community.settings.OfficeSettings;
-import org.bandeng.nlu.PersonalData;
+import org.bandeng.nlu.privacy.PersonalData;
 import org.bandeng.ui.Poster;
 import org.bandeng.wechat.TemporaryQrCodes;
 import org.springframework.http.HttpStatus;

@@ -9,7 +9,7 @@ import java.util.HexFormat;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.api.AccountVisibility;
 import org.bandeng.community.StaffId;
-import org.bandeng.data.RandomCodes;
+import org.bandeng.crypto.RandomCodes;
 import org.bandeng.data.Sql;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;

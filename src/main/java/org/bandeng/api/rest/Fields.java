@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.bandeng.chinese.text.Markup;
+import org.bandeng.chinese.Markup;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.Scope;
 import org.bandeng.data.Coded;
-import org.bandeng.ticket.mention.Mentions;
+import org.bandeng.ticket.staff.Mentions;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the values of a request. Each method throws an {@link ApiException} that names the field. */

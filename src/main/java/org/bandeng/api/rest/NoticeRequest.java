@@ -2,10 +2,10 @@ package org.bandeng.api.rest;
 
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import org.bandeng.activity.Outage;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.Scope;
 import org.bandeng.community.Utility;
+import org.bandeng.outage.Outage;
 import org.jspecify.annotations.Nullable;
 
 /** Announces an outage. {@code openapi.json} describes the fields. */

@@ -2,8 +2,8 @@ package org.bandeng.api.rest;
 
 import java.time.Instant;
 import java.util.List;
-import org.bandeng.activity.Outage;
 import org.bandeng.community.PlaceId;
+import org.bandeng.outage.Outage;
 
 /** An outage as other systems get it. */
 public record NoticeResource(

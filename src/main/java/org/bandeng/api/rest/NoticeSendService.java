@@ -1,13 +1,13 @@
 package org.bandeng.api.rest;
 
 import lombok.RequiredArgsConstructor;
-import org.bandeng.activity.Outage;
-import org.bandeng.activity.OutageRepository;
-import org.bandeng.activity.OutageService;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Scope;
 import org.bandeng.community.StaffMember;
 import org.bandeng.data.ValidationException;
+import org.bandeng.outage.Outage;
+import org.bandeng.outage.OutageRepository;
+import org.bandeng.outage.OutageService;
 import org.springframework.stereotype.Service;
 import reactor.core.publisher.Mono;
 

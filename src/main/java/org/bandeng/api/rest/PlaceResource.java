@@ -3,7 +3,7 @@ package org.bandeng.api.rest;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import org.bandeng.api.Wgs84;
+import org.bandeng.api.open311.Wgs84;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.Position;

@@ -4,7 +4,7 @@ import java.util.List;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.api.ExternalNumberRepository;
 import org.bandeng.ticket.Ticket;
-import org.bandeng.ticket.panel.TicketPanel;
+import org.bandeng.ticket.TicketPanel;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 

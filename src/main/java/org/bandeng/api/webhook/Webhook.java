@@ -2,9 +2,9 @@ package org.bandeng.api.webhook;
 
 import java.net.URI;
 import java.util.Base64;
-import org.bandeng.community.Encryption;
 import org.bandeng.community.StaffId;
-import org.bandeng.data.RandomCodes;
+import org.bandeng.crypto.Encryption;
+import org.bandeng.crypto.RandomCodes;
 
 /**
  * An address that is told of ticket events.

@@ -20,7 +20,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 import lombok.RequiredArgsConstructor;
-import org.bandeng.community.settings.Settings;
+import org.bandeng.data.Settings;
 import org.bandeng.data.ValidationException;
 import org.springframework.http.client.ReactorResourceFactory;
 import org.springframework.stereotype.Component;

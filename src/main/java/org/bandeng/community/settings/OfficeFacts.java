@@ -9,8 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bandeng.community.BusinessCalendar;
-import org.bandeng.community.Fact;
-import org.bandeng.community.Office;
+import org.bandeng.data.Settings;
 import org.springframework.core.io.ClassPathResource;
 import org.yaml.snakeyaml.Yaml;
 

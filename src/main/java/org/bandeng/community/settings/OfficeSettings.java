@@ -2,6 +2,7 @@ package org.bandeng.community.settings;
 
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.CommunityProperties;
+import org.bandeng.data.Settings;
 import org.springframework.stereotype.Component;
 
 /** What residents are told about the office. Each method returns the value of the moment. */

@@ -5,20 +5,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.bandeng.community.Fact;
-import org.bandeng.community.Office;
 import org.bandeng.community.Place;
+import org.bandeng.community.settings.Fact;
+import org.bandeng.community.settings.Office;
 import org.bandeng.community.settings.OfficeSettings;
 import org.bandeng.conversation.MessageContext;
-import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.dialog.Variables;
 import org.bandeng.interpreter.QuestionReader;
-import org.bandeng.nlu.EverydayQuestions;
-import org.bandeng.nlu.Faq;
-import org.bandeng.nlu.OfficeFollowUp;
+import org.bandeng.knowledge.Enquiry;
+import org.bandeng.knowledge.FoundAnswer;
+import org.bandeng.knowledge.OfficeAnswers;
+import org.bandeng.knowledge.PackagedAnswers;
 import org.bandeng.nlu.passage.Passage;
 import org.bandeng.nlu.passage.PassageIndex;
 import org.bandeng.nlu.passage.Passages;
+import org.bandeng.nlu.question.EverydayQuestions;
+import org.bandeng.nlu.question.Faq;
+import org.bandeng.nlu.question.OfficeFollowUp;
+import org.bandeng.publishing.DialogRelease;
 
 /**
  * Chooses the answer to a question. The office's word comes first: its own FAQ entry, a document, an everyday fact. Then comes the

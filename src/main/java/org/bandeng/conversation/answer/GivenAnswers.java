@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
+import org.bandeng.knowledge.FoundAnswer;
 
 /**
  * The answers that a resident has just got, so that none is given twice.

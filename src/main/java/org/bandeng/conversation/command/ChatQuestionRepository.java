@@ -5,7 +5,7 @@ import java.time.Instant;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.conversation.MessageContext;
-import org.bandeng.conversation.Transcript;
+import org.bandeng.conversation.history.Transcript;
 import org.bandeng.data.Sql;
 import org.bandeng.notification.ChatQuestion;
 import org.springframework.stereotype.Repository;

@@ -11,16 +11,16 @@ import java.util.stream.Stream;
 import lombok.With;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
-import org.bandeng.interpreter.Command;
-import org.bandeng.interpreter.Confirmation;
-import org.bandeng.interpreter.CorrectionCommand;
-import org.bandeng.interpreter.Decision;
-import org.bandeng.interpreter.DialogCommand;
-import org.bandeng.interpreter.EmergencyCommand;
-import org.bandeng.interpreter.FollowUpCommand;
-import org.bandeng.interpreter.GeneralCommand;
-import org.bandeng.interpreter.Label;
-import org.bandeng.interpreter.Verb;
+import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.Confirmation;
+import org.bandeng.interpreter.command.CorrectionCommand;
+import org.bandeng.interpreter.command.DialogCommand;
+import org.bandeng.interpreter.command.EmergencyCommand;
+import org.bandeng.interpreter.command.FollowUpCommand;
+import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.command.Label;
+import org.bandeng.interpreter.command.Verb;
+import org.bandeng.interpreter.policy.Decision;
 
 /**
  * A command without its words, as staff see it.

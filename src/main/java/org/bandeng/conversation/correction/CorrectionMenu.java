@@ -8,7 +8,7 @@ import org.bandeng.interpreter.CommandBuilder;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Situation;
-import org.bandeng.interpreter.Verb;
+import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.learned.TurnSituation;
 import org.bandeng.interpreter.learned.TurnSituations;
 

@@ -3,7 +3,7 @@ package org.bandeng.conversation.correction;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.bandeng.interpreter.Verb;
+import org.bandeng.interpreter.command.Verb;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,11 +2,11 @@ package org.bandeng.conversation.correction;
 
 import java.util.List;
 import java.util.Objects;
-import org.bandeng.conversation.StoredConversation;
+import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.DialogFrame;
 import org.bandeng.dialog.Input;
-import org.bandeng.interpreter.Confirmation;
+import org.bandeng.interpreter.command.Confirmation;
 import org.jspecify.annotations.Nullable;
 
 /**

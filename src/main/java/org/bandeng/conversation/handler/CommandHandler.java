@@ -5,7 +5,7 @@ import org.bandeng.conversation.DialogRunner;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.TurnResult;
 import org.bandeng.dialog.Input;
-import org.bandeng.interpreter.Command;
+import org.bandeng.interpreter.command.Command;
 import reactor.core.publisher.Mono;
 
 /**

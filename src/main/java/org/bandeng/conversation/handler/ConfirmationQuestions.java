@@ -13,12 +13,12 @@ import org.bandeng.dialog.Input;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.ReplyPart;
 import org.bandeng.dialog.Script;
-import org.bandeng.interpreter.Command;
-import org.bandeng.interpreter.Confirmation;
-import org.bandeng.interpreter.Decision;
-import org.bandeng.interpreter.FollowUpCommand;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.Confirmation;
+import org.bandeng.interpreter.command.FollowUpCommand;
+import org.bandeng.interpreter.policy.Decision;
 import reactor.core.publisher.Mono;
 
 /** Asks whether a guess is right. This is no script, so that no edit of the dialogs can let a guess end a ticket. */

@@ -12,8 +12,8 @@ import org.bandeng.conversation.TurnResult;
 import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.ReplyPart;
-import org.bandeng.interpreter.CorrectionCommand;
 import org.bandeng.interpreter.KnownTicket;
+import org.bandeng.interpreter.command.CorrectionCommand;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 

@@ -7,9 +7,9 @@ import org.bandeng.conversation.DialogRunner;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Script;
-import org.bandeng.interpreter.Command;
-import org.bandeng.interpreter.DialogCommand;
-import org.bandeng.interpreter.GeneralCommand;
+import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.DialogCommand;
+import org.bandeng.interpreter.command.GeneralCommand;
 import org.springframework.stereotype.Component;
 
 /** Passes the dialog commands to the engine. */

@@ -12,7 +12,7 @@ import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.OpenReport;
 import org.bandeng.dialog.Step;
-import org.bandeng.interpreter.GeneralCommand;
+import org.bandeng.interpreter.command.GeneralCommand;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 

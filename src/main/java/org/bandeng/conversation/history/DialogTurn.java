@@ -3,6 +3,7 @@ package org.bandeng.conversation.history;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bandeng.conversation.MessageContext;
+import org.bandeng.conversation.state.DialogJson;
 import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.DialogFrame;
@@ -10,7 +11,6 @@ import org.bandeng.dialog.EngineResult;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Step;
 import org.bandeng.dialog.Variables;
-import org.bandeng.dialog.json.DialogJson;
 import org.jspecify.annotations.Nullable;
 
 /**

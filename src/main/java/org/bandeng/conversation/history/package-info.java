@@ -1,4 +1,4 @@
-/** Records what the engine did in each turn, for replay and script statistics. */
+/** The transcript, and what the engine did in each turn, for replay and script statistics. */
 @NamedInterface("history")
 @NullMarked
 package org.bandeng.conversation.history;

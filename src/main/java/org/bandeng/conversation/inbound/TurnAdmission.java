@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.bandeng.community.OpenId;
-import org.bandeng.conversation.InboundMessage;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 

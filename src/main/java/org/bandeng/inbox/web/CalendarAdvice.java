@@ -3,7 +3,7 @@ package org.bandeng.inbox.web;
 import java.time.Clock;
 import java.time.LocalDate;
 import lombok.RequiredArgsConstructor;
-import org.bandeng.conversation.release.PublishedDialogs;
+import org.bandeng.publishing.PublishedDialogs;
 import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.bind.annotation.ModelAttribute;
 

@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 import org.bandeng.chinese.PhoneNumber;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.inbox.RegisterLookup;
-import org.bandeng.nlu.PersonalData;
+import org.bandeng.nlu.privacy.PersonalData;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,7 +8,7 @@ import org.bandeng.chinese.Excerpt;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
-import org.bandeng.nlu.PersonalData;
+import org.bandeng.nlu.privacy.PersonalData;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ticket.issue.Issue;

@@ -3,8 +3,8 @@ package org.bandeng.inbox.web;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bandeng.chinese.text.Markup;
-import org.bandeng.conversation.Transcript;
+import org.bandeng.chinese.Markup;
+import org.bandeng.conversation.history.Transcript;
 import org.bandeng.ui.Times;
 import org.springframework.web.util.UriUtils;
 

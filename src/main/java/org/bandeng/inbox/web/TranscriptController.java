@@ -1,10 +1,10 @@
 package org.bandeng.inbox.web;
 
 import lombok.RequiredArgsConstructor;
+import org.bandeng.community.ChangeFeed;
 import org.bandeng.community.ResidentId;
-import org.bandeng.community.live.ChangeFeed;
-import org.bandeng.conversation.InboundMessage;
-import org.bandeng.conversation.Transcript;
+import org.bandeng.conversation.history.Transcript;
+import org.bandeng.conversation.inbound.InboundMessage;
 import org.bandeng.data.ValidationException;
 import org.bandeng.ui.Form;
 import org.springframework.http.HttpStatus;

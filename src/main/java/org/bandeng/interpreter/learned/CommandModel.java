@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
-import org.bandeng.interpreter.Label;
-import org.bandeng.interpreter.Verb;
+import org.bandeng.interpreter.command.Label;
+import org.bandeng.interpreter.command.Verb;
 import org.springframework.core.io.ClassPathResource;
 
 /**

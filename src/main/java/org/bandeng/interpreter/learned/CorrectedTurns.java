@@ -8,14 +8,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.interpreter.CommandBuilder;
-import org.bandeng.interpreter.Confirmation;
-import org.bandeng.interpreter.EmergencyCommand;
 import org.bandeng.interpreter.Interpretation;
 import org.bandeng.interpreter.KnownTicket;
-import org.bandeng.interpreter.Label;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Situation;
-import org.bandeng.interpreter.Verb;
+import org.bandeng.interpreter.command.Confirmation;
+import org.bandeng.interpreter.command.EmergencyCommand;
+import org.bandeng.interpreter.command.Label;
+import org.bandeng.interpreter.command.Verb;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.convert.DurationStyle;
 

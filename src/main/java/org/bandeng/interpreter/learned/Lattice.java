@@ -11,12 +11,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.bandeng.interpreter.Clauses;
 import org.bandeng.interpreter.KnownTicket;
-import org.bandeng.interpreter.Label;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.OptionReader;
 import org.bandeng.interpreter.Situation;
-import org.bandeng.interpreter.Verb;
+import org.bandeng.interpreter.command.Label;
+import org.bandeng.interpreter.command.Verb;
 
 /**
  * Every way to read a message: as one, two or three parts, each with one of the commands that the situation offers.

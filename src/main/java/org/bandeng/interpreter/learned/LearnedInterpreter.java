@@ -3,18 +3,18 @@ package org.bandeng.interpreter.learned;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.bandeng.interpreter.Command;
 import org.bandeng.interpreter.CommandBuilder;
-import org.bandeng.interpreter.Decision;
-import org.bandeng.interpreter.GeneralCommand;
 import org.bandeng.interpreter.Interpretation;
 import org.bandeng.interpreter.Interpreter;
-import org.bandeng.interpreter.Label;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.OptionReader;
 import org.bandeng.interpreter.Situation;
-import org.bandeng.interpreter.Verb;
+import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.command.Label;
+import org.bandeng.interpreter.command.Verb;
+import org.bandeng.interpreter.policy.Decision;
 import reactor.core.publisher.Mono;
 
 /** Reads a message with the linear model. It is pure and needs no outside service. */

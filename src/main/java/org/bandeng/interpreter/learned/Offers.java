@@ -8,11 +8,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
-import org.bandeng.interpreter.Verb;
+import org.bandeng.interpreter.command.Confirmation;
+import org.bandeng.interpreter.command.Verb;
 
 /** Lists the commands that a situation allows, one for each target. */
 record Offers(Situation situation) {

@@ -11,10 +11,10 @@ import org.bandeng.dialog.Input;
 import org.bandeng.dialog.MessageAnalysis;
 import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.interpreter.Message;
-import org.bandeng.nlu.PersonalData;
 import org.bandeng.nlu.PlainText;
 import org.bandeng.nlu.TextVector;
 import org.bandeng.nlu.Understanding;
+import org.bandeng.nlu.privacy.PersonalData;
 
 /**
  * A run of clauses, with what the readers find in it.

@@ -8,11 +8,11 @@ import org.bandeng.chinese.Excerpt;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.dialog.slot.ChoiceSlot;
 import org.bandeng.interpreter.KnownTicket;
-import org.bandeng.interpreter.Label;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
-import org.bandeng.nlu.PersonalData;
+import org.bandeng.interpreter.command.Label;
+import org.bandeng.nlu.privacy.PersonalData;
 import org.jspecify.annotations.Nullable;
 
 /** Writes a real situation as a labelled turn has it. */

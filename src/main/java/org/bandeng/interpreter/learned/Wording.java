@@ -3,7 +3,7 @@ package org.bandeng.interpreter.learned;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import org.bandeng.nlu.PersonalData;
+import org.bandeng.nlu.privacy.PersonalData;
 
 /**
  * A text as it is compared with a corrected one.

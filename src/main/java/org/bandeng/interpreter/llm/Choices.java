@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bandeng.dialog.Script;
 import org.bandeng.interpreter.KnownTicket;
-import org.bandeng.interpreter.Label;
 import org.bandeng.interpreter.Situation;
-import org.bandeng.interpreter.Verb;
+import org.bandeng.interpreter.command.Label;
+import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.learned.LearnedInterpreter;
 
 /** What the model may choose from in one situation. Tickets and questions have short names, which are the same in every run. */

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.bandeng.dialog.Script;
 import org.bandeng.interpreter.Clauses;
-import org.bandeng.interpreter.Label;
+import org.bandeng.interpreter.command.Label;
 import tools.jackson.databind.JsonNode;
 
 /**

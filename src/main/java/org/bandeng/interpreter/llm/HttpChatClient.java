@@ -14,7 +14,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.bandeng.community.settings.Settings;
+import org.bandeng.data.Settings;
 import org.bandeng.data.outside.CallResult;
 import org.bandeng.data.outside.ConfigurableService;
 import org.bandeng.data.outside.DailyBudget;

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.bandeng.nlu.IdentifyingText;
+import org.bandeng.nlu.privacy.IdentifyingText;
 
 /**
  * Replaces personal data by placeholders before a text leaves the server: {@code <p1>} for an address, {@code <name1>},

@@ -6,14 +6,14 @@ import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
 import org.bandeng.dialog.Step;
-import org.bandeng.interpreter.Command;
-import org.bandeng.interpreter.Confirmation;
-import org.bandeng.interpreter.DialogCommand;
-import org.bandeng.interpreter.FollowUpCommand;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
-import org.bandeng.nlu.DangerSigns;
+import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.Confirmation;
+import org.bandeng.interpreter.command.DialogCommand;
+import org.bandeng.interpreter.command.FollowUpCommand;
+import org.bandeng.nlu.danger.DangerSigns;
 
 /** Decides which messages no language model gets, neither to interpret nor to answer. */
 public final class ModelGuard {

@@ -13,7 +13,7 @@ import java.util.List;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.Place;
 import org.bandeng.legacy.MonthlyMeetings;
-import org.bandeng.nlu.PersonalData;
+import org.bandeng.nlu.privacy.PersonalData;
 import org.bandeng.topic.Forum;
 import org.bandeng.topic.Topic;
 import org.bandeng.topic.TopicNotifications;

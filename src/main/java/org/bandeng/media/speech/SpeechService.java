@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
-import org.bandeng.community.settings.Settings;
+import org.bandeng.data.Settings;
 import org.bandeng.data.outside.CallResult;
 import org.bandeng.data.outside.ConfigurableService;
 import org.bandeng.data.outside.DailyBudget;

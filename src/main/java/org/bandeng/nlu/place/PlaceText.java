@@ -6,8 +6,8 @@ import org.bandeng.chinese.FuzzyPinyin;
 import org.bandeng.chinese.TextPattern;
 import org.bandeng.chinese.TraditionalCharacters;
 import org.bandeng.nlu.ChineseNumbers;
-import org.bandeng.nlu.PersonalData;
 import org.bandeng.nlu.PlainText;
+import org.bandeng.nlu.privacy.PersonalData;
 
 /** Normalizes a message for place parsing: unifies numbers and corrects the address words around them. */
 final class PlaceText {

@@ -14,7 +14,6 @@ import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.notification.Delivery;
 import org.bandeng.notification.DeliveryRoute;
-import org.bandeng.notification.MaskedNumbers;
 import org.bandeng.notification.MessageQuota;
 import org.bandeng.notification.NoticeSource;
 import org.bandeng.notification.NoticeTemplates;

@@ -1,4 +1,4 @@
-/** What sets messages to staff apart: a personal link to their work, and the route through 企业微信. */
+/** What sets messages to staff apart: a personal link, masked numbers, 企业微信 and the group robot. */
 @NamedInterface("staff")
 @NullMarked
 package org.bandeng.notification.staff;

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import org.bandeng.data.RandomCodes;
+import org.bandeng.crypto.RandomCodes;
 
 /** Generates and stores passwords for the embedded stores. */
 final class Passwords {

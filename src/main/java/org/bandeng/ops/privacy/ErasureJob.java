@@ -9,7 +9,7 @@ import org.bandeng.data.DueJob;
 import org.bandeng.data.PersonalDataStore;
 import org.bandeng.media.MediaService;
 import org.bandeng.notification.NotificationService;
-import org.bandeng.ticket.privacy.TicketDataStore;
+import org.bandeng.ticket.TicketDataStore;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Flux;

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
-import org.bandeng.conversation.WrittenTexts;
+import org.bandeng.conversation.history.WrittenTexts;
 import org.bandeng.notification.NotificationService;
-import org.bandeng.ticket.privacy.TicketDataStore;
-import org.bandeng.ticket.privacy.TicketDataStore.NeighbourNote;
+import org.bandeng.ticket.TicketDataStore;
+import org.bandeng.ticket.TicketDataStore.NeighbourNote;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.account.web.ChangedEvents;
 import org.bandeng.account.web.Uploads;
-import org.bandeng.data.RandomCodes;
+import org.bandeng.crypto.RandomCodes;
 import org.bandeng.sandbox.Fault;
 import org.bandeng.sandbox.Faults;
 import org.bandeng.sandbox.Phone;

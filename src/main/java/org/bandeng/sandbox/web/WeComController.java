@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import lombok.RequiredArgsConstructor;
-import org.bandeng.data.RandomCodes;
+import org.bandeng.crypto.RandomCodes;
 import org.bandeng.wechat.SandboxMode;
 import org.bandeng.wechat.WeChatAccount;
 import org.bandeng.wechat.wecom.WeComApp;

@@ -1,8 +1,8 @@
 package org.bandeng.studio.web;
 
 import java.util.Set;
-import org.bandeng.conversation.release.ShippedDialogs;
 import org.bandeng.dialog.Script;
+import org.bandeng.publishing.ShippedDialogs;
 
 /** The headings of the list of scripts, in their order. */
 enum ScriptGroup {

@@ -9,7 +9,7 @@ import org.bandeng.conversation.handler.CommandHandlers;
 import org.bandeng.conversation.handler.FollowUpHandlers;
 import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.Input;
-import org.bandeng.interpreter.GeneralCommand;
+import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.survey.SurveyService;
 import org.springframework.stereotype.Component;

@@ -2,7 +2,7 @@ package org.bandeng.ticket.chat;
 
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffRepository;
-import org.bandeng.conversation.Transcript;
+import org.bandeng.conversation.history.Transcript;
 import org.bandeng.ticket.ResolutionPhotos;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;

@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
-import org.bandeng.conversation.release.DialogRelease;
 import org.bandeng.nlu.place.PlaceReading;
+import org.bandeng.publishing.DialogRelease;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,12 +2,12 @@ package org.bandeng.ticket.chat;
 
 import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.Excerpt;
+import org.bandeng.community.ChangeFeed;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.ResidentRepository;
-import org.bandeng.community.live.ChangeFeed;
-import org.bandeng.conversation.Transcript;
+import org.bandeng.conversation.history.Transcript;
 import org.bandeng.dialog.CorrectionParser;
-import org.bandeng.nlu.ParkingReader;
+import org.bandeng.nlu.privacy.ParkingReader;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketCorrections;
 import org.bandeng.ticket.TicketId;

@@ -1,4 +1,4 @@
-/** Tickets in the chat: reports, follow-ups, the commands of assignees, and notifications. */
+/** Tickets in the chat: reports, follow-ups and the commands of assignees. */
 @NamedInterface("chat")
 @NullMarked
 package org.bandeng.ticket.chat;

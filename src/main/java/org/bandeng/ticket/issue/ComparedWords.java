@@ -3,7 +3,7 @@ package org.bandeng.ticket.issue;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bandeng.chinese.Excerpt;
-import org.bandeng.nlu.PersonalData;
+import org.bandeng.nlu.privacy.PersonalData;
 
 /**
  * The text used to compare tickets.

@@ -2,8 +2,8 @@ package org.bandeng.ticket.issue;
 
 import java.util.Set;
 import lombok.RequiredArgsConstructor;
-import org.bandeng.conversation.release.PublishedDialogs;
 import org.bandeng.nlu.TextVectorizer;
+import org.bandeng.publishing.PublishedDialogs;
 import org.springframework.stereotype.Component;
 
 /** Compares tickets using the currently published dialogs. */

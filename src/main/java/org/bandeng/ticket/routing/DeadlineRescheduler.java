@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.BusinessCalendar;
-import org.bandeng.community.live.ChangeFeed;
+import org.bandeng.community.ChangeFeed;
 import org.bandeng.data.Sql;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.Assignment;

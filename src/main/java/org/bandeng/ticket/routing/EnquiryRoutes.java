@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import org.bandeng.community.BusinessCalendar;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
-import org.bandeng.nlu.EverydayQuestions;
+import org.bandeng.nlu.question.EverydayQuestions;
 import org.bandeng.ticket.Level;
 import org.bandeng.ticket.routing.AssignmentPolicy.RoutingCriteria;
 import org.jspecify.annotations.Nullable;

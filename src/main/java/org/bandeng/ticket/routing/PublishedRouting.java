@@ -4,8 +4,8 @@ import java.time.Clock;
 import java.time.Instant;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.BusinessCalendar;
-import org.bandeng.conversation.release.DialogRelease;
-import org.bandeng.conversation.release.PublishedDialogs;
+import org.bandeng.publishing.DialogRelease;
+import org.bandeng.publishing.PublishedDialogs;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -2,7 +2,7 @@ package org.bandeng.ticket.routing;
 
 import java.util.List;
 import java.util.Set;
-import org.bandeng.conversation.release.FeatureFile;
+import org.bandeng.publishing.FeatureFile;
 import org.bandeng.yaml.Problem;
 
 /** Publishes {@code routing.yaml} together with the scripts whose names it uses. */

@@ -1,4 +1,4 @@
-/** Decides who gets a ticket, and calculates its deadlines. */
+/** Decides who gets a ticket, calculates its deadlines, and refers it to outside parties. */
 @NamedInterface("routing")
 @NullMarked
 package org.bandeng.ticket.routing;

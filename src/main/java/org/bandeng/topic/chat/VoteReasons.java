@@ -3,7 +3,7 @@ package org.bandeng.topic.chat;
 import java.util.regex.Pattern;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.interpreter.OptionReader;
-import org.bandeng.nlu.PersonalData;
+import org.bandeng.nlu.privacy.PersonalData;
 
 /** Decides which words of a voter are a reason, and whether it can be published. */
 final class VoteReasons {

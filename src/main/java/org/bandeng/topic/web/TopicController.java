@@ -11,7 +11,7 @@ import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.data.ValidationException;
-import org.bandeng.notification.Invitations;
+import org.bandeng.notification.broadcast.Invitations;
 import org.bandeng.poll.Poll;
 import org.bandeng.poll.PollRepository;
 import org.bandeng.poll.PollService;

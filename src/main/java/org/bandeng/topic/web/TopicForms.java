@@ -13,7 +13,7 @@ import lombok.RequiredArgsConstructor;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.StaffMember;
-import org.bandeng.nlu.PersonalData;
+import org.bandeng.nlu.privacy.PersonalData;
 import org.bandeng.poll.Poll;
 import org.bandeng.topic.ActionItem;
 import org.bandeng.topic.Forum;

@@ -5,7 +5,7 @@ import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.ticket.PlannedTicketService;
 import org.bandeng.ticket.Ticket;
-import org.bandeng.ticket.panel.TicketPanel;
+import org.bandeng.ticket.TicketPanel;
 import org.bandeng.topic.NegotiationService;
 import org.bandeng.topic.Topic;
 import org.bandeng.topic.TopicNotifications;

@@ -2,7 +2,7 @@ package org.bandeng.topic.web;
 
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.settings.OfficeSettings;
-import org.bandeng.nlu.PersonalData;
+import org.bandeng.nlu.privacy.PersonalData;
 import org.bandeng.poll.Poll;
 import org.bandeng.poll.PollRepository;
 import org.bandeng.topic.Topic;

@@ -3,7 +3,7 @@ package org.bandeng.topic.web;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.bandeng.nlu.PersonalData;
+import org.bandeng.nlu.privacy.PersonalData;
 import org.bandeng.poll.Poll;
 import org.bandeng.poll.PollRepository;
 import org.bandeng.poll.Tally;

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import lombok.RequiredArgsConstructor;
-import org.bandeng.data.RandomCodes;
+import org.bandeng.crypto.RandomCodes;
 import org.bandeng.notification.Channel;
-import org.bandeng.wechat.MessageSignature;
 import org.bandeng.wechat.MessageTemplates;
 import org.bandeng.wechat.WeChatAccount;
 import org.bandeng.wechat.WeChatApi;
 import org.bandeng.wechat.rights.AccountStatus.SubscriptionTemplate;
+import org.bandeng.wechat.webhook.MessageSignature;
 import org.springframework.stereotype.Service;
 import reactor.core.publisher.Mono;
 

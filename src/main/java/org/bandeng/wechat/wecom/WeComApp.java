@@ -3,7 +3,7 @@ package org.bandeng.wechat.wecom;
 import java.util.Optional;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
-import org.bandeng.community.settings.Settings;
+import org.bandeng.data.Settings;
 import org.bandeng.wechat.WeChatAccount;
 import org.springframework.stereotype.Component;
 

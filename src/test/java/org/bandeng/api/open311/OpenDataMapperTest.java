@@ -9,7 +9,7 @@ import java.util.Set;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.Position;
-import org.bandeng.conversation.release.FixedDialogs;
+import org.bandeng.publishing.FixedDialogs;
 import org.bandeng.support.SampleTown;
 import org.bandeng.ticket.Assignment;
 import org.bandeng.ticket.Level;

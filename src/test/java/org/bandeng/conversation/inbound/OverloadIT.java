@@ -6,8 +6,6 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import java.time.Instant;
 import org.bandeng.community.OpenId;
-import org.bandeng.conversation.DeferredProcessing;
-import org.bandeng.conversation.InboundMessage;
 import org.bandeng.notification.MessagingWindow;
 import org.bandeng.support.ResidentTickets;
 import org.bandeng.support.TestEnvironment;

@@ -3,7 +3,7 @@ package org.bandeng.inbox.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
-import org.bandeng.conversation.Transcript;
+import org.bandeng.conversation.history.Transcript;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -16,10 +16,10 @@ import java.util.stream.IntStream;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.Scripts;
-import org.bandeng.interpreter.Label;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.MessageReader;
 import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.command.Label;
 
 /**
  * Trains a {@link CommandModel} on labelled turns. It raises the total probability of a turn's acceptable readings, with AdaGrad.

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bandeng.interpreter.Label;
+import org.bandeng.interpreter.command.Label;
 import org.bandeng.interpreter.learned.LabelledTurn;
 
 /** Draws the labelled turns that the jar holds for the language model's prompts, for {@code bin/train}. */

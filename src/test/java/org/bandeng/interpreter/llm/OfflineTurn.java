@@ -5,10 +5,7 @@ import java.time.Duration;
 import java.time.LocalDateTime;
 import java.util.List;
 import java.util.function.Function;
-import org.bandeng.community.importer.FileDirectory;
-import org.bandeng.conversation.release.DialogRelease;
-import org.bandeng.interpreter.CommandPolicy;
-import org.bandeng.interpreter.Decision;
+import org.bandeng.directory.importer.FileDirectory;
 import org.bandeng.interpreter.Interpretation;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.MessageReader;
@@ -16,6 +13,9 @@ import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.learned.LabelledTurn;
 import org.bandeng.interpreter.learned.LearnedInterpreter;
 import org.bandeng.interpreter.learned.TurnSituation;
+import org.bandeng.interpreter.policy.CommandPolicy;
+import org.bandeng.interpreter.policy.Decision;
+import org.bandeng.publishing.DialogRelease;
 import reactor.core.publisher.Mono;
 
 /** A message in a situation, with the shipped scripts and without a server. */

@@ -12,7 +12,7 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
-import org.bandeng.community.importer.FileDirectory;
+import org.bandeng.directory.importer.FileDirectory;
 import org.bandeng.support.Texts;
 import org.bandeng.support.Texts.Numeral;
 

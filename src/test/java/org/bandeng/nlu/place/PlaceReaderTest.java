@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.Position;
-import org.bandeng.community.importer.FileDirectory;
+import org.bandeng.directory.importer.FileDirectory;
 import org.bandeng.nlu.Labelled;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.bandeng.community.Fact;
+import org.bandeng.community.settings.Fact;
 import org.junit.jupiter.api.Test;
 
 /** No setting that the program reads, and none that the manual names, is refused as misspelt. */

@@ -3,8 +3,8 @@ package org.bandeng.ticket.chat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.bandeng.TownStories;
-import org.bandeng.conversation.release.DialogPublisher;
-import org.bandeng.conversation.release.PublishedDialogs;
+import org.bandeng.publishing.DialogPublisher;
+import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.support.ResidentTickets;
 import org.bandeng.support.TestResident;
 import org.junit.jupiter.api.Test;

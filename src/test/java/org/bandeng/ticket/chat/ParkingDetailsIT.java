@@ -13,9 +13,9 @@ import org.bandeng.portal.SignedLinkService;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketDataStore;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketVisibility;
-import org.bandeng.ticket.privacy.TicketDataStore;
 import org.junit.jupiter.api.Test;
 import org.springframework.transaction.reactive.TransactionalOperator;
 

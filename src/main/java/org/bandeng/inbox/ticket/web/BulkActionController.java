@@ -27,7 +27,7 @@ import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRelations;
 import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketService;
-import org.bandeng.ticket.manual.ManualActions;
+import org.bandeng.ticket.staff.ManualActions;
 import org.bandeng.ui.Form;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;

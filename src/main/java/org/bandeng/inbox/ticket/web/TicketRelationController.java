@@ -17,7 +17,7 @@ import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRelations;
 import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketTaskService;
-import org.bandeng.ticket.mention.Mentions;
+import org.bandeng.ticket.staff.Mentions;
 import org.bandeng.ticket.survey.SurveyService;
 import org.bandeng.ui.Form;
 import org.springframework.stereotype.Controller;

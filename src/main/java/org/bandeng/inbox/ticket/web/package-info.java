@@ -1,4 +1,4 @@
-/** The ticket page, its forms and the exports. */
+/** The ticket page and its forms. */
 @NullMarked
 package org.bandeng.inbox.ticket.web;
 

@@ -2,7 +2,7 @@ package org.bandeng.portal.work.web;
 
 import java.util.List;
 import org.bandeng.community.PhoneContacts;
-import org.bandeng.conversation.Transcript;
+import org.bandeng.conversation.history.Transcript;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
 

@@ -17,7 +17,7 @@ import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.community.settings.StoredSettings;
-import org.bandeng.conversation.Transcript;
+import org.bandeng.conversation.history.Transcript;
 import org.bandeng.media.MediaService;
 import org.bandeng.notification.staff.WorkLinks;
 import org.bandeng.support.Clerk;

@@ -10,7 +10,7 @@ import org.bandeng.api.ApiClient;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
-import org.bandeng.inbox.statistics.Summary;
+import org.bandeng.reporting.Summary;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestResident;

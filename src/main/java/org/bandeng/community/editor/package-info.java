@@ -1,7 +1,0 @@
-/** Generates, renames, merges and retires places. */
-@NamedInterface("editor")
-@NullMarked
-package org.bandeng.community.editor;
-
-import org.jspecify.annotations.NullMarked;
-import org.springframework.modulith.NamedInterface;

@@ -1,7 +1,0 @@
-/** Imports places and people from spreadsheets, and exports them. */
-@NamedInterface("importer")
-@NullMarked
-package org.bandeng.community.importer;
-
-import org.jspecify.annotations.NullMarked;
-import org.springframework.modulith.NamedInterface;

@@ -1,7 +1,0 @@
-/** The office's own notices, fee tables and guides, and the answers that the bot takes from them. */
-@NamedInterface("document")
-@NullMarked
-package org.bandeng.conversation.document;
-
-import org.jspecify.annotations.NullMarked;
-import org.springframework.modulith.NamedInterface;

@@ -1,5 +1,0 @@
-/** The pages on which staff add, read, replace and delete documents. */
-@NullMarked
-package org.bandeng.conversation.document.web;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,433 @@
+package org.bandeng.conversation.history;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import lombok.RequiredArgsConstructor;
+import org.bandeng.community.ResidentId;
+import org.bandeng.community.StaffId;
+import org.bandeng.data.Sql;
+import org.bandeng.data.SqlParameters;
+import org.bandeng.data.UnitOfWork;
+import org.bandeng.data.Write;
+import org.bandeng.interpreter.command.Confirmation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Repository;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** The ordered record of all inbound and outbound messages. */
+@Repository
+@RequiredArgsConstructor
+public class Transcript {
+
+    /** Pictures sent within this time before a ticket is opened are attached to it. */
+    private static final Duration PICTURES_BEFORE_TICKET = Duration.ofHours(1);
+
+    private static final Write<Attached> ATTACH = Write.change(Attached.class, """
+            update message set ticket_id = ticket from given
+            where resident_id = resident and ticket_id is null and direction = 'in'
+              and (id = given.message or media_id is not null and kind <> 'sealed' and created_at > media_since)""");
+
+    private final Sql sql;
+    private final Clock clock;
+
+    /**
+     * A message as staff see it.
+     *
+     * @param author resident, bot, staff or system
+     * @param kind text, menu, image, voice, video, position, event or unreadable
+     * @param media our id of the picture, voice or video; null if there is none yet
+     * @param mediaStatus pending, stored or lost; empty without media
+     * @param delivery pending, sending, sent, held, failed or unconfirmed; empty for inbound messages
+     * @param channel passive, service, subscribe or template; empty for inbound or unsent messages
+     * @param problem why it was not sent; empty if there is no problem
+     * @param correctedBy the name of who last changed the transcript of a voice message; empty if nobody did
+     * @param original the transcript before the first change
+     * @param broadcast whether it is a notice about a topic, an activity or the like, rather than about a ticket or this conversation
+     */
+    public record Line(
+            long id,
+            boolean inbound,
+            String author,
+            @Nullable StaffId staff,
+            String kind,
+            String text,
+            @Nullable Long media,
+            String mediaStatus,
+            String delivery,
+            String channel,
+            String problem,
+            String correctedBy,
+            String original,
+            boolean broadcast,
+            Instant at) {}
+
+    /**
+     * Returns the resident's latest messages, oldest first.
+     *
+     * @param work whether to include their assignee notifications, which concern other people's tickets
+     */
+    public Flux<Line> latestMessages(ResidentId resident, boolean work, int limit) {
+        return sql.query(Line.class, """
+                        select * from (
+                            select m.id, m.direction = 'in' as inbound, m.author, m.staff_id, m.kind, m.content as text, m.media_id, m.created_at as at,
+                                   coalesce(e.status, '') as media_status, coalesce(d.status, case when m.reply_to is null then '' else 'sent' end) as delivery,
+                                   coalesce(d.channel, case when m.reply_to is not null and d.status is null then 'passive' else '' end) as channel, coalesce(d.problem, '') as problem,
+                                   coalesce((select name from staff where id = m.corrected_by), '') as corrected_by, coalesce(m.original_content, '') as original,
+                        m.author = 'system' and m.ticket_id is null and m.reply_to is null and m.notice not in ('', 'hand-back') as broadcast
+                            from message m left join delivery d on d.message_id = m.id left join media e on e.id = m.media_id
+                            where m.resident_id = $1 and m.kind <> 'report' and ($2 or m.notice not like 'work-%')
+                              and m.kind <> 'sealed'
+                              and not exists (
+                                  select 1 from message q where q.id = m.reply_to and q.kind = 'sealed')
+                            order by m.id desc limit $3) latest
+                        order by id""", resident, work, limit);
+    }
+
+    /**
+     * A message with everything that tells what it is about.
+     *
+     * @param author resident, bot, staff or system
+     * @param ticketId the ticket that it is attached to, or null
+     * @param replyTo the inbound message that it answers, or null
+     * @param continuesDialog whether a dialog was waiting for it
+     * @param leavesDialog whether a dialog was unfinished after it: waiting, paused or cancelled
+     */
+    public record LinkedMessage(
+            long id,
+            String author,
+            @Nullable StaffId staff,
+            String kind,
+            String text,
+            @Nullable Long ticketId,
+            @Nullable Long replyTo,
+            boolean continuesDialog,
+            boolean leavesDialog,
+            Instant at) {}
+
+    /** Returns the resident's latest messages, oldest first. Transcripts are uncorrected, so that a correction changes nobody's access. */
+    public Flux<LinkedMessage> linkedMessages(ResidentId resident, int limit) {
+        return sql.query(LinkedMessage.class, """
+                select m.id, m.author, m.staff_id, m.kind, coalesce(m.original_content, m.content) as text, m.ticket_id, m.reply_to, m.created_at as at,
+                    coalesce(not turn.first, false) as continues_dialog,
+                    coalesce(turn.ending in ('', 'paused', 'cancelled'), false) as leaves_dialog
+                from (select * from message where resident_id = $1 and kind <> 'report' order by id desc limit $2) m
+                    left join lateral (select first, ending from dialog_turn where message_id = m.id order by id limit 1) turn on true
+                order by m.id""", resident, limit);
+    }
+
+    private record Typed(long id, String text) {}
+
+    /** Returns what staff have typed in their latest messages to a resident, without the signature, by message id. */
+    public Mono<Map<Long, String>> typedByStaff(ResidentId resident, int limit) {
+        return sql.query(Typed.class, """
+                        select id, coalesce(facts ->> 'text', content) as text from message
+                        where resident_id = $1 and author = 'staff' and kind = 'text' order by id desc limit $2""", resident, limit).collectMap(Typed::id, Typed::text);
+    }
+
+    /** Returns what staff have last written to the resident about each of these tickets, by the ticket's id. */
+    public Mono<Map<Long, String>> lastTypedOn(List<Long> tickets) {
+        return sql.query(Typed.class, """
+                        select distinct on (ticket_id) ticket_id as id, coalesce(facts ->> 'text', content) as text from message
+                        where ticket_id = any($1::bigint[]) and author = 'staff' and kind = 'text'
+                        order by ticket_id, message.id desc""", tickets).collectMap(Typed::id, Typed::text);
+    }
+
+    /** The message that brought a picture, voice or video, and its ticket or null. */
+    public record MediaMessage(long id, @Nullable Long ticketId) {}
+
+    /** Finds the message with a medium in its owner's conversation; empty if it was uploaded elsewhere. */
+    public Mono<MediaMessage> messageWith(ResidentId owner, long media) {
+        return sql.queryFirst(
+                MediaMessage.class,
+                "select id, ticket_id from message where resident_id = $1 and media_id = $2 order by id limit 1",
+                owner,
+                media);
+    }
+
+    /** Erases the text of a vote or confidential message, and hides the reply to it. */
+    public Mono<Void> redact(long messageId) {
+        return sql.execute("update message set kind = 'sealed', content = '' where id = $1", messageId);
+    }
+
+    /** Returns the resident's latest earlier message that says exactly this, among their last few. */
+    public Mono<Long> findRecent(ResidentId resident, long before, String words) {
+        return sql.queryFirst(Long.class, """
+                select id from (
+                    select id, content from message where resident_id = $1 and direction = 'in' and id < $2 order by id desc limit 5) recent
+                where content = $3 and content <> '' order by id desc limit 1""", resident, before, words);
+    }
+
+    /** Erases the text of the reply to a message. */
+    public Mono<Void> eraseReplyTo(long messageId) {
+        return sql.execute("update message set content = '' where reply_to = $1", messageId);
+    }
+
+    /** Replaces the transcript of a resident's voice message, and keeps the first one. Returns false for any other message. */
+    public Mono<Boolean> correctVoice(ResidentId resident, long messageId, String words, StaffId staff) {
+        return sql.update("""
+                update message set original_content = coalesce(original_content, content), content = $3, corrected_by = $4
+                where id = $2 and resident_id = $1 and kind = 'voice' and direction = 'in'""", resident, messageId, words, staff).map(rows -> rows > 0);
+    }
+
+    /** Parses the comma-separated media ids that a dialog has collected. */
+    public static List<Long> parseMediaIds(String pictures) {
+        return Stream.of(pictures.split(","))
+                .filter(id -> id.matches("[0-9]{1,18}"))
+                .map(Long::valueOf)
+                .toList();
+    }
+
+    /** Returns up to ten messages that a resident waiting for staff has sent since the last staff message, latest first. */
+    public Flux<String> unanswered(ResidentId resident) {
+        return sql.query(String.class, """
+                        select m.content from message m join resident r on r.id = m.resident_id
+                        where m.resident_id = $1 and m.direction = 'in' and m.kind in ('text', 'voice')
+                          and m.created_at >= r.with_staff_since
+                          and m.id > coalesce((select max(s.id) from message s where s.resident_id = $1 and s.author = 'staff' and s.media_id is null), 0)
+                        order by m.id desc limit 10""", resident);
+    }
+
+    /**
+     * A picture, voice or video of a ticket.
+     *
+     * @param id our id of it
+     * @param kind image, voice or video
+     * @param byResident whether the resident sent it
+     */
+    public record Attachment(long id, String kind, boolean byResident, Instant at) {}
+
+    /** Returns a ticket's pictures, voice messages and videos that have been downloaded. */
+    public Flux<Attachment> mediaOf(long ticket) {
+        return sql.query(Attachment.class, """
+                        select e.id, e.kind, m.direction = 'in' as by_resident, m.created_at as at from message m join media e on e.id = m.media_id
+                        where m.ticket_id = $1 and e.status = 'stored' order by m.id""", ticket);
+    }
+
+    /**
+     * The origin of a picture or video.
+     *
+     * @param resident whose conversation it is in
+     * @param author {@code resident} if they sent it, {@code staff} if it was sent to them from the inbox
+     */
+    public record PictureSource(ResidentId resident, String author, Instant at) {}
+
+    /** Returns the origins of a ticket's pictures and videos, including those that are still being downloaded. */
+    public Flux<PictureSource> pictureSources(long ticket) {
+        return sql.query(PictureSource.class, """
+                select m.resident_id, m.author, m.created_at as at from message m join media e on e.id = m.media_id
+                where m.ticket_id = $1 and e.kind in ('image', 'video') and e.status <> 'lost'""", ticket);
+    }
+
+    /** Returns the latest picture that somebody else sent for a ticket and the recipient has not been sent yet. */
+    public Mono<Long> latestUnseenPicture(ResidentId recipient, long ticket) {
+        return sql.queryFirst(Long.class, """
+                select e.id from message m join media e on e.id = m.media_id
+                where m.ticket_id = $1 and m.direction = 'in' and m.resident_id <> $2
+                  and e.kind = 'image' and e.status = 'stored'
+                  and not exists (select 1 from message shown where shown.resident_id = $2 and shown.media_id = e.id)
+                order by m.id desc limit 1""", ticket, recipient);
+    }
+
+    /** Returns whether a resident's picture, voice or video belongs to a redacted message. */
+    public Mono<Boolean> isConfidential(ResidentId resident, long media) {
+        return sql.queryFirst(
+                Boolean.class,
+                "select exists (select 1 from message where resident_id = $1 and media_id = $2 and kind = 'sealed')",
+                resident,
+                media);
+    }
+
+    /** Stores a photo of the work with a ticket. It is not pushed, because WeChat's quota is kept for the result. */
+    public Mono<Void> addWorkPhoto(ResidentId reporter, long ticket, StaffId staff, long media) {
+        return sql.execute("""
+                insert into message (resident_id, direction, author, staff_id, kind, content, media_id, ticket_id, created_at)
+                values ($1, 'out', 'staff', $2, 'image', '', $3, $4, $5)""", reporter, staff, media, ticket, clock.instant());
+    }
+
+    /** Stores a message that a resident added on the ticket's page. */
+    public Mono<Void> addFromPage(ResidentId resident, long ticket, String kind, String text, @Nullable Long media) {
+        return sql.execute(
+                """
+                        insert into message (resident_id, direction, author, kind, content, media_id, ticket_id, created_at)
+                        values (:resident, 'in', 'resident', :kind, :text, :media, :ticket, :now)""",
+                new SqlParameters()
+                        .with("resident", resident)
+                        .with("kind", kind)
+                        .with("text", text)
+                        .with("media", media)
+                        .with("ticket", ticket)
+                        .with("now", clock.instant()));
+    }
+
+    /**
+     * Stores a body that could not be parsed.
+     *
+     * @param messageId its message in the transcript; null if the sender is unknown
+     */
+    public Mono<Void> storeUnreadable(@Nullable Long messageId, String raw) {
+        return sql.execute(
+                "insert into unreadable (message_id, raw, received_at) values ($1, $2, $3)",
+                messageId,
+                raw.replace('\0', '\uFFFD'),
+                clock.instant());
+    }
+
+
+    /** Attaches a message and the resident's recent media to a ticket. */
+    public Mono<Void> attach(ResidentId resident, long messageId, long ticket) {
+        return sql.write(ATTACH, new Attached(resident, messageId, ticket, clock.instant().minus(PICTURES_BEFORE_TICKET)));
+    }
+
+    private record Attached(ResidentId resident, long message, long ticket, Instant mediaSince) {}
+
+    /**
+     * Moves pictures from a resident's earlier tickets to the new one that they show. The report must be the next thing that the
+     * resident said, within minutes, and nearer in time than anything said about the earlier ticket. What answers staff stays.
+     *
+     * @param words the words that the report began with
+     * @return the number of moved pictures and videos
+     */
+    public Mono<Long> movePicturesToReport(ResidentId resident, List<Long> earlierTickets, String words, long ticket) {
+        return sql.update("""
+                with recent as (
+                    select * from (select * from message where resident_id = $1 order by resident_id desc, id desc limit 50) latest
+                    where author in ('resident', 'staff') and created_at > $5::timestamptz - interval '1 day'),
+                said as (select * from recent where kind in ('text', 'voice'))
+                update message set ticket_id = $4 where id in (
+                    select picture.id from recent picture
+                    cross join lateral (select * from said where id > picture.id order by id limit 1) report
+                    left join lateral (select * from said where id < picture.id order by id desc limit 1) previous on true
+                    where picture.author = 'resident' and picture.kind in ('image', 'video') and picture.ticket_id = any($2::bigint[])
+                        and picture.created_at > $5::timestamptz - interval '1 hour'
+                        and report.author = 'resident' and (report.ticket_id = $4 or report.ticket_id is null and strpos(report.content, $3) > 0)
+                        and report.created_at - picture.created_at <= interval '3 minutes'
+                        and (previous.id is null or previous.author = 'resident' and picture.created_at - previous.created_at
+                            > greatest(interval '2 minutes', report.created_at - picture.created_at)))""", resident, earlierTickets, words, ticket, clock.instant());
+    }
+
+    /** Returns whether the resident's latest picture or video is a video. */
+    public Mono<Boolean> sentVideoLast(ResidentId resident) {
+        return sql.queryFirst(Boolean.class, """
+                select kind = 'video' from message where resident_id = $1 and direction = 'in' and kind in ('image', 'video')
+                order by resident_id desc, id desc limit 1""", resident).defaultIfEmpty(false);
+    }
+
+    /**
+     * Attaches a resident's pictures to a ticket, unless they belong to another ticket.
+     *
+     * @param media our ids of the pictures
+     * @return the number of attached pictures
+     */
+    public Mono<Long> attachMedia(ResidentId resident, List<Long> media, long ticket) {
+        return media.isEmpty() ? Mono.just(0L) : sql.update("""
+                                update message set ticket_id = $1
+                                where resident_id = $2 and direction = 'in' and media_id = any($3)
+                                  and (ticket_id is null or ticket_id = $1)""", ticket, resident, media.toArray(Long[]::new));
+    }
+
+    /** Returns the time of the oldest stored message; empty if there is none. */
+    public Mono<Instant> oldestMessageTime() {
+        return sql.queryFirst(Instant.class, "select created_at from message order by id limit 1");
+    }
+
+    /** A message whose retention period is over. */
+    public record OldMessage(
+            long id, ResidentId resident, @Nullable Long ticket, Instant createdAt) {}
+
+    /** Locks the next messages after an id that are older than a time, in the caller's transaction. Skips locked messages. */
+    public Flux<OldMessage> lockOlderThan(Instant time, long afterId, int limit) {
+        return sql.query(OldMessage.class, """
+                select id, resident_id, ticket_id, created_at from message where created_at < $1 and id > $2
+                order by id limit $3 for update skip locked""", time, afterId, limit);
+    }
+
+    /** Returns the media that no other message refers to. */
+    public Flux<Long> mediaOnlyOf(List<Long> messages) {
+        return sql.query(Long.class, """
+                select distinct media_id from message m where id = any($1::bigint[]) and media_id is not null
+                  and not exists (select 1 from message kept where kept.media_id = m.media_id and kept.id <> all($1::bigint[]))""", messages);
+    }
+
+    /** Returns the time of the latest inbound message or event; empty if there is none. */
+    public Mono<Instant> lastInboundAt() {
+        return sql.queryFirst(
+                Instant.class, "select created_at from message where direction = 'in' order by id desc limit 1");
+    }
+
+    /**
+     * What became of a notice.
+     *
+     * @param status as in {@link Line#delivery}
+     */
+    public record NoticeDelivery(String status, String problem, Instant at) {}
+
+    /** Returns what became of the latest notice of that name to any of the residents; empty if there was none. */
+    public Mono<NoticeDelivery> lastDelivery(String notice, List<ResidentId> residents) {
+        return sql.queryFirst(NoticeDelivery.class, """
+                select d.status, coalesce(d.problem, '') as problem, m.created_at as at from message m join delivery d on d.message_id = m.id
+                where m.resident_id = any($2::bigint[]) and m.notice = $1 order by m.id desc limit 1""", notice, residents);
+    }
+
+    /** Returns the recipient and name of each assignee notification about a ticket. */
+    public Flux<StaffNotification> notificationsToStaff(long ticket) {
+        return sql.query(
+                StaffNotification.class,
+                "select resident_id, notice from message where ticket_id = $1 and direction = 'out' and notice like 'work-%'",
+                ticket);
+    }
+
+    /**
+     * Returns whether the next text can answer a confirmation. After a message from staff or a notification, 是 may answer that
+     * one, even if it was written earlier and held. Only a yes to danger still counts then, because a false alarm does less harm.
+     */
+    public Mono<Boolean> isAnswerable(ResidentId resident, Confirmation asked) {
+        return sql.queryFirst(
+                Boolean.class,
+                """
+                        select q.created_at > $3 and ($4 or not exists (
+                            select 1 from message m left join delivery d on d.message_id = m.id
+                            where m.resident_id = $1 and m.direction = 'out' and m.reply_to is distinct from $2
+                                and (m.id > $2 or d.status = 'sending' or d.sent_at >= q.created_at)))
+                        from message q where q.id = $2""",
+                resident,
+                asked.messageId(),
+                clock.instant().minus(asked.life()),
+                asked.kind() == Confirmation.Kind.DANGER);
+    }
+
+    /** Returns the first texts that a resident has sent since a time, in the chat or on a page. */
+    public Flux<String> textsSince(ResidentId resident, Instant since, int limit) {
+        return sql.query(String.class, """
+                select content from message where resident_id = $1 and direction = 'in' and created_at >= $2 and content <> ''
+                order by id limit $3""", resident, since, limit);
+    }
+
+    /** Returns whether the resident has sent another voice message without a transcription since the given time. */
+    public Mono<Boolean> hasOtherVoiceSince(ResidentId resident, long messageId, Instant since) {
+        return sql.queryFirst(Boolean.class, """
+                        select exists (select 1 from message where resident_id = $1 and id <> $2 and kind = 'voice' and coalesce(original_content, content) = ''
+                            and direction = 'in' and created_at >= $3)""", resident, messageId, since);
+    }
+
+    /** Returns whether a notice about a ticket was sent, or waits to be sent, as its whole text and not as a template. */
+    public Mono<Boolean> hasTextOf(ResidentId recipient, long ticket, String notice) {
+        return sql.queryFirst(Boolean.class, """
+                select exists (select 1 from message m join delivery d on d.message_id = m.id
+                    where m.ticket_id = $1 and m.resident_id = $2 and m.notice = $3
+                      and d.status <> 'failed' and coalesce(d.channel, 'service') in ('service', 'passive', 'wecom'))""", ticket, recipient, notice);
+    }
+
+    /** Returns whether staff have written to the resident since the given time. */
+    public Mono<Boolean> staffWroteSince(ResidentId resident, Instant since) {
+        return UnitOfWork.withoutFlush(sql.queryFirst(Boolean.class, """
+                select exists (select 1 from message where resident_id = $1 and author = 'staff' and created_at >= $2)""", resident, since));
+    }
+
+    /** A notification that a member of the staff got in WeChat. */
+    public record StaffNotification(ResidentId resident, String notice) {}
+}

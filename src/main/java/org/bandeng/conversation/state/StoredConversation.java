@@ -1,0 +1,143 @@
+package org.bandeng.conversation.state;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import lombok.With;
+import org.bandeng.conversation.answer.GivenAnswers;
+import org.bandeng.dialog.ConversationState;
+import org.bandeng.interpreter.command.Confirmation;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of a conversation that is stored between turns.
+ *
+ * @param version the format version; a state with an unknown version is dropped, with its unfinished dialogs
+ * @param dialogState the open dialogs
+ * @param pendingMessageId the id of the message that the pending question replies to; 0 if no question is pending
+ * @param askedAt when that question was asked; null if no question is pending
+ * @param holdingReplyAt when the resident first got a holding reply since staff last wrote; null if never
+ * @param question the resident's question that was just answered; empty after any other message
+ * @param shown the numbers of the tickets just listed; empty after any other message
+ * @param emergency the reported emergency; null if there is none
+ * @param confirmation the guess that the resident was just asked about; null if there is none
+ * @param answers the answers that the resident has got lately; null if there are none
+ * @param lastQuestion the hash code of the question with which the last reply ended; null if it asked nothing
+ */
+public record StoredConversation(
+        int version,
+        @With ConversationState dialogState,
+        long pendingMessageId,
+        @Nullable Instant askedAt,
+        @With @Nullable Instant holdingReplyAt,
+        List<String> shown,
+        String question,
+        @With @Nullable Emergency emergency,
+        @With @Nullable Confirmation confirmation,
+        @With @Nullable GivenAnswers answers,
+        @With @Nullable Integer lastQuestion) {
+
+    /**
+     * An emergency that a resident reported.
+     *
+     * @param ticket the ticket number
+     * @param alarm the kind of emergency
+     * @param calledOffAt when the resident retracted it; null if they have not or it has recurred
+     * @param called whether the resident has said that rescuers were called
+     * @param said the hash codes of the paragraphs that they have got
+     */
+    public record Emergency(
+            String ticket,
+            String alarm,
+            Instant since,
+            @With @Nullable Instant calledOffAt,
+            @With Boolean called,
+            @With List<Integer> said) {
+
+        public Emergency {
+            // Both are missing in states that an earlier version stored.
+            called = Boolean.TRUE.equals(called);
+            said = said == null ? List.of() : List.copyOf(said);
+        }
+
+        public Emergency(String ticket, String alarm, Instant since, @Nullable Instant calledOffAt) {
+            this(ticket, alarm, since, calledOffAt, false, List.of());
+        }
+
+        /** Later messages no longer count as follow-ups. */
+        private static final Duration FOLLOW_UP_WINDOW = Duration.ofHours(3);
+
+        /** Returns whether a message at this time may still be about the emergency. */
+        public boolean isRecent(Instant now) {
+            return !since.plus(FOLLOW_UP_WINDOW).isBefore(now);
+        }
+    }
+
+    public static final int VERSION = 4;
+
+    /** The state without any open dialog. */
+    public static final StoredConversation EMPTY = new StoredConversation(
+            VERSION, ConversationState.EMPTY, 0, null, null, List.of(), "", null, null, null, null);
+
+    public StoredConversation {
+        shown = List.copyOf(shown);
+    }
+
+    /** Returns whether there is nothing to store. */
+    public boolean isEmpty() {
+        return dialogState.isEmpty()
+                && holdingReplyAt == null
+                && shown.isEmpty()
+                && question.isEmpty()
+                && emergency == null
+                && confirmation == null
+                && answers == null
+                && lastQuestion == null;
+    }
+
+    /** Returns the answers that the resident still has in sight. */
+    public GivenAnswers answersGiven(Instant now) {
+        return answers != null && answers.isRecent(now) ? answers : GivenAnswers.NONE;
+    }
+
+    /** Returns whether the resident has recently reported an emergency and has not called it off. */
+    public boolean isInEmergency(Instant now) {
+        return emergency != null && emergency.calledOffAt == null && emergency.isRecent(now);
+    }
+
+    /** Returns whether the resident has said that rescuers were called to the latest emergency. */
+    public boolean hasCalledRescuers() {
+        return emergency != null && emergency.called;
+    }
+
+    /** Returns the state after a run of the dialog engine. */
+    public StoredConversation afterTurn(
+            ConversationState next, long message, Instant now, List<String> nowShown, String asked) {
+        boolean waiting = next.top() != null;
+        return new StoredConversation(
+                VERSION,
+                next,
+                waiting ? message : 0,
+                waiting ? now : null,
+                holdingReplyAt,
+                nowShown,
+                asked,
+                emergency,
+                confirmation,
+                answers != null && answers.isRecent(now) ? answers : null,
+                lastQuestion);
+    }
+
+    public StoredConversation withoutTop() {
+        return withDialogState(dialogState.withoutTop());
+    }
+
+    /**
+     * Returns a copy with the emergency retracted or reinstated.
+     *
+     * @param at when the resident retracted it; null if it continues
+     */
+    public StoredConversation withCalledOffAt(@Nullable Instant at) {
+        return emergency == null ? this : withEmergency(emergency.withCalledOffAt(at));
+    }
+}

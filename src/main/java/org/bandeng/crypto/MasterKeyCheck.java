@@ -1,0 +1,30 @@
+package org.bandeng.crypto;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import lombok.AccessLevel;
+import lombok.RequiredArgsConstructor;
+import org.springframework.stereotype.Component;
+
+/** Tries the master key before an update changes the tables. {@link Secrets} can be used only after that. */
+@Component
+@RequiredArgsConstructor(access = AccessLevel.PACKAGE)
+public class MasterKeyCheck {
+
+    private final MasterKey master;
+
+    /** Stops the start unless the master key opens every stored key. It changes nothing in the database. */
+    public void check(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet keys = statement.executeQuery("select value from secret")) {
+            while (keys.next()) {
+                String value = keys.getString(1);
+                if (value.startsWith(Secrets.ENCRYPTED)) {
+                    master.decrypt(value.substring(Secrets.ENCRYPTED.length()));
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package org.bandeng.directory.importer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.List;
+import org.springframework.util.DigestUtils;
+
+/**
+ * What files would change, or have changed.
+ *
+ * @param changes empty unless the reading is complete
+ */
+public record DirectoryPreview(DirectoryReading reading, List<DirectoryChange> changes, boolean imported) {
+
+    /** Returns a digest by which an import makes sure that it does what the user has seen. */
+    public String digest() {
+        return DigestUtils.md5DigestAsHex(changes.toString().getBytes(UTF_8));
+    }
+
+    public List<DirectoryChange> changesOf(boolean people, int limit) {
+        return changes.stream()
+                .filter(change -> change.ofPerson() == people)
+                .limit(limit)
+                .toList();
+    }
+
+    public long count(boolean people, String type) {
+        return changes.stream()
+                .filter(change -> change.ofPerson() == people && change.type().equals(type))
+                .count();
+    }
+
+    /** Returns the codes of the changes' columns. */
+    public List<String> columnsOf(boolean people) {
+        return (people ? Field.OF_PEOPLE : Field.OF_PLACES)
+                .stream().map(Field::code).toList();
+    }
+}

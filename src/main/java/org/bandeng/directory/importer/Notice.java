@@ -1,0 +1,37 @@
+package org.bandeng.directory.importer;
+
+import org.bandeng.data.Coded;
+
+/** What a reader reports without refusing a file. Each has a message {@code directory.notice.CODE}. */
+enum Notice implements Coded {
+    SHEET_LEFT_OUT,
+    COLUMN_LEFT_OUT,
+    TITLE,
+    HEADER,
+    HEADING,
+    TOTAL,
+    NOTE,
+    NOTHING_IN_ROW,
+    VACANT,
+    FORMER_STAFF,
+    RETIRED,
+    NOBODY,
+    NO_ROWS,
+    SHORT_ROW,
+    LONG_ROW,
+    READ_AS,
+    ODD_NAME,
+    REPEATED,
+
+    LOST_CHARACTER,
+    NAMESAKE,
+    RENAMED,
+    AFTERNOON,
+    PHONE,
+    FURTHER_PHONE,
+    UNCHECKED;
+
+    String key() {
+        return "directory.notice." + code();
+    }
+}

@@ -1,0 +1,220 @@
+package org.bandeng.directory.register;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.bandeng.community.household.Occupant;
+import org.bandeng.community.household.Vehicles;
+import org.bandeng.directory.register.Findings.Kind;
+import org.bandeng.spreadsheet.CellText;
+import org.bandeng.spreadsheet.Sheet;
+import org.bandeng.spreadsheet.Table;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the people of one row. A number or tag belongs to the name on its left, or else to the first name. Findings name the
+ * column and never quote a cell.
+ */
+final class OccupantReader {
+
+    /** A number with the letters and signs that a document's number may have. */
+    private static final Pattern NUMBER =
+            Pattern.compile("[(（]?(?:身份证号?码?|电话|手机号?)?[:：]?[A-Za-z]{0,2}\\p{Nd}[\\p{Nd}\\s*.\\p{Pd}]{2,}+[xXｘＸ]?[)）]?");
+
+    /** No cell with names, numbers or tags is longer, except a remark, whose start is enough. */
+    private static final int MAX_CELL_LENGTH = 500;
+
+    private static final Pattern GONE = Pattern.compile("已故|已?(?:去世|过世|死亡|迁出|搬走|搬离|退租)");
+
+    /** 刘芳（妻）. */
+    private static final Pattern REMARKED_NAME = Pattern.compile("([^(（]+)[(（]([^()（）]*)[)）]");
+
+    /** Names of two characters are padded to the width of three. */
+    private static final Pattern PADDED_NAME = Pattern.compile("^(\\p{IsHan}) (\\p{IsHan})$");
+
+    private static final Pattern BETWEEN_NAMES = Pattern.compile("(?<=[\\p{IsHan})）]{2})[ \\t　]+(?=\\p{IsHan}{2})");
+
+    private final BiConsumer<Kind, String> findings;
+    private final List<Person> people = new ArrayList<>(List.of(new Person()));
+
+    /** The people of the last cell with names. */
+    private final List<Person> named = new ArrayList<>();
+
+    private Person current = people.get(0);
+    private Person lastNamed = current;
+    private boolean seenName;
+    private Vehicles vehicles = Vehicles.NONE;
+    private @Nullable Person carOwner;
+
+    private static final class Person {
+        String name = "";
+        boolean gone;
+        Vehicles vehicles = Vehicles.NONE;
+        final List<String> phones = new ArrayList<>();
+        final List<String> tags = new ArrayList<>();
+    }
+
+    private OccupantReader(BiConsumer<Kind, String> findings) {
+        this.findings = findings;
+    }
+
+    static List<Occupant> read(Sheet.Row row, RegisterColumns columns, BiConsumer<Kind, String> findings) {
+        OccupantReader reader = new OccupantReader(findings);
+        columns.all().forEach((column, meaning) -> {
+            String whole = row.cell(column);
+            String cell = Tags.isNothing(whole) ? "" : whole.substring(0, Math.min(whole.length(), MAX_CELL_LENGTH));
+            switch (meaning) {
+                case NAME -> reader.readNames(cell, column);
+                case PHONE -> reader.readPhones(cell, column);
+                case TAGS -> reader.readTags(cell, column);
+                case PLATE -> reader.readPlates(cell, column);
+                case BAY -> reader.readBays(cell, column);
+                case FLAG -> reader.readFlag(cell, column);
+                case REMARK -> reader.readRemark(cell, column);
+                default -> {}
+            }
+        });
+        reader.readStatus(row);
+        reader.assignVehicles();
+        return reader.people.stream()
+                .filter(person -> !person.gone)
+                .map(person -> new Occupant(person.name, person.phones, person.tags, person.vehicles))
+                .filter(occupant -> !occupant.isEmpty())
+                .toList();
+    }
+
+    /** A cell in any column may say 已迁出. Among several people, nobody can tell who is meant. */
+    private void readStatus(Sheet.Row row) {
+        if (people.stream().filter(person -> !person.name.isEmpty()).count() == 1) {
+            row.cells().stream()
+                    .filter(cell -> GONE.matcher(cell).matches())
+                    .findFirst()
+                    .ifPresent(word -> leaveOut(lastNamed, word));
+        }
+    }
+
+    private void leaveOut(Person person, String word) {
+        person.gone = true;
+        findings.accept(Kind.GONE, word);
+    }
+
+    private void readNames(String cell, Table.Column column) {
+        current = seenName ? newPerson() : current;
+        seenName = true;
+        named.clear();
+        int before = people.size();
+        String withoutNumbers = NUMBER.matcher(cell).replaceAll("、");
+        if (!withoutNumbers.equals(cell)) {
+            findings.accept(Kind.NUMBER_IN_NAME, column.name());
+        }
+        for (String part : Occupant.parts(BETWEEN_NAMES.matcher(withoutNumbers).replaceAll("、"))) {
+            Matcher remarked = REMARKED_NAME.matcher(part);
+            String remark = remarked.matches() ? remarked.group(2) : "";
+            String name = PADDED_NAME
+                    .matcher(CellText.oneLine(remarked.matches() ? remarked.group(1) : part)
+                            .strip())
+                    .replaceFirst("$1$2");
+            if (Tags.of(name).isPresent()) {
+                current.tags.add(Tags.of(name).orElseThrow());
+            } else if (!Occupant.isName(name) || CellText.isSpoiled(cell)) {
+                findings.accept(Kind.UNREADABLE_NAME, column.name());
+            } else {
+                addName(name, remark, (column.group() + column.header()).contains("租"));
+                carOwner = column.header().contains("车主") ? current : carOwner;
+            }
+        }
+        // One number after a list of the family is that of its head.
+        if (people.size() > before && column.header().contains("成员")) {
+            current = people.get(0);
+        }
+    }
+
+    private void addName(String name, String remark, boolean tenant) {
+        Person person = current.name.isEmpty() ? current : newPerson();
+        person.name = name;
+        named.add(person);
+        Tags.of(remark).ifPresent(person.tags::add);
+        if (GONE.matcher(remark).matches()) {
+            leaveOut(person, remark);
+        }
+        if (tenant) {
+            person.tags.add(Tags.TENANT);
+        }
+        lastNamed = current;
+    }
+
+    private Person newPerson() {
+        Person person = new Person();
+        people.add(person);
+        return person;
+    }
+
+    /** As many numbers as names are paired in order. Otherwise nobody can tell whose they are. */
+    private void readPhones(String cell, Table.Column column) {
+        List<String> numbers = new ArrayList<>();
+        for (String part : Occupant.parts(CellText.withoutZeroFraction(cell))) {
+            Occupant.phonesIn(part)
+                    .ifPresentOrElse(numbers::addAll, () -> findings.accept(Kind.UNREADABLE_PHONE, column.name()));
+        }
+        boolean paired = numbers.size() == named.size() && named.contains(current);
+        for (int i = 0; i < numbers.size(); i++) {
+            (paired ? named.get(i) : current).phones.add(numbers.get(i));
+        }
+        if (named.size() > 1 && !numbers.isEmpty()) {
+            findings.accept(paired ? Kind.PHONES_IN_ORDER : Kind.PHONES_TO_FIRST, column.name());
+        }
+    }
+
+    private void readPlates(String cell, Table.Column column) {
+        List<String> plates = Vehicles.platesIn(cell, () -> findings.accept(Kind.UNREADABLE_PLATE, column.name()));
+        vehicles = vehicles.plus(new Vehicles(plates, List.of()));
+    }
+
+    private void readBays(String cell, Table.Column column) {
+        List<String> bays = Vehicles.baysIn(
+                CellText.withoutZeroFraction(cell), () -> findings.accept(Kind.UNREADABLE_BAY, column.name()));
+        vehicles = vehicles.plus(new Vehicles(List.of(), bays));
+    }
+
+    /** Among several people, of whom none is called 车主, nobody can tell who drives. The car is then the flat's. */
+    private void assignVehicles() {
+        List<Person> all = people.stream().filter(person -> !person.name.isEmpty()).toList();
+        Person owner = Objects.requireNonNullElseGet(carOwner, () -> all.size() == 1 ? all.get(0) : newPerson());
+        owner.vehicles = vehicles;
+    }
+
+    private void readTags(String cell, Table.Column column) {
+        for (String word : Occupant.words(cell)) {
+            // 重点人群：是 names no tag, and a number in groups would pass as several short ones.
+            if (Occupant.isTag(word)
+                    && !Tags.isYes(word)
+                    && word.chars().filter(Character::isLetter).count() > 1) {
+                lastNamed.tags.add(Tags.of(word).orElse(word));
+            } else {
+                findings.accept(Kind.UNREADABLE_TAG, column.name());
+            }
+        }
+    }
+
+    private void readFlag(String cell, Table.Column column) {
+        String tag = Tags.ofHeader(column.header()).orElseThrow();
+        if (Tags.isYes(cell) || Tags.of(cell).filter(tag::equals).isPresent()) {
+            lastNamed.tags.add(tag);
+        } else if (!cell.isEmpty() && Tags.of(cell).isEmpty()) {
+            findings.accept(Kind.UNREADABLE_TAG, column.name());
+        }
+    }
+
+    private void readRemark(String cell, Table.Column column) {
+        for (String word : Occupant.words(cell.replaceAll("[()（）]", " "))) {
+            Tags.of(word).ifPresentOrElse(lastNamed.tags::add, () -> {
+                if (Tags.isMentionedIn(word)) {
+                    findings.accept(Kind.TAG_IN_SENTENCE, column.name());
+                }
+            });
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Imports the office's household register from a spreadsheet. Only addresses, names, telephone numbers and tags leave the reader. */
+@NullMarked
+package org.bandeng.directory.register;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,54 @@
+package org.bandeng.interpreter.command;
+
+import org.bandeng.dialog.Input;
+import org.bandeng.interpreter.KnownTicket;
+
+/** A command about danger to life. */
+public sealed interface EmergencyCommand extends Command {
+
+    /**
+     * Opens an urgent ticket and gives advice.
+     *
+     * @param need what the sender needs advice on; empty if that is not known
+     * @param called whether the words say that rescuers were called
+     * @param ticket the number of the open ticket that becomes the emergency instead; empty if the danger belongs to none
+     */
+    record RaiseAlarm(String kind, String need, boolean called, Input.Words words, String ticket)
+            implements EmergencyCommand {}
+
+    /**
+     * Passes on news of the open emergency.
+     *
+     * @param kind the kind of danger that the advice is for
+     * @param wants {@code more}, {@code hurry}, {@code called} or {@code advice}
+     * @param called whether the words say that rescuers were called
+     * @param returned whether the sender had said that the danger was over
+     */
+    record UpdateEmergency(
+            KnownTicket ticket,
+            String kind,
+            String wants,
+            boolean called,
+            boolean returned,
+            String need,
+            Input.Words words)
+            implements EmergencyCommand {}
+
+    /**
+     * Passes on words about an alarm that only staff can lower, and answers with kind words and the helpline.
+     *
+     * @param hurry whether the sender asks for speed
+     * @param called whether the words say that rescuers were called
+     */
+    record Support(KnownTicket ticket, boolean hurry, boolean called, Input.Words words) implements EmergencyCommand {}
+
+    /**
+     * Says that there never was any danger. It runs only as the answer to a question.
+     *
+     * @param script the category of the ordinary report that it was
+     */
+    record NoDanger(KnownTicket ticket, String script, Input.Words words) implements EmergencyCommand {}
+
+    /** Says that the danger is over. The ticket stays urgent until staff have checked. */
+    record AllClear(KnownTicket ticket, Input.Words words) implements EmergencyCommand {}
+}

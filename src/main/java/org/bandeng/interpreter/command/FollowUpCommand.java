@@ -1,0 +1,196 @@
+package org.bandeng.interpreter.command;
+
+import java.time.LocalDateTime;
+import org.bandeng.dialog.Input;
+import org.bandeng.interpreter.KnownTicket;
+import org.jspecify.annotations.Nullable;
+
+/** A command about a ticket that the sender has reported or follows. */
+public sealed interface FollowUpCommand extends Command {
+
+    KnownTicket ticket();
+
+    Input.Words words();
+
+    /** Returns the value of the variable {@code reply} in the script {@code follow-up}, or of {@code asks} in {@code ticket-question}. */
+    String reply();
+
+    /**
+     * Adds the words to the ticket.
+     *
+     * @param reply {@code words}, {@code visit-time}, {@code anonymous} or {@code picture}
+     */
+    record Comment(KnownTicket ticket, String reply, Input.Words words) implements FollowUpCommand {
+
+        public static Comment plain(KnownTicket ticket, Input.Words words) {
+            return new Comment(ticket, "words", words);
+        }
+    }
+
+    /**
+     * Asks about the job.
+     *
+     * @param reply {@code registered}, {@code when}, {@code who}, {@code cost}, {@code be-at-home}, {@code notify},
+     *     {@code privacy} or {@code question}
+     */
+    record AskAbout(KnownTicket ticket, String reply, Input.Words words) implements FollowUpCommand {}
+
+    /**
+     * Takes a step in agreeing on a visit. The assignee sends it too.
+     *
+     * @param time the time that a proposal names; null for the other steps
+     * @param certain whether the words are clear enough to undo an agreed time
+     */
+    record Schedule(KnownTicket ticket, Step step, @Nullable Period time, boolean certain, Input.Words words)
+            implements FollowUpCommand {
+
+        /** What the sender does. */
+        public enum Step {
+            PROPOSE,
+            AGREE,
+            DECLINE,
+            CANCEL,
+            ASK
+        }
+
+        /** A moment has the same start and end. */
+        public record Period(LocalDateTime start, LocalDateTime end) {}
+
+        @Override
+        public String reply() {
+            return step == Step.ASK ? "when" : "visit-time";
+        }
+    }
+
+    /** Asks how far the ticket is. */
+    record ShowStatus(KnownTicket ticket, Input.Words words) implements FollowUpCommand {
+        @Override
+        public String reply() {
+            return "choice";
+        }
+    }
+
+    /** Asks for speed. */
+    record Urge(KnownTicket ticket, Input.Words words) implements FollowUpCommand {
+        @Override
+        public String reply() {
+            return "urge";
+        }
+    }
+
+    /** Is angry about how the ticket is handled. */
+    record Complain(KnownTicket ticket, Input.Words words) implements FollowUpCommand {
+        @Override
+        public String reply() {
+            return "complain";
+        }
+    }
+
+    /** Says that the problem has got worse and cannot wait for the next working day. */
+    record RaisePriority(KnownTicket ticket, Input.Words words) implements FollowUpCommand {
+        @Override
+        public String reply() {
+            return "today";
+        }
+    }
+
+    /** Moves the ticket to the place in the words' analysis. */
+    record Relocate(KnownTicket ticket, Input.Words words) implements FollowUpCommand {
+        @Override
+        public String reply() {
+            return "correct";
+        }
+    }
+
+    /**
+     * Corrects what is wrong.
+     *
+     * @param script the new category; empty if only the ticket's text changes
+     */
+    record Recategorize(KnownTicket ticket, String script, Input.Words words) implements FollowUpCommand {
+        @Override
+        public String reply() {
+            return script.isEmpty() ? "reworded" : "category";
+        }
+    }
+
+    /** Says that the problem is gone. */
+    record Fixed(KnownTicket ticket, Input.Words words) implements FollowUpCommand {
+        @Override
+        public String reply() {
+            return "done";
+        }
+    }
+
+    /**
+     * Says that the problem is still there, or is back.
+     *
+     * @param sure whether a finished ticket is reopened without a question
+     */
+    record NotFixed(KnownTicket ticket, boolean sure, Input.Words words) implements FollowUpCommand {
+        public NotFixed(KnownTicket ticket, Input.Words words) {
+            this(ticket, false, words);
+        }
+
+        @Override
+        public String reply() {
+            return "undone";
+        }
+    }
+
+    /** Calls the job off. */
+    record Withdraw(KnownTicket ticket, Input.Words words) implements FollowUpCommand {
+        @Override
+        public String reply() {
+            return "cancel";
+        }
+    }
+
+    /** Takes a withdrawal back. */
+    record Restore(KnownTicket ticket, Input.Words words) implements FollowUpCommand {
+        @Override
+        public String reply() {
+            return "choice";
+        }
+    }
+
+    /**
+     * Rates the result, or corrects the rating.
+     *
+     * @param score 1 to 5; 0 to ask for it
+     * @param stated whether the words name the score, so that it is no guess
+     * @param remark what the sender says besides; may be empty
+     */
+    record Rate(KnownTicket ticket, int score, boolean stated, String remark, Input.Words words)
+            implements FollowUpCommand {
+        @Override
+        public String reply() {
+            return "mark";
+        }
+    }
+
+    /** Says that the report which the bot is taking was only more about this ticket. */
+    record SameProblem(KnownTicket ticket, Input.Words words) implements FollowUpCommand {
+        @Override
+        public String reply() {
+            return "words";
+        }
+    }
+
+    /** Says that another ticket of the sender is about the same matter as this one, which stays. */
+    record Merge(KnownTicket ticket, KnownTicket duplicate, Input.Words words) implements FollowUpCommand {
+
+        @Override
+        public String reply() {
+            return "words";
+        }
+    }
+
+    /** Says that the neighbour's ticket is not the sender's problem. */
+    record OtherProblem(KnownTicket ticket, Input.Words words) implements FollowUpCommand {
+        @Override
+        public String reply() {
+            return "words";
+        }
+    }
+}

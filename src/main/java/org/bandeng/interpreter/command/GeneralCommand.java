@@ -1,0 +1,199 @@
+package org.bandeng.interpreter.command;
+
+import java.util.List;
+import org.bandeng.community.Utility;
+import org.bandeng.dialog.Candidate;
+import org.bandeng.dialog.Input;
+import org.bandeng.interpreter.AskedQuestion;
+import org.bandeng.interpreter.OpenQuestion;
+import org.bandeng.interpreter.OptionReader;
+import org.bandeng.notification.ChatQuestion;
+import org.jspecify.annotations.Nullable;
+
+/** A command that is about no dialog, ticket or emergency of the sender. */
+public sealed interface GeneralCommand extends Command {
+
+    /** Returns whether its handler may find that it does not apply, so that the next reading of the message counts. */
+    default boolean mayDecline() {
+        return false;
+    }
+
+    /** Asks the office something. The question's analysis names the script that answers. */
+    record Ask(Input.Words question) implements GeneralCommand {}
+
+    /**
+     * Answers questions that no other command of the message answers, or passes them on.
+     *
+     * @param ticket the number of the ticket that gets those without an answer; may be empty
+     * @param report the script of the unregistered report that gets them instead; may be empty
+     */
+    record AnswerQuestions(List<AskedQuestion> questions, String ticket, String report) implements GeneralCommand {
+
+        public boolean withReport() {
+            return !report.isEmpty();
+        }
+    }
+
+    /**
+     * Gives the sender's address.
+     *
+     * @param ticket the number of the report just made, whose assignee should read it; may be empty
+     */
+    record SetHome(String ticket, Input.Words words) implements GeneralCommand {}
+
+    /** Gives the sender's name, telephone number or both. */
+    record SetContact(String name, String phone, String ticket, Input.Words words) implements GeneralCommand {}
+
+    /**
+     * Asks about an outage or reports one. The office's notices answer.
+     *
+     * @param utility null for a {@link Kind#LIST}
+     * @param place its value is empty if it is not known
+     */
+    record Outage(Kind kind, @Nullable Utility utility, Candidate place) implements GeneralCommand {
+
+        /** What the notices are wanted for. */
+        public enum Kind {
+            /** A question. Without a notice, the bot says that there is none. */
+            ASK,
+            /** A question that only a notice can show to be about an outage. */
+            ASK_IF_ANNOUNCED,
+            /** A report, which a running notice answers once. */
+            REPORT,
+            /** The place of a report that is being taken. A running notice ends that report. */
+            PLACED,
+            /** The notice comes before the usual reply. */
+            MENTION,
+            /** The notice, or the words that there is none, come before the usual reply. */
+            MENTION_OR_DENY,
+            LIST
+        }
+
+        @Override
+        public boolean mayDecline() {
+            return true;
+        }
+    }
+
+    /** Asks for a member of staff. */
+    record RequestPerson(Input.Words words) implements GeneralCommand {}
+
+    /** Wants the bot again, instead of waiting for staff. */
+    record ReturnToBot() implements GeneralCommand {}
+
+    /** Is meant for the member of staff who has the conversation. */
+    record MessageToStaff() implements GeneralCommand {}
+
+    /** Asks for all of the sender's tickets. */
+    record ListTickets(Input.Words words) implements GeneralCommand {}
+
+    /** Asks for a ticket by a number that is not among the recent ones. */
+    record LookUpTicket(String number) implements GeneralCommand {}
+
+    /** Rates a ticket with a button of its survey, however old that is. */
+    record TapRating(String ticket, int score) implements GeneralCommand {
+        @Override
+        public boolean mayDecline() {
+            return true;
+        }
+    }
+
+    /** Is angry, but about no ticket. If the words name a problem, their analysis names its script. */
+    record Complain(Input.Words words) implements GeneralCommand {}
+
+    /** Says too little to act on. */
+    record Unclear(Input.Words words) implements GeneralCommand {}
+
+    /** Holds nothing that the bot can read, such as a link or a placeholder of WeChat. */
+    record Unreadable() implements GeneralCommand {}
+
+    /** Gets a fixed text, after which an open question is asked again. */
+    record Inform(String notice) implements GeneralCommand {}
+
+    /** Says no to a confirmation. */
+    record Deny(Confirmation asked) implements GeneralCommand {}
+
+    /**
+     * Answers a confirmation, but not with its exact words.
+     *
+     * @param tickets the tickets that are still in question
+     */
+    record AskAgain(Confirmation asked, List<String> tickets) implements GeneralCommand {}
+
+    /**
+     * An assignee's command.
+     *
+     * @param action the value of the variable {@code command} in the script {@code work}
+     * @param ticket its number; empty if the sender has named none
+     * @param certain whether the words can be nothing but a command, even if no ticket fits
+     */
+    record Work(String action, String ticket, String words, boolean certain) implements GeneralCommand {
+        @Override
+        public boolean mayDecline() {
+            return true;
+        }
+    }
+
+    /**
+     * Links the sender's WeChat to a staff account.
+     *
+     * @param code empty if the sender has given none
+     */
+    record LinkAccount(String code) implements GeneralCommand {}
+
+    /**
+     * Runs a command that a feature has registered.
+     *
+     * @param subject the id of what it is about; 0 if there is none
+     * @param otherwise the notice to reply with if it does nothing; empty to try the next reading
+     */
+    record Feature(String name, Trigger trigger, long subject, String words, String comment, String otherwise)
+            implements GeneralCommand {
+
+        /** The command for a sender who says that their last words were no answer, so that those are read again. */
+        public static final String NOT_MEANT = "answer-not-meant";
+
+        /** How the sender has asked for it. */
+        public enum Trigger {
+            TAP,
+            SCAN,
+            /** The wording of an earlier release. */
+            ALIAS,
+            EXACT,
+            /** One of the phrases that the notices list for it. */
+            PHRASE,
+            LEARNED
+        }
+
+        @Override
+        public boolean mayDecline() {
+            return true;
+        }
+    }
+
+    /**
+     * Answers a feature's question.
+     *
+     * @param value the chosen options or the text; empty to ask again
+     * @param comment what the sender says besides
+     * @param verbatim whether the words are just those of the first option
+     */
+    record AnswerFeature(ChatQuestion question, String value, String comment, String words, boolean verbatim)
+            implements GeneralCommand {
+
+        public static AnswerFeature of(OpenQuestion.OfFeature asked, OptionReader.Match match, String words) {
+            boolean verbatim = match.value().equals("1") && new OptionReader(asked).isExactlyFirst(words);
+            return new AnswerFeature(asked.question(), match.value(), match.comment(), words, verbatim);
+        }
+
+        /** Answers a question that takes any text. */
+        public static AnswerFeature inWords(OpenQuestion.OfFeature asked, String words) {
+            return new AnswerFeature(asked.question(), words, asked.question().context(), words, false);
+        }
+
+        @Override
+        public boolean mayDecline() {
+            return true;
+        }
+    }
+}

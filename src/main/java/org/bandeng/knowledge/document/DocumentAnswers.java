@@ -1,0 +1,71 @@
+package org.bandeng.knowledge.document;
+
+import java.util.List;
+import java.util.Optional;
+import lombok.RequiredArgsConstructor;
+import org.bandeng.knowledge.DocumentSource;
+import org.bandeng.knowledge.Enquiry;
+import org.bandeng.knowledge.FoundAnswer;
+import org.bandeng.nlu.TextVectorizer;
+import org.bandeng.nlu.passage.Passage;
+import org.bandeng.nlu.passage.PassageIndex;
+import org.bandeng.nlu.passage.SearchResult;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+/** Answers from the documents: in a language model's words if there is one and it works, or else with a sure quotation. */
+@Component
+@RequiredArgsConstructor
+class DocumentAnswers implements DocumentSource {
+
+    private static final int PASSAGES_FOR_MODEL = 6;
+
+    private final DocumentService documents;
+    private final ModelAnswers model;
+
+    @Override
+    public Mono<Boolean> hasDocuments() {
+        return documents.index().map(index -> !index.isEmpty());
+    }
+
+    @Override
+    public Mono<FoundAnswer> answer(Enquiry enquiry, TextVectorizer vectorizer, Mono<Clearance> clearance) {
+        // A search through all that may be stored takes too long for a thread that serves connections.
+        return documents.index().flatMap(index -> (model.isAvailable() ? clearance : Mono.<Clearance>empty())
+                .singleOptional()
+                .publishOn(Schedulers.parallel())
+                .flatMap(Mono::justOrEmpty)
+                // A model cannot know either which document is in force.
+                .filter(cleared -> !search(index, enquiry).disputed())
+                .flatMap(cleared -> Mono.just(related(index, enquiry, vectorizer))
+                        .filter(passages -> !passages.isEmpty())
+                        .flatMap(passages -> model.ask(enquiry, passages, documents.today(), cleared.senderName())))
+                .switchIfEmpty(Mono.defer(() -> Mono.justOrEmpty(quotation(index, enquiry))))
+                .filter(answer -> !answer.equals(FoundAnswer.NONE)));
+    }
+
+    private static List<Passage> related(PassageIndex index, Enquiry enquiry, TextVectorizer vectorizer) {
+        Enquiry.AboutTicket ticket = enquiry.ticket();
+        String text = ticket == null ? enquiry.text() : enquiry.words() + " " + ticket.report();
+        return index.related(text, vectorizer, PASSAGES_FOR_MODEL);
+    }
+
+    static Optional<FoundAnswer> quotation(PassageIndex index, Enquiry enquiry) {
+        SearchResult found = search(index, enquiry);
+        return found.disputed()
+                ? Optional.of(FoundAnswer.REJECTED)
+                : found.passage().map(passage -> new FoundAnswer(passage.quotation(), passage.source()));
+    }
+
+    private static SearchResult search(PassageIndex index, Enquiry enquiry) {
+        Enquiry.AboutTicket ticket = enquiry.ticket();
+        if (ticket != null && !ticket.asks().equals("question")) {
+            return index.searchForReport(
+                    ticket.report() + " " + enquiry.words(), ticket.asks().equals("cost") ? "cost" : "presence");
+        }
+        return enquiry.isFollowUp()
+                ? index.searchFollowUp(enquiry.earlier(), enquiry.words())
+                : index.search(enquiry.words());
+    }
+}

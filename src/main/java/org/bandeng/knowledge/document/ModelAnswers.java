@@ -1,0 +1,116 @@
+package org.bandeng.knowledge.document;
+
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
+import org.bandeng.interpreter.llm.AnswerSchema;
+import org.bandeng.interpreter.llm.ChatClient;
+import org.bandeng.interpreter.llm.ChatRequest;
+import org.bandeng.interpreter.llm.Masker;
+import org.bandeng.knowledge.Enquiry;
+import org.bandeng.knowledge.FoundAnswer;
+import org.bandeng.nlu.passage.Passage;
+import org.bandeng.nlu.passage.Passages;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+import tools.jackson.databind.JsonNode;
+
+/** Has the language model answer from passages, and checks what it says. */
+@Component
+@RequiredArgsConstructor
+@Slf4j
+class ModelAnswers {
+
+    private static final String INSTRUCTIONS = Prompts.instructions("document-answer");
+    private static final Map<String, Object> SCHEMA = new AnswerSchema()
+            .required("answer", AnswerSchema.TEXT)
+            .required("sources", Map.of("type", "array", "items", Map.of("type", "integer")))
+            .build();
+
+    /** However long an office lets the model take, the turn must end within its own limit. */
+    private static final Duration LONGEST_WAIT = Duration.ofSeconds(15);
+
+    private static final int MAX_TOKENS = 300;
+    private static final int MAX_SENTENCES = 2;
+    private static final int LONGEST_ANSWER = 200;
+
+    private final ChatClient model;
+
+    boolean isAvailable() {
+        return model.isConfigured();
+    }
+
+    /**
+     * Asks the model.
+     *
+     * @return {@link FoundAnswer#NONE} if it finds no answer; {@link FoundAnswer#REJECTED} if it states what its sources do not;
+     *     empty if it fails or does not keep to the form
+     */
+    Mono<FoundAnswer> ask(Enquiry enquiry, List<Passage> passages, LocalDate today, String senderName) {
+        Masker masker = new Masker(senderName);
+        String question = Prompts.write(masker.throughout(() -> request(enquiry, passages, today, masker)));
+        return model.complete(ChatRequest.of(INSTRUCTIONS, question, MAX_TOKENS)
+                        .withSchema(SCHEMA)
+                        .withTimeout(Collections.min(List.of(LONGEST_WAIT, model.timeLimit()))))
+                .flatMap(reply -> Mono.justOrEmpty(Prompts.read(reply)))
+                .filter(reply -> reply.path("answer").isString())
+                .flatMap(reply -> checked(
+                        masker.unmask(reply.path("answer").asString()).strip(), cited(reply, passages), enquiry));
+    }
+
+    private static Map<String, Object> request(
+            Enquiry enquiry, List<Passage> passages, LocalDate today, Masker masker) {
+        Map<String, Object> request = new HashMap<>();
+        request.put("today", today.toString());
+        request.put("passages", Prompts.numbered(passages, masker));
+        request.put("question", masker.mask(enquiry.words()));
+        if (enquiry.isFollowUp()) {
+            request.put("earlier", masker.mask(enquiry.earlier()));
+        }
+        Enquiry.AboutTicket ticket = enquiry.ticket();
+        if (ticket != null) {
+            Map<String, String> facts = new TreeMap<>(ticket.facts());
+            facts.put("report", ticket.report());
+            facts.replaceAll((name, value) -> masker.mask(value));
+            request.put("ticket", facts);
+        }
+        return request;
+    }
+
+    private static List<Passage> cited(JsonNode reply, List<Passage> passages) {
+        return reply.path("sources")
+                .valueStream()
+                .map(id -> id.asInt(0))
+                .filter(id -> id >= 1 && id <= passages.size())
+                .map(id -> passages.get(id - 1))
+                .toList();
+    }
+
+    /** What the resident wrote is no source, or they could have the bot confirm any price. */
+    private static Mono<FoundAnswer> checked(String answer, List<Passage> cited, Enquiry enquiry) {
+        List<String> sources = new ArrayList<>();
+        cited.forEach(passage -> sources.add(passage.source() + "\n" + passage.quotation()));
+        Enquiry.AboutTicket ticket = enquiry.ticket();
+        sources.addAll(ticket == null ? List.of() : ticket.facts().values());
+        // A bracket begins a tag, or a placeholder that stands for nothing.
+        if (answer.contains("<") || !FactGuard.unsupported(answer, sources).isEmpty()) {
+            log.info("The language model stated something that its sources do not, so its answer is dropped");
+            return Mono.just(FoundAnswer.REJECTED);
+        }
+        if (answer.isEmpty() || cited.isEmpty()) {
+            return Mono.just(FoundAnswer.NONE);
+        }
+        return answer.length() > LONGEST_ANSWER || Passages.sentences(answer).size() > MAX_SENTENCES
+                ? Mono.empty()
+                : Mono.just(new FoundAnswer(
+                        answer, cited.stream().map(Passage::source).distinct().collect(Collectors.joining("、")), true));
+    }
+}

@@ -1,0 +1,87 @@
+package org.bandeng.knowledge.reader;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.bandeng.data.ValidationException;
+
+/**
+ * Reads a PDF file in a JVM of its own. PDFBox limits neither its memory nor its time, and a small file can unpack to gigabytes,
+ * which would end the server (docs/adr/0060-pdf-in-a-process.md).
+ */
+public final class PdfProcess {
+
+    private static final Duration TIME_LIMIT = Duration.ofSeconds(20);
+
+    /** The exit status after which the output is the code of a refusal. */
+    private static final int REFUSED = 2;
+
+    private static final List<String> OPTIONS = List.of(
+            "-Xmx96m",
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+ExitOnOutOfMemoryError",
+            "-Xlog:disable",
+            "-Djava.awt.headless=true",
+            "-Dorg.apache.commons.logging.LogFactory=org.apache.commons.logging.impl.LogFactoryImpl",
+            "-Dorg.apache.commons.logging.Log=org.apache.commons.logging.impl.NoOpLog");
+
+    private PdfProcess() {}
+
+    /** Reads the file from standard input and prints its text. */
+    public static void main(String[] args) throws IOException {
+        PrintStream out = new PrintStream(System.out, true, UTF_8);
+        System.setOut(System.err);
+        try {
+            out.print(PdfFile.of(System.in.readAllBytes()));
+            out.flush();
+        } catch (ValidationException refused) {
+            out.print(refused.code());
+            out.flush();
+            System.exit(REFUSED);
+        }
+    }
+
+    static String read(byte[] file) {
+        Process process = start();
+        var unused = process.onExit()
+                .orTimeout(TIME_LIMIT.toSeconds(), TimeUnit.SECONDS)
+                .exceptionally(late -> process.destroyForcibly());
+        try {
+            try (OutputStream in = process.getOutputStream()) {
+                in.write(file);
+            }
+            String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+            int status = process.onExit().join().exitValue();
+            DocumentReader.require(status == 0, status == REFUSED ? output : "document-too-complex");
+            return output;
+        } catch (IOException ended) {
+            throw new ValidationException("document-too-complex", "file");
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    private static Process start() {
+        ProcessBuilder builder = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString())
+                .redirectError(ProcessBuilder.Redirect.DISCARD);
+        builder.command().addAll(OPTIONS);
+        builder.command().add(PdfProcess.class.getName());
+        // It needs none of the server's secrets and options. Windows starts no program without its SystemRoot.
+        builder.environment().keySet().removeIf(name -> !name.matches("(?i)SystemRoot|LANG|LC_.*"));
+        builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
+        try {
+            return builder.start();
+        } catch (IOException e) {
+            throw new UncheckedIOException("The process that reads PDF files cannot be started", e);
+        }
+    }
+}

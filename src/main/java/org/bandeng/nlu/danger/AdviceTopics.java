@@ -1,0 +1,56 @@
+package org.bandeng.nlu.danger;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.bandeng.nlu.CharacterModel;
+import org.bandeng.nlu.LabelledSentences;
+import org.bandeng.nlu.PlainText;
+import org.bandeng.nlu.TrainedModels;
+
+/** Names what a person in an emergency needs advice on. The scripts get the name as the variable {@code need}. */
+public final class AdviceTopics {
+
+    private static final String EXAMPLES = "understanding/advice-topics.tsv";
+
+    /** The label of examples that need no more than the general advice. */
+    private static final String NONE = "-";
+
+    /** Wrong advice is worse than general advice, so a topic must be more probable than all others together. */
+    private static final double MIN_PROBABILITY = 0.5;
+
+    /** The kinds of emergency in which a topic's advice is right. A topic that is not listed fits all kinds. */
+    private static final Map<String, List<String>> KINDS = LabelledSentences.read("understanding/advice-kinds.tsv");
+
+    private AdviceTopics() {}
+
+    /**
+     * Returns the topic, such as {@code find-valve}; empty if unsure or if the general advice is enough.
+     *
+     * @param alarmKind the kind of the emergency, such as {@code gas}
+     * @param words the first message or a later one
+     */
+    public static String of(String alarmKind, String words) {
+        Map<String, Double> fitting = new HashMap<>(Shipped.MODEL.probabilities(PlainText.withoutCodes(words)));
+        // The topics that do not fit keep their share, or 总阀在哪 in a lift would get the next best advice.
+        fitting.keySet().removeIf(topic -> topic.equals(NONE) || !fits(topic, alarmKind));
+        return fitting.entrySet().stream()
+                .filter(topic -> topic.getValue() > MIN_PROBABILITY)
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse("");
+    }
+
+    private static boolean fits(String topic, String alarmKind) {
+        return KINDS.getOrDefault(topic, List.of(alarmKind)).contains(alarmKind);
+    }
+
+    /** Reads the packaged examples, by topic. */
+    public static Map<String, List<String>> examples() {
+        return LabelledSentences.read(EXAMPLES);
+    }
+
+    private static final class Shipped {
+        static final CharacterModel MODEL = TrainedModels.shipped().get(examples(), false);
+    }
+}

@@ -1,0 +1,29 @@
+package org.bandeng.nlu.danger;
+
+import java.util.List;
+import java.util.Map;
+import org.bandeng.nlu.LabelledSentences;
+import org.bandeng.nlu.PassageClassifier;
+import org.bandeng.nlu.TextAnalyses;
+
+/** Recognises words that call an alarm a misunderstanding, such as 打什么110. It is learned from examples, apart from the interpreter. */
+public final class AlarmDenial {
+
+    /** A wrong guess only costs a question, and the alarm stands. */
+    private static final double TO_ASK = 0.6;
+
+    private AlarmDenial() {}
+
+    public static boolean isIn(String text, TextAnalyses analyses) {
+        return Shipped.CLASSIFIER.probabilities(text, analyses).getOrDefault("denial", 0.0) >= TO_ASK;
+    }
+
+    /** Reads the packaged examples, by label. */
+    public static Map<String, List<String>> examples() {
+        return LabelledSentences.read("understanding/alarm-denials.tsv");
+    }
+
+    private static final class Shipped {
+        static final PassageClassifier CLASSIFIER = new PassageClassifier(examples());
+    }
+}

@@ -1,0 +1,61 @@
+package org.bandeng.nlu.danger;
+
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.bandeng.nlu.PlainText;
+
+/**
+ * Finds the plain statement that rescuers were called, also where the interpreter does not look for it: in a first message, beside an
+ * address or on a web page. It is strict, because a wrong find would withhold the number to call.
+ */
+public final class RescueCalls {
+
+    private static final Pattern CLAUSE_END = Pattern.compile("[，,。！!；;\\s]+");
+
+    /** The number of a ticket, a flat or a telephone may contain an emergency number. */
+    private static final Pattern OTHER_NUMBER = Pattern.compile("[0-9]{4,}");
+
+    private static final Set<String> FOR_FIREFIGHTERS = Set.of("fire", "gas");
+
+    private static final String RESCUER = "@";
+
+    private RescueCalls() {}
+
+    /**
+     * Returns whether the words say that somebody was called who can deal with the danger. An ambulance puts out no fire.
+     *
+     * @param kind the kind of emergency; empty if it is not known
+     */
+    public static boolean isStated(String kind, String words) {
+        return !isDoubted(words)
+                && !EmergencyWords.DEVICES.occurIn(words)
+                && clauses(words, !FOR_FIREFIGHTERS.contains(kind)).anyMatch(EmergencyWords.CALLED::occurIn);
+    }
+
+    /** Returns whether the words plead for a call, ask about one, deny it or say that it failed. */
+    private static boolean isDoubted(String words) {
+        return isStillNeeded(words)
+                || clauses(words, true)
+                        .filter(EmergencyWords.ABOUT_CALL::occurIn)
+                        .anyMatch(EmergencyWords.NOT_CALLED::occurIn);
+    }
+
+    /** Returns whether the words ask for a call, or say that none has gone through. */
+    public static boolean isStillNeeded(String words) {
+        return clauses(EmergencyWords.TICKET_ACCEPTED.removeFrom(words), true)
+                .anyMatch(EmergencyWords.NO_CALL::occurIn);
+    }
+
+    /** Returns the clauses in the notation of the word lists. */
+    private static Stream<String> clauses(String words, boolean withAmbulance) {
+        String text = OTHER_NUMBER
+                .matcher(EmergencyWords.HELD_UP.removeFrom(PlainText.toHalfWidth(words)))
+                .replaceAll("_")
+                .replace(RESCUER, "_");
+        return CLAUSE_END
+                .splitAsStream(EmergencyWords.RESCUERS.replaceIn(text, RESCUER))
+                .map(clause -> withAmbulance ? EmergencyWords.AMBULANCE.replaceIn(clause, RESCUER) : clause)
+                .map(clause -> "^" + clause + "$");
+    }
+}

@@ -1,0 +1,214 @@
+package org.bandeng.ops.backup;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Collections;
+import java.util.Enumeration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
+import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.MigrationVersion;
+
+/** Replaces the current data with a file written by {@link Backup}. */
+final class Restore {
+
+    private static final String FOREIGN_KEYS =
+            " from pg_constraint where contype = 'f' and connamespace = current_schema()::regnamespace";
+    private static final String FOREIGN_KEY_DROPPED =
+            "format('alter table %s drop constraint %I', conrelid::regclass, conname)";
+    private static final String FOREIGN_KEY_ADDED =
+            "format('alter table %s add constraint %I %s', conrelid::regclass, conname, pg_get_constraintdef(oid))";
+
+    private final Flyway flyway;
+    private final Path dataDirectory;
+
+    /** @param flyway configured for the target database */
+    Restore(Flyway flyway, Path dataDirectory) {
+        this.flyway = flyway;
+        this.dataDirectory = dataDirectory;
+    }
+
+    /** Thrown when a restore is refused before anything has changed. */
+    static final class RefusedException extends RuntimeException {
+        RefusedException(String message) {
+            super(message);
+        }
+    }
+
+    /**
+     * Restores a backup into its original schema version, then migrates to the current one.
+     *
+     * @param replace whether existing tickets may be discarded
+     * @throws RefusedException if tickets exist and may not be discarded, or the backup is from a newer release
+     */
+    void restore(Path file, boolean replace) throws IOException, SQLException {
+        try (ZipFile zip = new ZipFile(file.toFile(), StandardCharsets.UTF_8)) {
+            requireUndamaged(zip);
+            prepare(MigrationVersion.fromVersion(text(zip, Backup.VERSION)), replace);
+            try (Connection connection =
+                    flyway.getConfiguration().getDataSource().getConnection()) {
+                connection.setAutoCommit(false);
+                load(connection, zip);
+                connection.commit();
+            }
+            flyway.migrate();
+            restoreFiles(zip);
+        }
+    }
+
+    /** Returns the text of each dialog file that the restored database has published last, by file name. */
+    Map<String, String> publishedDialogs() throws SQLException {
+        try (Connection connection = flyway.getConfiguration().getDataSource().getConnection();
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(
+                        "select distinct on (file) file, content from dialog_version order by file, id desc")) {
+            Map<String, String> texts = new HashMap<>();
+            while (rows.next()) {
+                texts.put(rows.getString(1), rows.getString(2));
+            }
+            return texts;
+        }
+    }
+
+    /** Reads everything once, because a restore may drop the tables before it comes to the damage. */
+    private static void requireUndamaged(ZipFile zip) throws IOException {
+        for (ZipEntry entry : Collections.list(zip.entries())) {
+            boolean whole;
+            try (CheckedInputStream content = new CheckedInputStream(zip.getInputStream(entry), new CRC32())) {
+                content.transferTo(OutputStream.nullOutputStream());
+                whole = content.getChecksum().getValue() == entry.getCrc();
+            } catch (ZipException | EOFException e) {
+                whole = false;
+            }
+            if (!whole) {
+                throw new RefusedException("\"%s\" is damaged at %s. Nothing was changed; use another copy."
+                        .formatted(zip.getName(), entry.getName()));
+            }
+        }
+    }
+
+    private static String text(ZipFile zip, String name) throws IOException {
+        ZipEntry entry = zip.getEntry(name);
+        if (entry == null) {
+            throw new RefusedException("\"%s\" is no backup of Bandeng.".formatted(zip.getName()));
+        }
+        return new String(zip.getInputStream(entry).readAllBytes(), StandardCharsets.UTF_8);
+    }
+
+    private void prepare(MigrationVersion version, boolean replace) throws SQLException {
+        MigrationVersion known =
+                flyway.info().all()[flyway.info().all().length - 1].getVersion();
+        if (known.compareTo(version) < 0) {
+            throw new RefusedException(
+                    "The backup was made by a newer Bandeng (schema %s, this one knows %s). Install that one first."
+                            .formatted(version, known));
+        }
+        try (Connection connection = flyway.getConfiguration().getDataSource().getConnection()) {
+            boolean empty = !Backup.tables(connection).contains("ticket")
+                    || Backup.queryStrings(connection, "select 'any' from ticket limit 1")
+                            .isEmpty();
+            if (!empty && !replace) {
+                throw new RefusedException(
+                        "There are tickets in this database. If they may be thrown away, add --replace.");
+            }
+            boolean same = !Backup.tables(connection).isEmpty()
+                    && Backup.version(connection).equals(version.getVersion());
+            if (!same) {
+                requireNoOtherConnections(connection);
+                execute(
+                        connection,
+                        "drop schema if exists \"%1$s\" cascade; create schema \"%1$s\"".formatted(schema(connection)));
+            }
+        }
+        Flyway.configure()
+                .configuration(flyway.getConfiguration())
+                .target(version)
+                .load()
+                .migrate();
+    }
+
+    private static String schema(Connection connection) throws SQLException {
+        String schema = connection.getSchema();
+        return schema == null ? "public" : schema;
+    }
+
+    /** Refuses if other clients are connected. A running instance would write to a schema that it does not expect. */
+    private static void requireNoOtherConnections(Connection connection) throws SQLException {
+        List<String> others = Backup.queryStrings(
+                connection,
+                "select application_name from pg_stat_activity where datname = current_database() and pid <> pg_backend_pid() and client_addr is not null");
+        if (!others.isEmpty()) {
+            throw new RefusedException(
+                    "The backup is of an earlier version, and %d connections use this database. Stop every Bandeng that uses it first."
+                            .formatted(others.size()));
+        }
+    }
+
+    private static void load(Connection connection, ZipFile zip) throws SQLException, IOException {
+        List<String> tables = Backup.tables(connection);
+        // Foreign keys form cycles, so no load order would satisfy them.
+        List<String> drop = Backup.queryStrings(connection, "select " + FOREIGN_KEY_DROPPED + FOREIGN_KEYS);
+        List<String> add = Backup.queryStrings(connection, "select " + FOREIGN_KEY_ADDED + FOREIGN_KEYS);
+        for (String each : drop) {
+            execute(connection, each);
+        }
+        execute(connection, "truncate \"%s\"".formatted(String.join("\", \"", tables)));
+        for (String table : tables) {
+            ZipEntry entry = zip.getEntry(Backup.TABLES + table);
+            if (entry != null) {
+                try (InputStream rows = zip.getInputStream(entry)) {
+                    Backup.copyManager(connection).copyIn("copy \"%s\" from stdin".formatted(table), rows);
+                }
+            }
+        }
+        for (String each : add) {
+            execute(connection, each);
+        }
+        for (String each : text(zip, Backup.SEQUENCES).lines().toList()) {
+            Backup.queryStrings(connection, each);
+        }
+    }
+
+    private static void execute(Connection connection, String sql) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    private void restoreFiles(ZipFile zip) throws IOException {
+        Enumeration<? extends ZipEntry> entries = zip.entries();
+        while (entries.hasMoreElements()) {
+            ZipEntry entry = entries.nextElement();
+            if (entry.getName().startsWith(Backup.FILES)) {
+                Path file = dataDirectory
+                        .resolve(entry.getName().substring(Backup.FILES.length()))
+                        .normalize();
+                if (!file.startsWith(dataDirectory)) {
+                    throw new IOException("The backup has a file that is to go elsewhere: " + entry.getName());
+                }
+                Files.createDirectories(file.getParent());
+                Files.copy(zip.getInputStream(entry), file, StandardCopyOption.REPLACE_EXISTING);
+                if (Files.getFileStore(file).supportsFileAttributeView("posix")) {
+                    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+                }
+            }
+        }
+    }
+}

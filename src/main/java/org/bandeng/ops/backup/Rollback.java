@@ -1,0 +1,74 @@
+package org.bandeng.ops.backup;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import org.flywaydb.core.Flyway;
+
+/** Puts the database and the dialog folder back as they were before an update, so that the previous release can start. */
+final class Rollback {
+
+    private Rollback() {}
+
+    /**
+     * Goes back. What is there now is saved next to the backup first, because it holds everything since the update.
+     *
+     * @param backup a file that {@link DatabaseUpgrade} wrote
+     * @return the backup of the present state
+     */
+    static Path run(Flyway flyway, Path dataDirectory, Path dialogs, Path backup) throws IOException, SQLException {
+        DialogBackup earlierDialogs = DialogBackup.ofBackup(backup);
+        DialogBackup presentDialogs = DialogBackup.ofFolder(dialogs);
+        if (!earlierDialogs.hasTexts()) {
+            throw new Restore.RefusedException(
+                    "\"%s\" has no scripts, so no update wrote it. Nothing was changed.".formatted(backup));
+        }
+        if (!presentDialogs.hasTexts()) {
+            throw new Restore.RefusedException(
+                    "%s has no scripts. Run the command in the server's folder, or set bandeng.dialogs.path. Nothing was changed."
+                            .formatted(dialogs));
+        }
+        Path present = Backup.unusedName(backup.resolveSibling("before-rollback.zip"));
+        String lastSerial;
+        try (Connection connection = flyway.getConfiguration().getDataSource().getConnection()) {
+            requireSoleClient(connection);
+            lastSerial = Backup.queryStrings(connection, "select nextval('ticket_serial')")
+                    .get(0);
+            Backup.writeWithoutMedia(connection, dataDirectory, present, presentDialogs);
+        }
+        Flyway earlier = Flyway.configure()
+                .configuration(flyway.getConfiguration())
+                .target(versionOf(backup))
+                .load();
+        new Restore(earlier, dataDirectory).restore(backup, true);
+        try (Connection connection = flyway.getConfiguration().getDataSource().getConnection()) {
+            // Residents hold the numbers that were given out since the update.
+            Backup.queryStrings(
+                    connection,
+                    "select setval('ticket_serial', greatest(%s, nextval('ticket_serial')))".formatted(lastSerial));
+        }
+        earlierDialogs.restoreInto(dialogs, dataDirectory.resolve("backups"));
+        return present;
+    }
+
+    /** A running server would keep its scripts and write into the old tables. */
+    private static void requireSoleClient(Connection connection) throws SQLException {
+        String others = "select pid from pg_stat_activity where datname = current_database()"
+                + " and pid <> pg_backend_pid() and client_addr is not null";
+        if (!Backup.queryStrings(connection, others).isEmpty()) {
+            throw new Restore.RefusedException("The database is in use. Stop every Bandeng that uses it first.");
+        }
+    }
+
+    /** Returns the schema version of a backup. */
+    static String versionOf(Path backup) throws IOException {
+        try (FileSystem zip = FileSystems.newFileSystem(backup)) {
+            return Files.readString(zip.getPath(Backup.VERSION), StandardCharsets.UTF_8);
+        }
+    }
+}

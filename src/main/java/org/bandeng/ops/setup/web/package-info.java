@@ -1,5 +1,0 @@
-/** The pages of the set-up guide. */
-@NullMarked
-package org.bandeng.ops.setup.web;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,77 @@
+package org.bandeng.outage.web;
+
+import java.time.Duration;
+import java.util.List;
+import lombok.RequiredArgsConstructor;
+import org.bandeng.activity.Announcements;
+import org.bandeng.community.Place;
+import org.bandeng.community.PlaceDirectory;
+import org.bandeng.community.PlaceRepository;
+import org.bandeng.data.ValidationException;
+import org.bandeng.notification.AccountChannels;
+import org.bandeng.ui.Form;
+import org.bandeng.ui.Times;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import reactor.core.publisher.Mono;
+
+/** Sends, lists and stops plain announcements. */
+@Controller
+@RequestMapping("/inbox/announcements")
+@RequiredArgsConstructor
+class AnnouncementController {
+
+    private static final String BACK = "redirect:/inbox/announcements";
+    private static final List<Integer> DAYS = List.of(1, 3, 7);
+
+    private final Announcements announcements;
+    private final PlaceRepository places;
+    private final AccountChannels account;
+    private final Times times;
+
+    @GetMapping
+    String page(Form form, Model model) {
+        model.addAttribute("f", places.directory().map(directory -> new OutageForm(form, directory, times, null)))
+                .addAttribute("latest", announcements.latest(form.user().id(), form.scope()))
+                .addAttribute("lifetimes", DAYS)
+                .addAttribute("onlyReplies", account.onlyReplies());
+        return "activity/announcements";
+    }
+
+    @PostMapping
+    Mono<String> send(Form form) {
+        String text = form.text("text", Announcements.LONGEST_TEXT);
+        int days = form.number("days");
+        ValidationException.require(DAYS.contains(days), "invalid", "days");
+        return places.directory()
+                .map(directory -> outermostTicked(form, directory))
+                .flatMap(ticked -> announcements.send(
+                        text, ticked, Duration.ofDays(days), form.user().id()))
+                .thenReturn(BACK + "?said=sent");
+    }
+
+    @PostMapping("/stop")
+    Mono<String> stop(Form form) {
+        return announcements
+                .stop(form.number("id"), form.user().id(), form.scope())
+                .thenReturn(BACK);
+    }
+
+    /** Leaves out a place within another ticked one, whose residents would be told twice. */
+    private List<Place> outermostTicked(Form form, PlaceDirectory directory) {
+        List<Place> ticked = new OutageForm(form, directory, times, null)
+                .places().stream()
+                        .distinct()
+                        .map(id -> directory
+                                .place(id)
+                                .orElseThrow(() -> new ValidationException("outage-places", "places")))
+                        .toList();
+        return ticked.stream()
+                .filter(place -> ticked.stream()
+                        .noneMatch(other -> !other.equals(place) && directory.isWithin(place, other)))
+                .toList();
+    }
+}

@@ -1,0 +1,26 @@
+package org.bandeng.reporting;
+
+import java.time.ZonedDateTime;
+import java.util.List;
+import java.util.Map;
+import org.bandeng.community.Scope;
+import org.bandeng.topic.TopicStatistics;
+import org.bandeng.visit.VisitCounts;
+
+/**
+ * All that a work report is made of.
+ *
+ * @param previous the figures of the period before
+ * @param ages the tickets that are open now, by age
+ */
+record ReportData(
+        String community,
+        ReportPeriod period,
+        ZonedDateTime madeAt,
+        Scope scope,
+        ReportTickets tickets,
+        Summary previous,
+        Map<String, Long> ages,
+        List<TopicStatistics.Digest> topics,
+        VisitCounts visits,
+        List<CaseFinder.Case> cases) {}

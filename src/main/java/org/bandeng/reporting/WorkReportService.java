@@ -1,0 +1,118 @@
+package org.bandeng.reporting;
+
+import java.time.Clock;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import lombok.RequiredArgsConstructor;
+import org.bandeng.account.StaffUser;
+import org.bandeng.community.PlaceRepository;
+import org.bandeng.community.Scope;
+import org.bandeng.community.settings.OfficeSettings;
+import org.bandeng.inbox.AccessService;
+import org.bandeng.publishing.PublishedDialogs;
+import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.TicketVisibility;
+import org.bandeng.ticket.search.TicketStatistics;
+import org.bandeng.ticket.search.TicketTimes;
+import org.bandeng.topic.TopicStatistics;
+import org.bandeng.visit.VisitRepository;
+import org.springframework.context.MessageSource;
+import org.springframework.stereotype.Service;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+/** Makes the work report of a period from what one staff member may see. */
+@Service
+@RequiredArgsConstructor
+public class WorkReportService {
+
+    private final AccessService access;
+    private final TicketStatistics statistics;
+    private final TopicStatistics topics;
+    private final VisitRepository visits;
+    private final CaseFinder cases;
+    private final PlaceRepository places;
+    private final PublishedDialogs dialogs;
+    private final OfficeSettings community;
+    private final MessageSource messages;
+    private final Clock clock;
+
+    /**
+     * Returns the report.
+     *
+     * @param without tickets that must not become cases
+     */
+    public Mono<WorkReport> make(StaffUser user, ReportPeriod period, Set<TicketNumber> without, Locale locale) {
+        return access.visibilityOf(user)
+                .flatMap(visibility -> reportTickets(period, visibility)
+                        .flatMap(tickets -> data(user, visibility, period, tickets, without)))
+                // Aggregating a district's month is too slow for the event loop.
+                .publishOn(Schedulers.boundedElastic())
+                .map(data -> new ReportComposer(data, new ReportWording(messages, locale)).compose());
+    }
+
+    /** Returns the last complete period, or the running one if the user sees no ticket in that. */
+    public Mono<ReportPeriod> usualPeriod(StaffUser user, ReportPeriod running) {
+        ReportPeriod last = running.previous();
+        return access.visibilityOf(user)
+                .flatMap(visibility -> statistics
+                        .opened(last.from(clock.getZone()), last.until(clock.getZone()), visibility)
+                        .hasElements())
+                .map(any -> any ? last : running);
+    }
+
+    private Mono<ReportData> data(
+            StaffUser user,
+            TicketVisibility visibility,
+            ReportPeriod period,
+            ReportTickets tickets,
+            Set<TicketNumber> without) {
+        ZoneId zone = clock.getZone();
+        Scope scope = visibility.scope();
+        return Mono.zip(
+                        opened(period.previous(), visibility).map(Summary::of),
+                        statistics.openByAge(visibility),
+                        topics.underWay(period.from(zone), period.until(zone), scope)
+                                .collectList(),
+                        // A recipient's address is encrypted, so no area can be matched with it.
+                        visits.count(period.first(), period.last(), scope.isEverywhere() ? null : user.id()),
+                        cases.among(tickets.possibleCases(), without, user))
+                .map(parts -> new ReportData(
+                        community.name(),
+                        period,
+                        ZonedDateTime.now(clock),
+                        scope,
+                        tickets,
+                        parts.getT1(),
+                        parts.getT2(),
+                        parts.getT3(),
+                        parts.getT4(),
+                        parts.getT5()));
+    }
+
+    private Mono<ReportTickets> reportTickets(ReportPeriod period, TicketVisibility visibility) {
+        Set<String> confidential = dialogs.scripts().all().stream()
+                .filter(script -> script.head().confidential())
+                .map(script -> script.name())
+                .collect(Collectors.toSet());
+        return Mono.zip(
+                        opened(period, visibility),
+                        topics.ticketsOfClosedTopics().collect(Collectors.toSet()),
+                        places.directory())
+                .map(found -> new ReportTickets(
+                        found.getT1(),
+                        ticket -> confidential.contains(ticket.category())
+                                || found.getT2().contains(ticket.number()),
+                        found.getT3()));
+    }
+
+    private Mono<List<TicketTimes>> opened(ReportPeriod period, TicketVisibility visibility) {
+        return statistics
+                .opened(period.from(clock.getZone()), period.until(clock.getZone()), visibility)
+                .collectList();
+    }
+}

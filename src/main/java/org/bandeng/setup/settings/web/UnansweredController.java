@@ -1,0 +1,67 @@
+package org.bandeng.setup.settings.web;
+
+import java.time.Clock;
+import java.time.LocalDateTime;
+import lombok.RequiredArgsConstructor;
+import org.bandeng.account.StaffUser;
+import org.bandeng.community.settings.OfficeSettings;
+import org.bandeng.inbox.UnansweredQuestions;
+import org.bandeng.knowledge.DocumentSource;
+import org.bandeng.knowledge.Enquiry;
+import org.bandeng.knowledge.OfficeAnswers;
+import org.bandeng.nlu.question.Faq;
+import org.bandeng.publishing.DialogRelease;
+import org.bandeng.publishing.PublishedDialogs;
+import org.springframework.security.core.annotation.AuthenticationPrincipal;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+/** Lists the questions that the bot could not answer. One leaves the list as soon as the office has an answer for it. */
+@Controller
+@RequiredArgsConstructor
+class UnansweredController {
+
+    private static final int SHOWN = 50;
+
+    private final UnansweredQuestions questions;
+    private final DocumentSource documents;
+    private final PublishedDialogs dialogs;
+    private final OfficeSettings office;
+    private final Clock clock;
+
+    @GetMapping("/inbox/faq/unanswered")
+    Mono<String> page(@AuthenticationPrincipal StaffUser user, Model model) {
+        return questions
+                .recent(user)
+                .publishOn(Schedulers.boundedElastic())
+                .filterWhen(asked -> isStillOpen(asked.words()))
+                .collectList()
+                .map(UnansweredQuestions::group)
+                .doOnNext(groups -> model.addAttribute(
+                                "groups", groups.stream().limit(SHOWN).toList())
+                        .addAttribute("days", UnansweredQuestions.PERIOD.toDays()))
+                .thenReturn("studio/unanswered");
+    }
+
+    private Mono<Boolean> isStillOpen(String question) {
+        DialogRelease release = dialogs.release();
+        LocalDateTime now = LocalDateTime.now(clock);
+        boolean written = release.answer(question, release.variables(office, null, now))
+                        .filter(Faq.Entry::own)
+                        .isPresent()
+                || new OfficeAnswers(office, release, now).to(question).isPresent();
+        return written
+                ? Mono.just(false)
+                : documents
+                        .answer(
+                                Enquiry.of(question, ""),
+                                release.understanding().vectorizer(),
+                                Mono.empty())
+                        .filter(answer -> !answer.isRejected())
+                        .hasElement()
+                        .map(found -> !found);
+    }
+}

@@ -1,0 +1,33 @@
+package org.bandeng.setup.web;
+
+import java.util.List;
+import lombok.RequiredArgsConstructor;
+import org.bandeng.notification.AccountChannels;
+import org.bandeng.notification.Channel;
+import org.bandeng.setup.TemplateGroup;
+import org.bandeng.wechat.MessageTemplates;
+import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.web.bind.annotation.ControllerAdvice;
+import org.springframework.web.bind.annotation.ModelAttribute;
+
+/** Lets the inbox name the templates that the account could use but lacks, such as those that an update has added. */
+@ControllerAdvice
+@RequiredArgsConstructor
+class MissingTemplatesAdvice {
+
+    private final List<TemplateGroup> shipped = TemplateGroup.shipped();
+    private final MessageTemplates templates;
+    private final AccountChannels account;
+
+    @ModelAttribute("missingTemplates")
+    List<String> missingTemplates(ServerHttpRequest request) {
+        if (!request.getPath().value().equals("/inbox") || !account.offers(Channel.TEMPLATE)) {
+            return List.of();
+        }
+        return shipped.stream()
+                .filter(group -> group.channel() == Channel.TEMPLATE)
+                .filter(group -> group.lacksRouteIn(templates))
+                .map(TemplateGroup::name)
+                .toList();
+    }
+}

@@ -1,0 +1,51 @@
+package org.bandeng.ticket.notification;
+
+import java.util.List;
+import java.util.function.Predicate;
+import org.bandeng.community.StaffMember;
+import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketVisibility;
+
+/**
+ * Chooses the office staff who are told that a ticket has no assignee: those who may see it. An emergency that none of them can
+ * take also goes to staff outside its scope. Pure.
+ */
+final class AlertAudience {
+
+    private AlertAudience() {}
+
+    /**
+     * A colleague with WeChat.
+     *
+     * @param reachable whether WeChat allows a message to them now
+     */
+    record Colleague(StaffMember member, TicketVisibility visibility, boolean reachable) {
+
+        boolean isHandler() {
+            return member.role().isAtLeast(StaffMember.Role.HANDLER);
+        }
+    }
+
+    /**
+     * Returns the recipients.
+     *
+     * @param overdue whether the highest level has missed its deadline
+     */
+    static List<Colleague> of(Ticket ticket, boolean overdue, List<Colleague> office) {
+        Predicate<Colleague> inScope = each -> each.visibility().covers(ticket);
+        Predicate<Colleague> chosen;
+        if (!ticket.urgent() || (!overdue && reachesHandler(office, inScope))) {
+            chosen = inScope;
+        } else if (reachesHandler(office, each -> true)) {
+            chosen = inScope.or(Colleague::isHandler);
+        } else {
+            // A viewer cannot take the ticket, but can telephone.
+            chosen = each -> true;
+        }
+        return office.stream().filter(chosen).toList();
+    }
+
+    private static boolean reachesHandler(List<Colleague> office, Predicate<Colleague> among) {
+        return office.stream().filter(among).anyMatch(each -> each.reachable() && each.isHandler());
+    }
+}

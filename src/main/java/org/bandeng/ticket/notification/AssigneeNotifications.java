@@ -1,0 +1,213 @@
+package org.bandeng.ticket.notification;
+
+import static org.bandeng.ticket.notification.AssigneePushes.DETAILS;
+import static org.bandeng.ticket.notification.AssigneePushes.OFFERED;
+import static org.bandeng.ticket.notification.AssigneePushes.UNASSIGNED;
+
+import java.util.List;
+import java.util.Objects;
+import lombok.RequiredArgsConstructor;
+import org.bandeng.community.PhoneContacts;
+import org.bandeng.community.ResidentId;
+import org.bandeng.community.StaffId;
+import org.bandeng.community.StaffMember;
+import org.bandeng.community.StaffRepository;
+import org.bandeng.conversation.history.Transcript;
+import org.bandeng.notification.MessageQuota;
+import org.bandeng.notification.Outbox;
+import org.bandeng.notification.OutboxRelay;
+import org.bandeng.notification.OutgoingMessage;
+import org.bandeng.notification.TicketDeliveries;
+import org.bandeng.notification.staff.StaffMessages;
+import org.bandeng.ticket.ChangeRule;
+import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketAction;
+import org.bandeng.ticket.TicketEvent;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Finds the staff for whom {@link TicketChange} has chosen a notice, and pushes it. Nobody is notified of their own actions. */
+@Component
+@RequiredArgsConstructor
+class AssigneeNotifications {
+
+    /** The pushes after which somebody may set off. */
+    private static final List<String> CALLS = List.of(OFFERED, UNASSIGNED, AssigneePushes.ALERTED);
+
+    /** The pushes that ask for a step which has been taken once the status changes. */
+    private static final List<String> OUTDATED_BY_PROGRESS = List.of(OFFERED, "work-reminder", "work-overdue");
+
+    private final MessageQuota quota;
+    private final Outbox outbox;
+    private final OutboxRelay relay;
+    private final StaffMessages staffMessages;
+    private final TicketDeliveries deliveries;
+    private final StaffRepository staff;
+
+    private final PhoneContacts contacts;
+    private final Transcript transcript;
+    private final TicketViewers viewers;
+    private final AssigneePushes pushes;
+
+    Mono<Void> send(TicketChange change) {
+        TicketEvent event = change.event();
+        return dropOutdated(change)
+                .then(notifyAssignee(change))
+                .then(notifyStaff(change.before().assignee(), change.toFormerAssignee(), event))
+                .then(notifyAlerted(change))
+                .then(notifyOffice(change))
+                .then(
+                        new VisitChange(change).isOneSidedMove()
+                                ? notifyDispatchers("work-postponed", event)
+                                : Mono.empty());
+    }
+
+    /** An offer that could not be sent must not arrive after the ticket has gone elsewhere. */
+    private Mono<Void> dropOutdated(TicketChange change) {
+        long ticket = change.after().id().value();
+        if (change.rule() == ChangeRule.REOPENING_UNDONE) {
+            return deliveries.cancel(ticket, CALLS);
+        }
+        boolean progresses = change.event().action().hasTargetStatus() || change.changesAssignee();
+        if (!progresses || TicketChange.opensTicket(change.event())) {
+            return Mono.empty();
+        }
+        boolean answered = change.after().urgent() && !change.after().allows(TicketAction.ACCEPT);
+        return deliveries
+                .cancelHeld(ticket, OUTDATED_BY_PROGRESS)
+                .then(answered ? deliveries.cancelHeld(ticket, CALLS) : Mono.empty());
+    }
+
+    private Mono<Void> notifyAssignee(TicketChange change) {
+        TicketEvent event = change.event();
+        Ticket ticket = change.after();
+        if (event.action() == TicketAction.ACCEPT && isActor(ticket.assignee(), event)) {
+            return sendMissingDetails(ticket, event).then(sendLatestPhoto(ticket, event));
+        }
+        List<String> notices = change.toAssignee();
+        return Flux.fromIterable(notices)
+                .concatMap(notice -> notifyStaff(ticket.assignee(), notice, event))
+                .then(
+                        notices.contains(OFFERED) && !TicketChange.opensTicket(event) && !isActor(ticket.assignee(), event)
+                                ? sendLatestPhoto(ticket, event)
+                                : Mono.empty());
+    }
+
+    private Mono<Void> notifyAlerted(TicketChange change) {
+        String notice = change.toAlerted();
+        return notice.isEmpty()
+                ? Mono.empty()
+                : deliveries
+                        .find(List.of(change.after().id().value()), CALLS)
+                        .map(TicketDeliveries.Entry::residentId)
+                        .distinct()
+                        .collectList()
+                        .flatMapIterable(alerted -> alerted)
+                        .concatMap(staff::findByResident)
+                        .map(StaffMember::id)
+                        .distinct()
+                        .filter(id -> !id.equals(change.after().assignee())
+                                && !id.equals(change.before().assignee()))
+                        .concatMap(id -> notifyStaff(id, notice, change.event()))
+                        .then();
+    }
+
+    /**
+     * Gives the number to somebody who accepted a ticket without the text of an offer, which a template lacks. An emergency may
+     * have been taken from outside its scope, where the alert had no details either.
+     */
+    private Mono<Void> sendMissingDetails(Ticket ticket, TicketEvent event) {
+        return Mono.justOrEmpty(ticket.assignee())
+                .flatMap(staff::find)
+                .filterWhen(member -> Mono.justOrEmpty(member.recipient())
+                        .flatMap(resident ->
+                                transcript.hasTextOf(resident, ticket.id().value(), OFFERED))
+                        .map(offered -> !offered))
+                .filterWhen(member -> contacts.contact(ticket.resident())
+                        .map(contact -> ticket.urgent() || !contact.phone().isEmpty()))
+                .flatMap(member -> pushes.send(member, DETAILS, ticket, event));
+    }
+
+    private Mono<Void> notifyOffice(TicketChange change) {
+        TicketEvent event = change.event();
+        Ticket ticket = change.after();
+        String notice = change.toDispatchers();
+        return switch (notice) {
+            case UNASSIGNED ->
+                officeStaff(event)
+                        .collectList()
+                        .flatMapIterable(
+                                office -> AlertAudience.of(ticket, change.rule() == ChangeRule.OVERDUE, office))
+                        .concatMap(each -> pushes.send(each.member(), notice, ticket, event))
+                        .then();
+            case AssigneePushes.ADDED ->
+                officeStaff(event)
+                        .filter(each -> each.visibility().mayWorkOn(ticket))
+                        .concatMap(each -> pushes.send(each.member(), notice, ticket, event))
+                        .then();
+            case AssigneePushes.ALERTED -> notifyDispatchers(notice, event);
+            default -> Mono.empty();
+        };
+    }
+
+    private Mono<Void> notifyDispatchers(String notice, TicketEvent event) {
+        Ticket ticket = event.ticket();
+        return officeStaff(event)
+                .filter(each -> each.member().role().isAtLeast(StaffMember.Role.DISPATCHER)
+                        && each.visibility().covers(ticket)
+                        && !each.member().id().equals(ticket.assignee()))
+                .concatMap(each -> pushes.send(each.member(), notice, ticket, event))
+                .then();
+    }
+
+    private Flux<AlertAudience.Colleague> officeStaff(TicketEvent event) {
+        return staff.findOfficeStaffWithPushes()
+                .filter(member -> !isActor(member.id(), event))
+                .collectList()
+                .delayUntil(all -> quota.prefetch(all.stream().map(member -> Objects.requireNonNull(member.recipient())).toList()))
+                .flatMapIterable(all -> all)
+                .concatMap(member -> viewers.visibilityOf(member)
+                        .zipWhen(
+                                visibility -> canReach(Objects.requireNonNull(member.recipient())),
+                                (visibility, reachable) -> new AlertAudience.Colleague(member, visibility, reachable)));
+    }
+
+    private Mono<Boolean> canReach(ResidentId recipient) {
+        return staffMessages
+                .reachesNow(recipient)
+                .filter(yes -> yes)
+                .switchIfEmpty(relay.canReach(recipient, UNASSIGNED));
+    }
+
+    private Mono<Void> notifyStaff(@Nullable StaffId who, String notice, TicketEvent event) {
+        return Mono.justOrEmpty(who)
+                .filter(id -> !notice.isEmpty() && !isActor(id, event))
+                .flatMap(staff::find)
+                .flatMap(member -> pushes.send(member, notice, event.ticket(), event));
+    }
+
+    private static boolean isActor(@Nullable StaffId who, TicketEvent event) {
+        return Objects.equals(who, event.actor().staff());
+    }
+
+    /** Sends the latest resident photo that the assignee has not seen. Sends only one, because WeChat's message quota is small. */
+    private Mono<Void> sendLatestPhoto(Ticket ticket, TicketEvent event) {
+        return Mono.justOrEmpty(ticket.assignee())
+                .flatMap(staff::find)
+                // A message in 企业微信 links to all photos.
+                .filter(member -> member.weCom() == null)
+                .flatMap(member -> Mono.justOrEmpty(member.weChat()))
+                .flatMap(resident -> transcript
+                        .latestUnseenPicture(resident, ticket.id().value())
+                        .flatMap(picture -> outbox.put(OutgoingMessage.pictureOfEvent(
+                                        resident,
+                                        "work-picture",
+                                        picture,
+                                        ticket.id().value(),
+                                        event.version())
+                                .keepingReserve())))
+                .then();
+    }
+}

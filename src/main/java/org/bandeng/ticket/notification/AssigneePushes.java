@@ -1,0 +1,200 @@
+package org.bandeng.ticket.notification;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import lombok.RequiredArgsConstructor;
+import org.bandeng.community.ParkingDetails;
+import org.bandeng.community.PhoneContacts;
+import org.bandeng.community.ResidentId;
+import org.bandeng.community.StaffId;
+import org.bandeng.community.StaffMember;
+import org.bandeng.community.StaffRepository;
+import org.bandeng.dialog.NotificationTexts;
+import org.bandeng.notification.Outbox;
+import org.bandeng.notification.OutgoingMessage;
+import org.bandeng.notification.staff.MaskedNumbers;
+import org.bandeng.publishing.PublishedDialogs;
+import org.bandeng.ticket.ChangeReason;
+import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketAction;
+import org.bandeng.ticket.TicketEvent;
+import org.bandeng.ticket.TicketStatus;
+import org.bandeng.ticket.TicketVisibility;
+import org.bandeng.ticket.chat.TicketFormatter;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+
+/** Writes a push about a ticket for one colleague. It contains only what {@link TicketVisibility} lets them see. */
+@Component
+@RequiredArgsConstructor
+class AssigneePushes {
+
+    static final String OFFERED = "work-offered";
+    static final String UNASSIGNED = "work-unassigned";
+    static final String ALERTED = "work-alerted";
+    static final String ADDED = "work-added";
+    static final String PASSED_ON = "work-passed-on";
+    static final String TAKEN = "work-taken";
+    static final String WITHDRAWN = "work-withdrawn";
+    static final String DETAILS = "work-details";
+    static final String TODAY = "work-today";
+    static final String NO_DANGER = "work-no-danger";
+
+    /** The pushes after which somebody goes to the place or calls. */
+    private static final Set<String> WITH_NUMBER = Set.of(OFFERED, UNASSIGNED, ALERTED, DETAILS);
+
+    /** The pushes that cannot wait while an emergency or a matter for today is open. */
+    private static final Set<String> ALARMS =
+            Set.of(OFFERED, UNASSIGNED, ALERTED, DETAILS, TODAY, NO_DANGER, ADDED, "work-urged", "work-relocated");
+
+    private final Outbox outbox;
+    private final PublishedDialogs dialogs;
+    private final TicketViewers viewers;
+    private final PhoneContacts contacts;
+    private final StaffRepository staff;
+    private final TicketFormatter formatter;
+
+    /** Sends a notice to a colleague who gets pushes and may hear of the ticket. */
+    Mono<Void> send(StaffMember member, String notice, Ticket ticket, TicketEvent event) {
+        Mono<Ticket> seen = viewers.asSeenBy(member, ticket)
+                .switchIfEmpty(
+                        (notice.equals(UNASSIGNED) && ticket.urgent()) || notice.equals(NO_DANGER)
+                                ? viewers.outlineForAlert(ticket)
+                                : Mono.empty());
+        return Mono.justOrEmpty(member.recipient())
+                .flatMap(resident -> viewers.visibilityOf(member)
+                        .flatMap(visibility -> seen.map(shown -> new Push(resident, visibility, notice, shown, event))))
+                .flatMap(push ->
+                        contactFacts(push).flatMap(contact -> nameIn(push).map(name -> message(push, contact, name))))
+                .flatMap(message -> outbox.put(message.toStaff(member.id())))
+                .then();
+    }
+
+    /** A push whose ticket is already masked for its recipient. */
+    private record Push(
+            ResidentId recipient, TicketVisibility visibility, String notice, Ticket ticket, TicketEvent event) {}
+
+    private Mono<Map<String, String>> contactFacts(Push push) {
+        ResidentId reporter = push.ticket.resident();
+        return Mono.just(reporter)
+                .filter(any -> WITH_NUMBER.contains(push.notice) && push.visibility.mayCall(push.ticket))
+                .flatMap(contacts::contact)
+                .filter(contact -> !contact.phone().isEmpty())
+                .map(contact -> MaskedNumbers.factsOf(reporter, contact))
+                .defaultIfEmpty(Map.of());
+    }
+
+    /** Returns the name of the colleague that a push is about: the one who has the ticket, or the one who acted. */
+    private Mono<String> nameIn(Push push) {
+        StaffId named =
+                switch (push.notice) {
+                    case ALERTED, TAKEN -> push.ticket.assignee();
+                    case "work-resolved", "work-postponed" -> push.event.actor().staff();
+                    default -> null;
+                };
+        return Mono.justOrEmpty(named)
+                .flatMap(staff::find)
+                .map(StaffMember::name)
+                .defaultIfEmpty(push.ticket.office());
+    }
+
+    private OutgoingMessage message(Push push, Map<String, String> contact, String name) {
+        Ticket ticket = push.ticket;
+        Map<String, String> facts = formatter.notificationVariables(ticket);
+        facts.putAll(contact);
+        facts.put("staff.name", name);
+        facts.put("text", formatter.visit(ticket, dialogs.notices()));
+        facts.put("ticket.status", TicketFormatter.status(ticket, dialogs.notices()));
+        facts.put("summary", ticket.summary());
+        facts.put("time", formatter.timestamp(push.event.at()));
+        facts.put("note", showsNote(push) ? push.visibility.mask(ticket, push.event.note()) : "");
+        OutgoingMessage message = OutgoingMessage.ofEvent(
+                push.recipient,
+                push.notice,
+                facts,
+                text(push, facts),
+                choices(push),
+                ticket.id().value(),
+                push.event.version(),
+                false);
+        if (!ticket.countsElapsedTime()
+                || !ticket.status().isOpen()
+                || !ALARMS.contains(push.notice)
+                || push.event.cause() == ChangeReason.PLACE_RENAMED) {
+            return message.keepingReserve();
+        }
+        return ticket.urgent() ? message.urgent() : message;
+    }
+
+    /**
+     * The note of an opening is the summary, and that of a priority that staff have set is its code. A resident's words about the
+     * priority are not for those who were alerted from outside the scope.
+     */
+    private static boolean showsNote(Push push) {
+        return push.event.action() == TicketAction.PRIORITIZE
+                ? push.event.actor().staff() == null && push.visibility.covers(push.ticket)
+                : push.event.action() != TicketAction.OPEN;
+    }
+
+    /** The number is a notice of its own, so that it also follows a text that an office has edited. */
+    private String text(Push push, Map<String, String> facts) {
+        NotificationTexts texts = dialogs.notices();
+        boolean offersToday =
+                push.ticket.isForToday() && (push.notice.equals(OFFERED) || push.notice.equals(UNASSIGNED));
+        String text = (offersToday ? texts.render("work-today-label", facts) : "")
+                + texts.renderFilledLines(wording(push), facts)
+                + parking(push, texts);
+        if (facts.containsKey("phone")) {
+            return text + "\n" + texts.render("work-contact", facts).strip();
+        }
+        return push.notice.equals(UNASSIGNED) && !push.visibility.covers(push.ticket)
+                ? text + "\n" + texts.render("work-outside", facts)
+                : text;
+    }
+
+    /** Whoever is sent to the place, or hears more about it, reads what to look for. */
+    private static String parking(Push push, NotificationTexts texts) {
+        ParkingDetails details = push.ticket.parking();
+        return details.isEmpty() || !ALARMS.contains(push.notice)
+                ? ""
+                : "\n" + details.describe((name, value) -> texts.render(name, Map.of("text", value)));
+    }
+
+    private static String wording(Push push) {
+        if (push.notice.equals("work-relocated") && push.event.cause() == ChangeReason.PLACE_RENAMED) {
+            return "work-place-renamed";
+        }
+        return push.ticket.urgent() && (push.notice.equals(PASSED_ON) || push.notice.equals(TAKEN))
+                ? push.notice + "-urgent"
+                : push.notice;
+    }
+
+    private Map<String, String> choices(Push push) {
+        Map<String, String> choices = new LinkedHashMap<>();
+        for (String action : actions(push)) {
+            choices.put("work:" + action + ":" + push.ticket.number(), dialogs.notices().render("work-tap-" + action, Map.of()));
+        }
+        return choices;
+    }
+
+    private static List<String> actions(Push push) {
+        if (!push.visibility.mayWorkOn(push.ticket)) {
+            return push.notice.equals(UNASSIGNED) && push.visibility.role().isAtLeast(StaffMember.Role.HANDLER)
+                    ? List.of("accept")
+                    : List.of();
+        }
+        return switch (push.notice) {
+            case UNASSIGNED, ALERTED -> List.of("accept", "hand-over");
+            case OFFERED -> List.of("accept", "decline", "hand-over");
+            case "work-relocated" ->
+                push.ticket.allows(TicketAction.ACCEPT) ? List.of("accept", "decline") : List.of();
+            case TODAY, NO_DANGER, "work-reminder", "work-overdue", "work-urged", "work-resumed" ->
+                push.ticket.status() == TicketStatus.DISPATCHED
+                        ? List.of("accept", "decline")
+                        : List.of("resolve", "explain", "hand-over");
+            default -> List.of();
+        };
+    }
+}

@@ -1,0 +1,30 @@
+package org.bandeng.ticket.notification;
+
+import lombok.RequiredArgsConstructor;
+import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketEvent;
+import org.bandeng.ticket.TicketListener;
+import org.bandeng.ticket.TicketRepository;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+
+/** Sends the messages that {@link TicketChange} chooses for an event: first about the ticket, then about its visit. */
+@Component
+@RequiredArgsConstructor
+class TicketNotifier implements TicketListener {
+
+    private final TicketRepository tickets;
+    private final TicketNotifications reporters;
+    private final AssigneeNotifications staff;
+    private final AppointmentNotifications visits;
+
+    @Override
+    public Mono<Void> onEvent(Ticket ticket, TicketEvent event) {
+        return (TicketChange.opensTicket(event) ? Mono.<TicketEvent>empty() : tickets.eventBefore(ticket))
+                .defaultIfEmpty(event)
+                .map(previous -> new TicketChange(previous, event))
+                .delayUntil(reporters::send)
+                .delayUntil(staff::send)
+                .flatMap(change -> visits.send(new VisitChange(change)));
+    }
+}

@@ -1,0 +1,63 @@
+package org.bandeng.directory.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import org.bandeng.TownStories;
+import org.bandeng.directory.importer.DirectoryImportService;
+import org.bandeng.support.TestResident;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class ImportedStaffIT extends TownStories {
+
+    @AfterEach
+    void theyLeave() {
+        program.rows("update staff set left_at = now(), resident_id = null where name like '欧阳%'");
+    }
+
+    @Test
+    void aLoginGoesToTheImportedColleague() throws Exception {
+        imports("欧阳春");
+        assertThat(page("/inbox/staff?login=" + staffId("欧阳春")).select("#new-name").val()).isEqualTo("欧阳春");
+        addLogin("chun", "欧阳春");
+
+        assertThat(program.rows("select username from staff where name = '欧阳春'")).containsExactly(Map.of("username", "chun"));
+    }
+
+    @Test
+    void anImportFindsAnEarlierLogin() throws Exception {
+        addLogin("xia", "欧阳夏");
+        imports("欧阳夏");
+
+        assertThat(program.rows("select code from staff where name = '欧阳夏'")).containsExactly(Map.of("code", "欧阳夏"));
+    }
+
+    @Test
+    void oneSheetInvitesAllWhoAreNotLinked() throws Exception {
+        imports("欧阳秋");
+        Document sheet = Jsoup.parse(post("/inbox/staff/invitations", ""));
+
+        assertThat(sheet.select(".invitations").text()).doesNotContain("赵师傅");
+        assertThat(TestResident.of(program).says(sheet.select("section:contains(欧阳秋) strong").text())).contains("欧阳秋，欢迎您");
+    }
+
+    private static void imports(String name) {
+        program.bean(DirectoryImportService.class)
+                .importFiles(List.of(new DirectoryImportService.NamedFile("员工.csv", "姓名,职务\n" + name + ",保洁")))
+                .block();
+    }
+
+    private void addLogin(String username, String name) throws Exception {
+        post("/inbox/staff", "&role=handler&password=a-long-Passw0rd-7&username=" + username + "&name=" + URLEncoder.encode(name, StandardCharsets.UTF_8));
+    }
+
+    private String post(String path, String fields) throws Exception {
+        return clerk.postForm(path, "_csrf=" + page("/inbox/staff").select("input[name=_csrf]").val() + fields).body();
+    }
+}

@@ -1,0 +1,123 @@
+package org.bandeng.ops.backup;
+
+import io.lettuce.core.RedisClient;
+import io.lettuce.core.api.sync.RedisCommands;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.bandeng.ops.Startup;
+import org.bandeng.support.FakeWeChat;
+import org.bandeng.support.Staff;
+import org.bandeng.support.TestEnvironment;
+import org.bandeng.support.TestProgram;
+import org.bandeng.support.TestResident;
+import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.configuration.FluentConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** An empty PostgreSQL, an empty Redis and a dialog folder, on which one release after the other can run. */
+public final class SampleStores implements AutoCloseable {
+
+    private final Path home = TestEnvironment.temporary();
+    private final FakeWeChat weChat = new FakeWeChat();
+    private final ConfigurableApplicationContext stores;
+    private final RedisClient redisClient;
+    private final RedisCommands<String, String> redis;
+
+    public SampleStores() throws IOException {
+        Files.createDirectories(dialogs());
+        stores = Startup.openStores(List.of(
+                "--bandeng.data-dir=" + home.resolve("stores"),
+                "--bandeng.dialogs.path=" + dialogs(),
+                "--bandeng.embedded.binaries=" + TestProgram.BINARIES,
+                "--server.port=0"));
+        redisClient = RedisClient.create(redisUrl());
+        redis = redisClient.connect().sync();
+    }
+
+    public Path dialogs() {
+        return home.resolve("dialogs");
+    }
+
+    /** The data directory of the programs that run on these stores. */
+    Path data() {
+        return home.resolve("data");
+    }
+
+    RedisCommands<String, String> redis() {
+        return redis;
+    }
+
+    /** Returns the settings, known to every release, that make a program use these stores. */
+    List<String> arguments() {
+        List<String> arguments = new ArrayList<>(List.of(
+                "--bandeng.data-dir=" + data(),
+                "--bandeng.dialogs.path=" + dialogs(),
+                "--bandeng.admin.initial-password=" + Staff.PASSWORD,
+                "--bandeng.community.import=src/main/resources/community/demo.csv",
+                "--bandeng.public-url=" + TestEnvironment.PUBLIC_URL,
+                "--bandeng.wechat.app-id=" + TestEnvironment.APP_ID,
+                "--bandeng.wechat.secret=test-secret",
+                "--bandeng.wechat.token=" + TestResident.TOKEN,
+                "--bandeng.wechat.api-base-url=" + weChat.address(),
+                "--bandeng.wechat.reply-within=14s",
+                "--spring.data.redis.url=" + redisUrl()));
+        List.of("spring.r2dbc.url", "spring.r2dbc.username", "spring.r2dbc.password")
+                .forEach(name -> arguments.add("--%s=%s".formatted(name, property(name))));
+        return arguments;
+    }
+
+    FluentConfiguration flyway() {
+        return Flyway.configure()
+                .placeholders(Map.of("zone", "Asia/Shanghai"))
+                .dataSource(
+                        property("spring.flyway.url"),
+                        property("spring.flyway.user"),
+                        property("spring.flyway.password"));
+    }
+
+    Connection connect() throws SQLException {
+        return flyway().getDataSource().getConnection();
+    }
+
+    /** Returns the first column of a query's rows, as in {@code [1, 2]}. */
+    public String query(String sql) {
+        try (Connection connection = connect()) {
+            return Backup.queryStrings(connection, sql).toString();
+        } catch (SQLException e) {
+            throw new IllegalStateException(sql, e);
+        }
+    }
+
+    public void execute(String sql, String... parameters) throws SQLException {
+        try (Connection connection = connect();
+                PreparedStatement statement = connection.prepareStatement(sql)) {
+            for (int i = 0; i < parameters.length; i++) {
+                statement.setString(i + 1, parameters[i]);
+            }
+            statement.execute();
+        }
+    }
+
+    private String redisUrl() {
+        return "redis://:%s@127.0.0.1:%s"
+                .formatted(property("spring.data.redis.password"), property("spring.data.redis.port"));
+    }
+
+    private String property(String name) {
+        return stores.getEnvironment().getRequiredProperty(name);
+    }
+
+    @Override
+    public void close() {
+        redisClient.shutdown();
+        stores.close();
+        weChat.close();
+    }
+}

@@ -1,0 +1,27 @@
+package org.bandeng.reporting;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.LocalDate;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests which days a weekly or monthly report covers. */
+class ReportPeriodTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        "WEEK,  2026-11-16, 2026-11-16, 2026-11-22, 2026-11-09",
+        "WEEK,  2027-01-03, 2026-12-28, 2027-01-03, 2026-12-21",
+        "MONTH, 2026-03-31, 2026-03-01, 2026-03-31, 2026-02-01",
+        "MONTH, 2028-02-10, 2028-02-01, 2028-02-29, 2028-01-01"
+    })
+    void anyDayNamesItsWholePeriod(
+            ReportPeriod.Unit unit, LocalDate day, LocalDate first, LocalDate last, LocalDate before) {
+        ReportPeriod period = new ReportPeriod(unit, day);
+
+        assertThat(period.first()).isEqualTo(first);
+        assertThat(period.last()).isEqualTo(last);
+        assertThat(period.previous().first()).isEqualTo(before);
+    }
+}

@@ -39,7 +39,8 @@ class JarAloneIT {
         String backup = first.resolve("bandeng.zip").toString();
         try (PackagedProgram server = PackagedProgram.launchIn(first, "--server.port=0", BINARIES)) {
             server.address();
-            assertThat(DialogFileStore.texts(first.resolve("dialogs"))).isEqualTo(DialogFileStore.texts(Path.of("dialogs")));
+            assertThat(DialogFileStore.texts(first.resolve("dialogs")))
+                    .isEqualTo(DialogFileStore.texts(Path.of("dialogs")));
 
             Path lighting = DialogFolder.at(first.resolve("dialogs")).path("lighting.yaml");
             Files.writeString(lighting, Files.readString(lighting).replace("是几号楼几单元", "灯在咱们哪个楼门"));
@@ -49,7 +50,8 @@ class JarAloneIT {
         }
 
         run(second, 0, "restore", backup, BINARIES);
-        assertThat(DialogFileStore.texts(second.resolve("dialogs"))).isEqualTo(DialogFileStore.texts(first.resolve("dialogs")));
+        assertThat(DialogFileStore.texts(second.resolve("dialogs")))
+                .isEqualTo(DialogFileStore.texts(first.resolve("dialogs")));
 
         // Even a lost folder does not bring the shipped texts back.
         FileSystemUtils.deleteRecursively(second.resolve("dialogs"));

@@ -29,7 +29,8 @@ public final class OpenActivities<T> {
                 .flatMap(revision -> Mono.just(copy)
                         .filter(known -> known.revision.equals(revision))
                         .map(Copy::rows)
-                        .switchIfEmpty(UnitOfWork.withoutFlush(load).doOnNext(rows -> copy = new Copy<>(revision, rows))))
+                        .switchIfEmpty(
+                                UnitOfWork.withoutFlush(load).doOnNext(rows -> copy = new Copy<>(revision, rows))))
                 .switchIfEmpty(load)
                 .flatMapIterable(rows -> rows);
     }

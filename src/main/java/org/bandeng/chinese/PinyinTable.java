@@ -36,6 +36,8 @@ final class PinyinTable {
             return List.of(Character.toString(character));
         }
         String syllables = TABLE.substring(TABLE.indexOf(':', STARTS[line]) + 1, STARTS[line + 1]);
-        return Stream.of(syllables.split(",")).map(PinyinToneStyles.normal()::style).toList();
+        return Stream.of(syllables.split(","))
+                .map(PinyinToneStyles.normal()::style)
+                .toList();
     }
 }

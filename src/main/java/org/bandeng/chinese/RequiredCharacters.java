@@ -41,7 +41,8 @@ public final class RequiredCharacters {
 
     /** Reads a valid expression. */
     static RequiredCharacters of(String regex) {
-        boolean supported = !UNSUPPORTED.matcher(regex).find() && regex.length() == regex.codePointCount(0, regex.length());
+        boolean supported =
+                !UNSUPPORTED.matcher(regex).find() && regex.length() == regex.codePointCount(0, regex.length());
         return new RequiredCharacters(supported ? new Parser(regex).alternatives() : List.of());
     }
 
@@ -149,7 +150,9 @@ public final class RequiredCharacters {
                 }
             }
             String members = regex.substring(from, at++).replace("\\s", BLANKS);
-            return members.startsWith("^") || members.contains("[") || members.contains("\\") ? List.of() : oneOf(members);
+            return members.startsWith("^") || members.contains("[") || members.contains("\\")
+                    ? List.of()
+                    : oneOf(members);
         }
 
         private static List<BitSet> oneOf(String members) {

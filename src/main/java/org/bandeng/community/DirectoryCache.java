@@ -48,7 +48,8 @@ public class DirectoryCache {
         ReadThroughCache<Part, V> cache = new ReadThroughCache<>(MAX_AGE, key -> loader.get());
         invalidators.add(Map.entry(part, () -> cache.invalidate(part)));
         return UnitOfWork.withoutFlush(Mono.defer(this::settleChanges))
-                .flatMap(own -> own.stream().anyMatch(changed -> affects(changed, part)) ? loader.get() : cache.get(part));
+                .flatMap(own ->
+                        own.stream().anyMatch(changed -> affects(changed, part)) ? loader.get() : cache.get(part));
     }
 
     /** Announces a change. Call it in the change's transaction, or after a statement that has none. */

@@ -182,22 +182,34 @@ public class PhoneContacts {
     }
 
     private Mono<ContactDetails> read(ResidentId resident, String prefix) {
-        return sql.queryFirst(Stored.class, "select name, phone from resident where id = $1 and starts_with(open_id, $2)", resident, prefix)
+        return sql.queryFirst(
+                        Stored.class,
+                        "select name, phone from resident where id = $1 and starts_with(open_id, $2)",
+                        resident,
+                        prefix)
                 .map(this::decrypt);
     }
 
     private ContactDetails decrypt(Stored row) {
-        return new ContactDetails(row.name, row.phone == null ? "" : PhoneNumber.normalize(encryption.decrypt(row.phone.duplicate())));
+        return new ContactDetails(
+                row.name, row.phone == null ? "" : PhoneNumber.normalize(encryption.decrypt(row.phone.duplicate())));
     }
 
     /** Updates a resident's name and phone number. Ignores erased residents and offices. */
     public Mono<Void> update(ResidentId resident, String name, String phone) {
         ByteBuffer secret = phone.isEmpty() ? null : encryption.encrypt(PhoneNumber.normalize(phone));
-        return sql.write(UPDATE, new Changed(resident, name, secret == null ? null : HexFormat.of().formatHex(secret.array()), hash(phone)))
+        return sql.write(
+                        UPDATE,
+                        new Changed(
+                                resident,
+                                name,
+                                secret == null ? null : HexFormat.of().formatHex(secret.array()),
+                                hash(phone)))
                 .then(remember(resident, new Stored(name, secret)));
     }
 
-    private record Changed(ResidentId resident, String name, @Nullable String phone, String hash) {}
+    private record Changed(
+            ResidentId resident, String name, @Nullable String phone, String hash) {}
 
     /** Returns the value of {@code phone_hash} for a number in any spelling, or the first of several; empty for an empty text. */
     public String hash(String phone) {

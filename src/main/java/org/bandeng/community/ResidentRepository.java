@@ -35,7 +35,8 @@ public class ResidentRepository {
             erase_at = case when excluded.followed then null else resident.erase_at end""";
 
     private static final Write<Handover> HAND_OVER = Write.change(
-            Handover.class, "update resident set with_staff_since = coalesce(with_staff_since, at) from given where id = given.resident");
+            Handover.class,
+            "update resident set with_staff_since = coalesce(with_staff_since, at) from given where id = given.resident");
 
     private final Clock clock;
     private final Sql sql;
@@ -47,7 +48,8 @@ public class ResidentRepository {
      * @return empty if a later turn has already run; this turn must then do nothing
      */
     public Mono<Resident> lockForTurn(OpenId openId, String account, long fence) {
-        return sql.queryFirst(Resident.class, """
+        return sql.queryFirst(
+                Resident.class, """
                 insert into resident (open_id, account, followed, turn_fence, last_message_at) values ($1, $2, false, $3, $4)
                 on conflict (open_id) do update set %s
                 where excluded.turn_fence = 0 or resident.turn_fence <= excluded.turn_fence

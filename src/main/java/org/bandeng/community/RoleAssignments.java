@@ -44,10 +44,13 @@ public final class RoleAssignments {
         this.workload = workload;
         posts.forEach(areaRole -> byRole.computeIfAbsent(areaRole.role(), role -> new ArrayList<>())
                 .add(areaRole));
-        byHolder = posts.stream().collect(Collectors.groupingBy(post -> post.holder().id()));
-        byName = posts.stream().collect(Collectors.groupingBy(post -> post.holder().name()));
-        byRole.keySet().stream().sorted().forEach(title -> Trade.of(title)
-                .forEach(trade -> titlesByTrade.computeIfAbsent(trade, any -> new ArrayList<>()).add(title)));
+        byHolder = posts.stream()
+                .collect(Collectors.groupingBy(post -> post.holder().id()));
+        byName = posts.stream()
+                .collect(Collectors.groupingBy(post -> post.holder().name()));
+        byRole.keySet().stream().sorted().forEach(title -> Trade.of(title).forEach(trade -> titlesByTrade
+                .computeIfAbsent(trade, any -> new ArrayList<>())
+                .add(title)));
     }
 
     public Workload workload() {
@@ -61,7 +64,9 @@ public final class RoleAssignments {
 
     /** Returns all titles, with those of one trade side by side. */
     public List<String> titles() {
-        return Stream.concat(titlesByTrade.values().stream().flatMap(List::stream), byRole.keySet().stream().sorted())
+        return Stream.concat(
+                        titlesByTrade.values().stream().flatMap(List::stream),
+                        byRole.keySet().stream().sorted())
                 .distinct()
                 .toList();
     }
@@ -87,14 +92,16 @@ public final class RoleAssignments {
             List<String> titles, @Nullable Place place, PlaceDirectory directory, LocalDateTime now) {
         // The counts must not change during the sort.
         Map<StaffId, Integer> jobs = new HashMap<>();
-        return titles.stream().flatMap(this::roles)
+        return titles.stream()
+                .flatMap(this::roles)
                 .filter(areaRole ->
                         areaRole.holder().isReachable() && areaRole.duty().isOpen(now))
                 .map(areaRole -> distance(areaRole, place, directory).map(size -> Map.entry(size, areaRole)))
                 .flatMap(Optional::stream)
                 .sorted(Comparator.comparing(Map.Entry<Integer, AreaRole>::getKey)
                         .thenComparing(each -> each.getValue().rank())
-                        .thenComparing(each -> jobs.computeIfAbsent(each.getValue().holder().id(), workload::of))
+                        .thenComparing(each ->
+                                jobs.computeIfAbsent(each.getValue().holder().id(), workload::of))
                         .thenComparing(each -> each.getValue().holder().id().value()))
                 .map(each -> each.getValue().holder())
                 .distinct()
@@ -151,7 +158,9 @@ public final class RoleAssignments {
 
     /** Somebody without a role works the office's hours. */
     public boolean isOnDuty(StaffId staff, BusinessCalendar office, LocalDateTime now) {
-        return of(staff).isEmpty() ? office.isOpen(now) : of(staff).stream().anyMatch(role -> role.duty().isOpen(now));
+        return of(staff).isEmpty()
+                ? office.isOpen(now)
+                : of(staff).stream().anyMatch(role -> role.duty().isOpen(now));
     }
 
     private Stream<AreaRole> roles(String role) {
@@ -160,7 +169,8 @@ public final class RoleAssignments {
 
     /** The guard of a gate and the cleaner of some buildings also serve the rest of their compound, after whoever covers it. */
     private Optional<Integer> distance(AreaRole post, @Nullable Place place, PlaceDirectory directory) {
-        boolean helpsOut = titlesOf(Trade.GUARD).contains(post.role()) || titlesOf(Trade.CLEANER).contains(post.role());
+        boolean helpsOut = titlesOf(Trade.GUARD).contains(post.role())
+                || titlesOf(Trade.CLEANER).contains(post.role());
         return areaSize(post, place, directory).or(() -> Optional.ofNullable(helpsOut ? post.place() : null)
                 .flatMap(directory::place)
                 .filter(own -> place != null && directory.isWithin(place, directory.compoundOf(own)))

@@ -35,15 +35,15 @@ public class ScopeRepository {
 
     /** Returns a staff member's scope, from memory. An account that another instance has just made is looked up. */
     public Mono<Scope> of(StaffId staff) {
-        return current
-                .filter(all -> all.containsKey(staff))
+        return current.filter(all -> all.containsKey(staff))
                 .switchIfEmpty(Mono.defer(this::load))
                 .map(all -> all.getOrDefault(staff, Scope.EVERYWHERE));
     }
 
     private Mono<Map<StaffId, Scope>> load() {
         return loadAreas()
-                .collect(Collectors.groupingBy(StaffPart::staff, Collectors.mapping(StaffPart::part, Collectors.toList())))
+                .collect(Collectors.groupingBy(
+                        StaffPart::staff, Collectors.mapping(StaffPart::part, Collectors.toList())))
                 .zipWith(places.directory(), (areas, directory) -> areas.entrySet().stream()
                         .collect(Collectors.toMap(Map.Entry::getKey, each -> scope(each.getValue(), directory))));
     }

@@ -30,9 +30,9 @@ public class StaffContacts {
         this.sql = sql;
         this.encryption = new Encryption(secrets, "staff-phone");
         this.cache = cache;
-        this.active = cache.cached(Part.STAFF, () -> sql.query(Row.class, """
-                        select id, name, phone, coalesce(wecom_user, '') as wecom_user from staff where left_at is null order by id""")
-                .collectMap(Row::id, row -> row, LinkedHashMap::new));
+        this.active = cache.cached(
+                Part.STAFF, () -> sql.query(Row.class, """
+                        select id, name, phone, coalesce(wecom_user, '') as wecom_user from staff where left_at is null order by id""").collectMap(Row::id, row -> row, LinkedHashMap::new));
     }
 
     /** A colleague's details. A value that is not known is empty. */
@@ -54,12 +54,15 @@ public class StaffContacts {
 
     /** Returns the details of those who have not left, in the given order. */
     public Flux<Contact> of(List<StaffId> staff) {
-        return active.flatMapMany(all -> Flux.fromIterable(staff).distinct().mapNotNull(all::get)).map(this::toContact);
+        return active.flatMapMany(all -> Flux.fromIterable(staff).distinct().mapNotNull(all::get))
+                .map(this::toContact);
     }
 
     /** Returns everybody who has a user in 企业微信. */
     public Flux<Contact> withWeCom() {
-        return active.flatMapIterable(Map::values).filter(row -> !row.wecomUser.isEmpty()).map(this::toContact);
+        return active.flatMapIterable(Map::values)
+                .filter(row -> !row.wecomUser.isEmpty())
+                .map(this::toContact);
     }
 
     private Contact toContact(Row row) {
@@ -84,8 +87,7 @@ public class StaffContacts {
                 .toList();
         return sql.execute("""
                 update staff set phone = decode(nullif(given.phone, ''), 'hex')
-                from unnest($1::text[]::bigint[], $2::text[]) given (id, phone) where staff.id = given.id and left_at is null""", phones.keySet(), encrypted)
-                .then(cache.changed(Part.STAFF));
+                from unnest($1::text[]::bigint[], $2::text[]) given (id, phone) where staff.id = given.id and left_at is null""", phones.keySet(), encrypted).then(cache.changed(Part.STAFF));
     }
 
     /**
@@ -99,15 +101,14 @@ public class StaffContacts {
                     select $3 || gen_random_uuid(), '', false from staff where id = $1 and stand_in_id is null and $2 <> '' returning id)
                 update staff set wecom_user = nullif($2, ''), stand_in_id = coalesce(stand_in_id, (select id from made)),
                     link_version = link_version + case when wecom_user <> $2 then 1 else 0 end
-                where id = $1 and left_at is null""", id, user, OpenId.STAND_IN)
-                .then(cache.changed(Part.STAFF));
+                where id = $1 and left_at is null""", id, user, OpenId.STAND_IN).then(cache.changed(Part.STAFF));
     }
 
     /** Removes the users whose id begins with a prefix; all of them for an empty one. */
     public Mono<Void> removeWeComUsers(String prefix) {
         return sql.execute(
-                "update staff set wecom_user = null, link_version = link_version + 1 where starts_with(wecom_user, $1)",
-                prefix)
+                        "update staff set wecom_user = null, link_version = link_version + 1 where starts_with(wecom_user, $1)",
+                        prefix)
                 .then(cache.changed(Part.STAFF));
     }
 }

@@ -46,14 +46,17 @@ public class StaffRepository implements PersonalDataStore {
         this.clock = clock;
         this.cache = cache;
         this.roster = cache.cached(Part.STAFF, () -> sql.query(
-                        Row.class, "select" + COLUMNS + ", left_at is null as active, stand_in_id from staff order by id")
+                        Row.class,
+                        "select" + COLUMNS + ", left_at is null as active, stand_in_id from staff order by id")
                 .collectList()
                 .map(Roster::of));
     }
 
-    private record Row(StaffMember member, boolean active, @Nullable ResidentId standIn) {}
+    private record Row(
+            StaffMember member, boolean active, @Nullable ResidentId standIn) {}
 
-    private record Roster(Map<StaffId, StaffMember> all, List<StaffMember> active, Map<ResidentId, StaffMember> byResident) {
+    private record Roster(
+            Map<StaffId, StaffMember> all, List<StaffMember> active, Map<ResidentId, StaffMember> byResident) {
         static Roster of(List<Row> rows) {
             Roster roster = new Roster(new LinkedHashMap<>(), new ArrayList<>(), new HashMap<>());
             for (Row row : rows) {
@@ -129,8 +132,7 @@ public class StaffRepository implements PersonalDataStore {
         return sql.execute("""
                         update staff set left_at = $1, resident_id = null, invitation = null, invited_until = null,
                     phone = null, wecom_user = null, link_version = link_version + 1
-                        where id = $2 and left_at is null""", clock.instant(), id)
-                .then(cache.changed(Part.STAFF));
+                        where id = $2 and left_at is null""", clock.instant(), id).then(cache.changed(Part.STAFF));
     }
 
     /** Returns the staff who have left since the given time, most recent first. */
@@ -143,8 +145,7 @@ public class StaffRepository implements PersonalDataStore {
     public Mono<Void> reactivate(StaffId id) {
         return sql.execute("""
                         update staff set left_at = null, credentials_version = credentials_version + 1
-                        where id = $1 and left_at is not null""", id)
-                .then(cache.changed(Part.STAFF));
+                        where id = $1 and left_at is not null""", id).then(cache.changed(Part.STAFF));
     }
 
     /** Returns whether the staff member exists and has not left. */
@@ -244,8 +245,7 @@ public class StaffRepository implements PersonalDataStore {
     public Mono<Void> changeRole(StaffId id, StaffMember.Role role) {
         return sql.execute("""
                         update staff set role = $1, credentials_version = credentials_version + 1
-                        where id = $2 and username is not null and role <> $1""", role.code(), id)
-                .then(cache.changed(Part.STAFF));
+                        where id = $2 and username is not null and role <> $1""", role.code(), id).then(cache.changed(Part.STAFF));
     }
 
     /** Changes an account's password and invalidates its sessions. */
@@ -263,8 +263,8 @@ public class StaffRepository implements PersonalDataStore {
     /** Unlinks the WeChat of staff whose openid begins with a prefix; that of all staff for an empty one. */
     public Mono<Void> unlinkWeChat(String openIdPrefix) {
         return sql.execute(
-                "update staff set resident_id = null where resident_id in (select id from resident where starts_with(open_id, $1))",
-                openIdPrefix)
+                        "update staff set resident_id = null where resident_id in (select id from resident where starts_with(open_id, $1))",
+                        openIdPrefix)
                 .then(cache.changed(Part.STAFF));
     }
 

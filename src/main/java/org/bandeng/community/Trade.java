@@ -31,7 +31,8 @@ public enum Trade {
     private static final Pattern CLERK = Pattern.compile("文员|内勤|会计|出纳|财务|人事|行政|[仓库]管员?(?!理)|资料员|采购");
 
     /** These only contain the word of a trade. A 红管家 is a volunteer, whom the routing names by that title. */
-    private static final Pattern MISLEADING = Pattern.compile("红管家|卫生(?:健康|计生|服务|站)|计生卫生|(?<=弱电)工|(?<=保障|社保|民政|计生)协管|(?<=[分主])管(?=工)");
+    private static final Pattern MISLEADING =
+            Pattern.compile("红管家|卫生(?:健康|计生|服务|站)|计生卫生|(?<=弱电)工|(?<=保障|社保|民政|计生)协管|(?<=[分主])管(?=工)");
 
     private static final Pattern ALL_ROUND = Pattern.compile("综合维修|万能工");
 

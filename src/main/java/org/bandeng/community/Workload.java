@@ -28,7 +28,9 @@ public class Workload {
 
     /** Counts a new ticket from the choice of its assignee until it has an id. */
     public <T> Mono<T> whileOpening(@Nullable StaffId assignee, Mono<T> ticket) {
-        return assignee == null ? ticket : Mono.using(() -> reserve(assignee, 1), held -> ticket, held -> reserve(assignee, -1), false);
+        return assignee == null
+                ? ticket
+                : Mono.using(() -> reserve(assignee, 1), held -> ticket, held -> reserve(assignee, -1), false);
     }
 
     private synchronized int reserve(StaffId assignee, int tickets) {
@@ -37,7 +39,10 @@ public class Workload {
 
     /** Replaces everything with the stored assignees by ticket. What is recorded while they load stays. */
     public Mono<Void> reload(Mono<Map<Long, StaffId>> stored) {
-        return Mono.fromRunnable(this::startReload).then(stored).doOnNext(this::replace).then();
+        return Mono.fromRunnable(this::startReload)
+                .then(stored)
+                .doOnNext(this::replace)
+                .then();
     }
 
     private synchronized void startReload() {

@@ -24,9 +24,18 @@ import reactor.core.publisher.Mono;
  * @param hasRecentMedia whether a picture, voice or video has come within the last hour
  * @param activities changes whenever the open activities and outages do
  */
-public record Arrival(Resident sender, @Nullable String residentVersion, long messageId, @Nullable Long media,
-        InboundMessageWriter.Subjects subjects, PhoneContacts.Stored contact, boolean duplicate, boolean held,
-        boolean hasFallbackState, boolean hasRecentMedia, String activities) {
+public record Arrival(
+        Resident sender,
+        @Nullable String residentVersion,
+        long messageId,
+        @Nullable Long media,
+        InboundMessageWriter.Subjects subjects,
+        PhoneContacts.Stored contact,
+        boolean duplicate,
+        boolean held,
+        boolean hasFallbackState,
+        boolean hasRecentMedia,
+        String activities) {
 
     /** Selects the sender of a given {@link Key}. */
     public static final String SELECT = """
@@ -52,8 +61,13 @@ public record Arrival(Resident sender, @Nullable String residentVersion, long me
     public record Key(OpenId openId, String account, String key, boolean follows, boolean hasMedia, Instant at) {
 
         public static Key of(InboundMessage message, Instant now) {
-            return new Key(message.openId(), message.account(), message.key(), message.interaction() != MessagingWindow.NONE,
-                    !InboundMessageWriter.mediaId(message.content()).isEmpty(), now);
+            return new Key(
+                    message.openId(),
+                    message.account(),
+                    message.key(),
+                    message.interaction() != MessagingWindow.NONE,
+                    !InboundMessageWriter.mediaId(message.content()).isEmpty(),
+                    now);
         }
     }
 

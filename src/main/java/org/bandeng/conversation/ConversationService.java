@@ -36,8 +36,8 @@ public class ConversationService {
         return Mono.defer(() -> {
             InboundMessage message = heldUpdates.recognizeRequest(received);
             Duration waiting = intake.timeLimit(message).plus(planner.timeLimit());
-            return conversations.inTurn(message, waiting, conversation ->
-                    intake.take(message, conversation.turn()).flatMap(taken -> new Turn(taken, conversation).run()));
+            return conversations.inTurn(message, waiting, conversation -> intake.take(message, conversation.turn())
+                    .flatMap(taken -> new Turn(taken, conversation).run()));
         });
     }
 
@@ -52,8 +52,9 @@ public class ConversationService {
         private @Nullable StoredConversation after;
 
         Mono<Processed> run() {
-            return units.run(
-                    attempt(true), () -> messages.lockSender(taken.message(), conversation.turn().fence()).then(attempt(false)));
+            return units.run(attempt(true), () -> messages.lockSender(
+                            taken.message(), conversation.turn().fence())
+                    .then(attempt(false)));
         }
 
         private Mono<Processed> attempt(boolean first) {
@@ -72,19 +73,22 @@ public class ConversationService {
         /** The first attempt may have stored the message and lost only the answer to its commit. Its state holds then. */
         private Mono<Processed> repeat(MessageContext context) {
             StoredConversation state = after == null ? context.before() : after;
-            return turns.replyTo(taken.message().key()).map(reply -> new Processed(context.sender(), state, reply, true, false));
+            return turns.replyTo(taken.message().key())
+                    .map(reply -> new Processed(context.sender(), state, reply, true, false));
         }
 
         /** Nothing is written before the plan, which may wait for a language model. */
         private Mono<TurnResult> answer(Arrival arrival, MessageContext context, boolean first) {
-            Mono<Void> written = messages.write(taken.message(), arrival, conversation.turn().fence());
+            Mono<Void> written =
+                    messages.write(taken.message(), arrival, conversation.turn().fence());
             if (taken.tooMany() > 0) {
                 return written.thenReturn(taken.slowDown(context));
             }
             return plan(context, first)
                     .singleOptional()
                     .delayUntil(plan -> written)
-                    .flatMap(plan -> plan.isPresent() ? handler.carryOut(plan.get(), context) : handler.handle(context));
+                    .flatMap(
+                            plan -> plan.isPresent() ? handler.carryOut(plan.get(), context) : handler.handle(context));
         }
 
         /** The second attempt cannot wait for a language model, so it keeps the plan unless the conversation has changed. */
@@ -102,14 +106,20 @@ public class ConversationService {
             return conversation
                     .save(arrival, result.after())
                     .then(pushed ? turns.storePushed(context, result) : turns.store(context, result))
-                    .map(reply -> new Processed(context.sender(), result.after(), reply, false, conversation.turn().waited()));
+                    .map(reply -> new Processed(
+                            context.sender(),
+                            result.after(),
+                            reply,
+                            false,
+                            conversation.turn().waited()));
         }
     }
 
     private record Planned(Plan plan, MessageContext context) {
 
         boolean fits(MessageContext other) {
-            return context.before().equals(other.before()) && context.resident().isWithStaff() == other.resident().isWithStaff();
+            return context.before().equals(other.before())
+                    && context.resident().isWithStaff() == other.resident().isWithStaff();
         }
     }
 }

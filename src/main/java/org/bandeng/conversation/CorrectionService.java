@@ -117,8 +117,11 @@ public class CorrectionService {
 
     private Mono<Void> inTurn(Request request, Resident resident) {
         return conversations
-                .withoutMessage(resident, "correction|" + UUID.randomUUID(), (present, state) -> load(present, state, request.message())
-                        .flatMap(subject -> subject.stored.isCorrectedTo(request.command()) ? Mono.just(state) : carryOut(request, subject, state)))
+                .withoutMessage(resident, "correction|" + UUID.randomUUID(), (present, state) -> load(
+                                present, state, request.message())
+                        .flatMap(subject -> subject.stored.isCorrectedTo(request.command())
+                                ? Mono.just(state)
+                                : carryOut(request, subject, state)))
                 .flatMap(done -> done ? Mono.empty() : ValidationException.error("correction"));
     }
 
@@ -138,8 +141,14 @@ public class CorrectionService {
     }
 
     private Mono<MessageContext> contextOf(Resident resident, StoredConversation state, InterpretedMessage stored) {
-        return contexts.of(resident, state, new InboundMessage.Content.Text(stored.text(), ""), stored.id(), null,
-                new InboundMessageWriter.Subjects(true, stored.interpretation().situation().staff(), null));
+        return contexts.of(
+                resident,
+                state,
+                new InboundMessage.Content.Text(stored.text(), ""),
+                stored.id(),
+                null,
+                new InboundMessageWriter.Subjects(
+                        true, stored.interpretation().situation().staff(), null));
     }
 
     private Mono<StoredConversation> carryOut(Request request, Subject subject, StoredConversation before) {
@@ -237,9 +246,7 @@ public class CorrectionService {
         Mono<Void> sent = result.reply().isEmpty()
                 ? Mono.empty()
                 : outbox.put(label.verb() == Verb.RAISE_ALARM ? reply.urgent() : reply);
-        return sent.then(turns.store(
-                        context,
-                        TurnResult.silent(result.after())))
+        return sent.then(turns.store(context, TurnResult.silent(result.after())))
                 .thenReturn(result.after());
     }
 }

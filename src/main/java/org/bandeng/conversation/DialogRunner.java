@@ -66,7 +66,6 @@ public class DialogRunner {
         return executeActions(run, run.turn(input)).map(run::outcome);
     }
 
-
     private FoundAnswer answer(DialogAction.FindAnswer find, MessageContext context, Instant now) {
         Enquiry enquiry = Enquiry.of(find.question(), context.before().question());
         return new AnswerChoice(enquiry, context, community, now).choose().orElse(FoundAnswer.NONE);

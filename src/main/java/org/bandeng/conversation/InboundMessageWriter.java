@@ -35,7 +35,8 @@ public class InboundMessageWriter {
                     or not held and exists (select 1 from delivery where resident_id = seen.resident and %s offset 0) end""".formatted(Outbox.HELD));
 
     /** An action that only a follower can perform cancels a scheduled erasure. */
-    private static final Write<Received> INSERT = Write.change(Received.class, """
+    private static final Write<Received> INSERT =
+            Write.change(Received.class, """
             with sender as (
                 insert into resident (id, open_id, account, followed, turn_fence, last_message_at) overriding system value
                 select resident, open_id, account, follows, fence, at from given
@@ -53,10 +54,23 @@ public class InboundMessageWriter {
     private final Outbox outbox;
     private final Clock clock;
 
-    private record Seen(ResidentId resident, OpenId openId, @Nullable String rowVersion, long fence, long message, boolean held) {}
+    private record Seen(
+            ResidentId resident, OpenId openId, @Nullable String rowVersion, long fence, long message, boolean held) {}
 
-    private record Received(ResidentId resident, OpenId openId, String account, boolean follows, long fence, long message, String key,
-            String kind, String content, @Nullable Long media, String mediaId, @With @Nullable String interpretation, Instant at) {}
+    private record Received(
+            ResidentId resident,
+            OpenId openId,
+            String account,
+            boolean follows,
+            long fence,
+            long message,
+            String key,
+            String kind,
+            String content,
+            @Nullable Long media,
+            String mediaId,
+            @With @Nullable String interpretation,
+            Instant at) {}
 
     /**
      * The earlier subjects that a resident's message may refer to.
@@ -88,10 +102,29 @@ public class InboundMessageWriter {
         ResidentId sender = arrival.sender().id();
         MessagingWindow window = message.interaction();
         Content content = message.content();
-        Received received = new Received(sender, message.openId(), message.account(), window != MessagingWindow.NONE, fence,
-                arrival.messageId(), message.key(), TranscriptFormat.kind(content), TranscriptFormat.of(content), arrival.media(),
-                mediaId(content), null, now);
-        return sql.write(UNCHANGED, new Seen(sender, message.openId(), arrival.residentVersion(), fence, arrival.messageId(), arrival.held()))
+        Received received = new Received(
+                sender,
+                message.openId(),
+                message.account(),
+                window != MessagingWindow.NONE,
+                fence,
+                arrival.messageId(),
+                message.key(),
+                TranscriptFormat.kind(content),
+                TranscriptFormat.of(content),
+                arrival.media(),
+                mediaId(content),
+                null,
+                now);
+        return sql.write(
+                        UNCHANGED,
+                        new Seen(
+                                sender,
+                                message.openId(),
+                                arrival.residentVersion(),
+                                fence,
+                                arrival.messageId(),
+                                arrival.held()))
                 .then(sql.write(INSERT, received))
                 .then(quota.openWindow(sender, window, message.windowEnds(now).minus(window.window())))
                 .then(arrival.held() && received.follows ? outbox.releaseHeld(sender) : Mono.empty());
@@ -99,7 +132,8 @@ public class InboundMessageWriter {
 
     /** Locks the sender until the caller's transaction ends. Fails if a later turn has been stored. */
     Mono<Void> lockSender(InboundMessage message, long fence) {
-        return residents.lockForTurn(message.openId(), message.account(), fence)
+        return residents
+                .lockForTurn(message.openId(), message.account(), fence)
                 .switchIfEmpty(Mono.error(() -> new IllegalStateException("A later turn of this resident came first")))
                 .then();
     }
@@ -109,10 +143,10 @@ public class InboundMessageWriter {
         return UnitOfWork.amend(INSERT, received -> received.withInterpretation(interpretation))
                 .filter(amended -> !amended)
                 .flatMap(stored -> sql.execute(
-                        "update message set interpretation = $2 where id = $1 and kind <> 'sealed'", messageId, interpretation));
+                        "update message set interpretation = $2 where id = $1 and kind <> 'sealed'",
+                        messageId,
+                        interpretation));
     }
-
-    
 
     /** Returns WeChat's id of a picture, voice or video; empty for other content. */
     static String mediaId(Content content) {

@@ -28,13 +28,29 @@ class MessageContexts {
         return of(arrival.sender(), state, message.content(), arrival.messageId(), arrival.media(), arrival.subjects());
     }
 
-    Mono<MessageContext> of(Resident resident, StoredConversation state, InboundMessage.Content content, long messageId,
-            @Nullable Long media, InboundMessageWriter.Subjects subjects) {
+    Mono<MessageContext> of(
+            Resident resident,
+            StoredConversation state,
+            InboundMessage.Content content,
+            long messageId,
+            @Nullable Long media,
+            InboundMessageWriter.Subjects subjects) {
         return places.directory().map(directory -> {
             DialogRelease release = dialogs.release();
-            HomeAddress home = HomeAddress.at(resident.home(), resident.homeRoom(), directory).orElse(null);
-            MessageReader reader = new MessageReader(release.understanding().forOneTurn(), directory, home, LocalDateTime.now(clock));
-            return new MessageContext(resident, state, content.forAnalysis(), messageId, media, subjects, release, reader, MessageContext.Understood.NOTHING);
+            HomeAddress home = HomeAddress.at(resident.home(), resident.homeRoom(), directory)
+                    .orElse(null);
+            MessageReader reader =
+                    new MessageReader(release.understanding().forOneTurn(), directory, home, LocalDateTime.now(clock));
+            return new MessageContext(
+                    resident,
+                    state,
+                    content.forAnalysis(),
+                    messageId,
+                    media,
+                    subjects,
+                    release,
+                    reader,
+                    MessageContext.Understood.NOTHING);
         });
     }
 }

@@ -43,8 +43,10 @@ public class MessageHandler {
     /** Answers a message that has no text to interpret. */
     Mono<TurnResult> handle(MessageContext context) {
         if (context.content() instanceof InboundMessage.Content.Unreadable unreadable) {
-            return transcript.storeUnreadable(context.messageId(), unreadable.raw())
-                    .thenReturn(TurnResult.of(context.release().notices().render("unreadable", Map.of()), context.before()));
+            return transcript
+                    .storeUnreadable(context.messageId(), unreadable.raw())
+                    .thenReturn(TurnResult.of(
+                            context.release().notices().render("unreadable", Map.of()), context.before()));
         }
         return handleWithoutText(context)
                 .map(result -> RepeatedQuestions.reword(result, context, List.of()))
@@ -63,7 +65,6 @@ public class MessageHandler {
                 ? Mono.just(result)
                 : situations.load(context).map(situation -> HelplineReplies.keepInView(result, situation, "", context));
     }
-
 
     Mono<TurnResult> carryOut(Plan plan, MessageContext context) {
         return handover.endExpiredLease(context)

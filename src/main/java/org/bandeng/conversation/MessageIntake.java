@@ -45,19 +45,23 @@ class MessageIntake {
     }
 
     Mono<Taken> take(InboundMessage message, ConversationLock.Acquired turn) {
-        Mono<Taken> transcribed = Mono.defer(() -> transcribe(message, turn.state())).map(each -> new Taken(each, 0));
+        Mono<Taken> transcribed =
+                Mono.defer(() -> transcribe(message, turn.state())).map(each -> new Taken(each, 0));
         int tooMany = turn.pace() - properties.rateLimit();
         if (tooMany <= 0) {
             return transcribed;
         }
         // Over the limit a voice message is not transcribed. It is answered, because it may be a call for help.
         boolean unheard = message.content().forAnalysis() instanceof InboundMessage.Content.Voice;
-        return Mono.defer(() -> isLimited(message, turn.state()) ? Mono.just(new Taken(message, unheard ? 0 : tooMany)) : transcribed)
+        return Mono.defer(() -> isLimited(message, turn.state())
+                        ? Mono.just(new Taken(message, unheard ? 0 : tooMany))
+                        : transcribed)
                 .subscribeOn(Schedulers.parallel());
     }
 
     private Mono<InboundMessage> transcribe(InboundMessage message, StoredConversation state) {
-        if (message.content() instanceof InboundMessage.Content.Voice voice && voice.recognition().isBlank()) {
+        if (message.content() instanceof InboundMessage.Content.Voice voice
+                && voice.recognition().isBlank()) {
             return Mono.justOrEmpty(speechToText)
                     .flatMap(service -> service.transcribe(message.openId(), voice, state))
                     .map(words -> message.with(new InboundMessage.Content.Voice(voice.mediaId(), words)))
@@ -68,9 +72,12 @@ class MessageIntake {
 
     /** Emergencies are exempt. */
     private boolean isLimited(InboundMessage message, StoredConversation state) {
-        String words = message.content().forAnalysis() instanceof InboundMessage.Content.Text text ? MessageText.normalize(text.text()) : "";
+        String words = message.content().forAnalysis() instanceof InboundMessage.Content.Text text
+                ? MessageText.normalize(text.text())
+                : "";
         return message.interaction() != MessagingWindow.NONE
-                && state.dialogState().stack().stream().noneMatch(frame -> frame.answers().containsKey("alarm"))
+                && state.dialogState().stack().stream()
+                        .noneMatch(frame -> frame.answers().containsKey("alarm"))
                 && dialogs.release().understanding().detectEmergency(words, 0).isEmpty();
     }
 }

@@ -37,7 +37,6 @@ class PendingQuestions implements BusyResidents {
      * @param reminded whether the resident has been reminded
      * @param answered whether the pending question is cleared
      */
-    
     record Change(@Nullable Long askedIn, @Nullable Instant dueAt, boolean reminded, boolean answered) {}
 
     /** Computes the change to the pending question, which is stored with the turn. */

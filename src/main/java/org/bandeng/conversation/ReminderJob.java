@@ -41,8 +41,10 @@ class ReminderJob {
     private Mono<Void> remind(PendingQuestions.Due due) {
         return residents
                 .find(due.resident())
-                .flatMap(resident -> conversations.withoutMessage(resident, "silence|%d|%b".formatted(due.message(), due.last()),
- (present, state) -> present.isErased() ? Mono.empty() : remind(present, state, due)))
+                .flatMap(resident -> conversations.withoutMessage(
+                        resident,
+                        "silence|%d|%b".formatted(due.message(), due.last()),
+                        (present, state) -> present.isErased() ? Mono.empty() : remind(present, state, due)))
                 .then(pendingQuestions.delete(due))
                 .onErrorResume(problem -> {
                     log.warn("A resident could not be reminded, trying again", problem);
@@ -54,10 +56,18 @@ class ReminderJob {
         if (state.pendingMessageId() != due.message()) {
             return Mono.just(state);
         }
-        return contexts.of(resident, state, new InboundMessage.Content.Silent("silence"), 0, null, InboundMessageWriter.Subjects.NONE)
+        return contexts.of(
+                        resident,
+                        state,
+                        new InboundMessage.Content.Silent("silence"),
+                        0,
+                        null,
+                        InboundMessageWriter.Subjects.NONE)
                 .flatMap(context -> handler.handleSilence(context, due.last())
                         // A reminder that cannot be pushed would arrive only with the answer that it asks for.
-                        .map(result -> heldUpdates.onlyReplies() ? result.withoutReply() : result.composedBy(heldUpdates.composer()))
+                        .map(result -> heldUpdates.onlyReplies()
+                                ? result.withoutReply()
+                                : result.composedBy(heldUpdates.composer()))
                         .delayUntil(result -> turns.storePushed(context, result)))
                 .map(TurnResult::after);
     }

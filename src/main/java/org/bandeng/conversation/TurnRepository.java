@@ -21,7 +21,8 @@ import reactor.core.publisher.Mono;
 @RequiredArgsConstructor
 class TurnRepository {
 
-    private static final Write<Row> STORE = Write.last(Row.class, """
+    private static final Write<Row> STORE =
+            Write.last(Row.class, """
             with %s,
             recorded as (
                 insert into dialog_turn (resident_id, message_id, at, first, inputs, dialog, revision, step, dialog_before, step_before,
@@ -44,14 +45,27 @@ class TurnRepository {
     private final Outbox outbox;
     private final Clock clock;
 
-    private record Row(long message, ResidentId resident, Instant at, @Nullable String reply, String kind, @Nullable String choices,
-            @Nullable DialogTurn turn, PendingQuestions.Change question) {}
+    private record Row(
+            long message,
+            ResidentId resident,
+            Instant at,
+            @Nullable String reply,
+            String kind,
+            @Nullable String choices,
+            @Nullable DialogTurn turn,
+            PendingQuestions.Change question) {}
 
     /** Stores a result whose reply goes into the response to the webhook call, and returns that reply. */
     Mono<Reply> store(MessageContext context, TurnResult result) {
         String reply = result.reply();
-        Row row = new Row(context.messageId(), context.sender(), Instant.now(clock), reply.isEmpty() ? null : reply,
-                result.choices().isEmpty() ? "text" : "menu", OutgoingMessage.serializeChoices(result.choices()), result.turn(),
+        Row row = new Row(
+                context.messageId(),
+                context.sender(),
+                Instant.now(clock),
+                reply.isEmpty() ? null : reply,
+                result.choices().isEmpty() ? "text" : "menu",
+                OutgoingMessage.serializeChoices(result.choices()),
+                result.turn(),
                 pendingQuestions.changeAfter(context, result.after()));
         return Mono.justOrEmpty(result.interpretation())
                 .flatMap(read -> messages.addInterpretation(context.messageId(), read.toJson()))
@@ -63,7 +77,8 @@ class TurnRepository {
     Mono<Reply> storePushed(MessageContext context, TurnResult result) {
         return Mono.just(result.reply())
                 .filter(reply -> !reply.isEmpty())
-                .flatMap(reply -> outbox.put(OutgoingMessage.reply(context.sender(), reply, result.choices(), context.messageId(), Duration.ZERO)))
+                .flatMap(reply -> outbox.put(OutgoingMessage.reply(
+                        context.sender(), reply, result.choices(), context.messageId(), Duration.ZERO)))
                 .then(store(context, result.withoutReply()));
     }
 

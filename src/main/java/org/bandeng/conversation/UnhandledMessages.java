@@ -38,14 +38,19 @@ public class UnhandledMessages {
                 .delayUntil(arrival -> messages.write(message, arrival, ResidentRepository.NEXT_FENCE))
                 .delayUntil(arrival -> residents.handOver(arrival.sender().id()))
                 .flatMap(arrival -> outbox.put(OutgoingMessage.reply(
-                        arrival.sender().id(), heldUpdates.replyOf("busy"), Map.of(), arrival.messageId(), properties.replyGrace())))
+                        arrival.sender().id(),
+                        heldUpdates.replyOf("busy"),
+                        Map.of(),
+                        arrival.messageId(),
+                        properties.replyGrace())))
                 .then(turns.replyTo(message.key()))
                 .as(transaction::transactional);
     }
 
     /** Stores a body whose sender cannot be identified. Never fails. */
     public Mono<Void> storeUnreadable(String raw) {
-        return transcript.storeUnreadable(null, raw)
+        return transcript
+                .storeUnreadable(null, raw)
                 .doOnError(problem -> log.error("An unreadable body could not be kept", problem))
                 .onErrorComplete();
     }

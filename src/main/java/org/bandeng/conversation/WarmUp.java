@@ -32,7 +32,8 @@ class WarmUp {
     /** Compiled code belongs to the JVM, however many programs run in it. */
     private static final AtomicBoolean DONE = new AtomicBoolean();
 
-    private static final Resident NOBODY = new Resident(new ResidentId(0), new OpenId("nobody"), "", true, null, "", null, false);
+    private static final Resident NOBODY =
+            new Resident(new ResidentId(0), new OpenId("nobody"), "", true, null, "", null, false);
 
     private final PublishedDialogs dialogs;
     private final PlaceRepository places;
@@ -46,7 +47,13 @@ class WarmUp {
                 .filter(directory -> !DONE.getAndSet(true))
                 .flatMapIterable(this::reports)
                 .takeWhile(report -> !turns.isBusy())
-                .concatMap(report -> contexts.of(NOBODY, StoredConversation.EMPTY, new InboundMessage.Content.Text(report, ""), 0, null, InboundMessageWriter.Subjects.NONE)
+                .concatMap(report -> contexts.of(
+                                NOBODY,
+                                StoredConversation.EMPTY,
+                                new InboundMessage.Content.Text(report, ""),
+                                0,
+                                null,
+                                InboundMessageWriter.Subjects.NONE)
                         .publishOn(Schedulers.boundedElastic())
                         .flatMap(context -> planner.plan(context, false)))
                 .then();

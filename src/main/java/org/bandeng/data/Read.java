@@ -16,7 +16,8 @@ public final class Read<P extends Record, T> {
     public Read(Class<P> values, Class<T> result, String sql) {
         this.result = result;
         this.rows = new RowWriter(values, "");
-        // The offset keeps the query a lookup for each row. The subquery hides the rows, so that PostgreSQL reuses its plan.
+        // The offset keeps the query a lookup for each row. The subquery hides the rows, so that PostgreSQL reuses its
+        // plan.
         this.sql = "select found.*, given.unit from " + rows.table().replace("$1::jsonb", "(select $1::jsonb)")
                 + ", lateral (" + sql + " offset 0) found";
     }

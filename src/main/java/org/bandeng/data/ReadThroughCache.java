@@ -62,7 +62,9 @@ public final class ReadThroughCache<K, V> {
             if (copy != null && copy.serves(fresh)) {
                 return Mono.just(copy.value);
             }
-            return UnitOfWork.collecting(context).isPresent() ? sharedLoads.computeIfAbsent(key, this::sharedLoad) : load(key);
+            return UnitOfWork.collecting(context).isPresent()
+                    ? sharedLoads.computeIfAbsent(key, this::sharedLoad)
+                    : load(key);
         });
     }
 

@@ -22,12 +22,23 @@ import tools.jackson.databind.json.JsonMapper;
 final class RowWriter {
 
     private static final Map<Class<?>, String> TYPES = Map.of(
-            String.class, "text", Long.class, "bigint", Integer.class, "int", Boolean.class, "boolean",
-            Instant.class, "timestamptz", List.class, "text[]");
+            String.class,
+            "text",
+            Long.class,
+            "bigint",
+            Integer.class,
+            "int",
+            Boolean.class,
+            "boolean",
+            Instant.class,
+            "timestamptz",
+            List.class,
+            "text[]");
 
     private final List<Column> columns;
 
-    private record Column(String name, Method accessor, @Nullable RowWriter nested) {}
+    private record Column(
+            String name, Method accessor, @Nullable RowWriter nested) {}
 
     RowWriter(Class<?> type, String prefix) {
         this.columns = Stream.of(type.getRecordComponents())

@@ -71,7 +71,8 @@ public class Sql {
 
     /** Runs a statement and returns the number of changed rows. */
     public Mono<Long> update(String sql, @Nullable Object... parameters) {
-        return UnitOfWork.afterChanges(() -> bind(sql, parameters).fetch().rowsUpdated()).singleOrEmpty();
+        return UnitOfWork.afterChanges(() -> bind(sql, parameters).fetch().rowsUpdated())
+                .singleOrEmpty();
     }
     /** Returns the first row; empty if there is none. */
     public <T> Mono<T> queryFirst(Class<T> type, String sql, @Nullable Object... parameters) {
@@ -105,7 +106,9 @@ public class Sql {
         return Mono.deferContextual(context -> UnitOfWork.collecting(context).isPresent()
                         ? readers.computeIfAbsent(read, key -> new Batcher<>(each -> each, all -> readAll(read, all)))
                                 .add(values)
-                        : UnitOfWork.afterChanges(() -> readAll(read, List.of(values))).single().mapNotNull(rows -> rows.get(values)))
+                        : UnitOfWork.afterChanges(() -> readAll(read, List.of(values)))
+                                .single()
+                                .mapNotNull(rows -> rows.get(values)))
                 .flatMapIterable(rows -> rows)
                 .cast(read.result);
     }
@@ -117,7 +120,8 @@ public class Sql {
         return bind(read.sql, given)
                 .map((row, metadata) -> Map.entry(
                         distinct.get(Objects.requireNonNull(row.get("unit", Integer.class))),
-                        Objects.requireNonNull(mapper(read.result, read.sql, metadata).map(row))))
+                        Objects.requireNonNull(
+                                mapper(read.result, read.sql, metadata).map(row))))
                 .all()
                 .collectMultimap(Map.Entry::getKey, Map.Entry::getValue);
     }

@@ -73,16 +73,18 @@ public final class UnitOfWork {
 
     /** Returns the rows that wait for a statement; empty unless a unit is collecting. */
     public static <R extends Record> Mono<List<R>> waiting(Write<R> write) {
-        return Mono.deferContextual(context -> Mono.justOrEmpty(collecting(context).map(unit -> unit.changes.stream()
-                .filter(change -> change.write().equals(write))
-                .map(change -> write.type.cast(change.row()))
-                .toList())));
+        return Mono.deferContextual(
+                context -> Mono.justOrEmpty(collecting(context).map(unit -> unit.changes.stream()
+                        .filter(change -> change.write().equals(write))
+                        .map(change -> write.type.cast(change.row()))
+                        .toList())));
     }
 
     /** Replaces the rows that wait for a statement, which spares an update. Returns false if none waits. */
     public static <R extends Record> Mono<Boolean> amend(Write<R> write, UnaryOperator<R> amendment) {
         return Mono.deferContextual(context -> {
-            List<WritePlan.Change> changes = collecting(context).map(unit -> unit.changes).orElseGet(ArrayList::new);
+            List<WritePlan.Change> changes =
+                    collecting(context).map(unit -> unit.changes).orElseGet(ArrayList::new);
             changes.replaceAll(change -> change.write().equals(write)
                     ? new WritePlan.Change(write, amendment.apply(write.type.cast(change.row())))
                     : change);
@@ -108,7 +110,8 @@ public final class UnitOfWork {
                 return statement.get();
             }
             return unit.opening == null && context.hasKey(WITHOUT_FLUSH)
-                    // Spring never releases a connection that is taken in the context of a transaction which has not begun.
+                    // Spring never releases a connection that is taken in the context of a transaction which has not
+                    // begun.
                     ? Flux.defer(statement).contextWrite(joined -> Context.empty())
                     : unit.open().thenMany(Flux.defer(statement).contextWrite(unit.transactionContext));
         });
@@ -116,7 +119,8 @@ public final class UnitOfWork {
 
     /** Runs an action after the caller's changes are committed, or at once if they already are. */
     public static Mono<Void> afterCommit(Runnable action) {
-        return Mono.deferContextual(context -> withChanges(context).map(unit -> Mono.<Void>fromRunnable(() -> unit.afterCommit.add(action)))
+        return Mono.deferContextual(context -> withChanges(context)
+                .map(unit -> Mono.<Void>fromRunnable(() -> unit.afterCommit.add(action)))
                 .orElseGet(() -> afterTransaction(action)));
     }
 
@@ -143,7 +147,9 @@ public final class UnitOfWork {
     /** Opens the transaction once. If that fails, every later statement fails too, whoever has swallowed the first error. */
     private synchronized Mono<Void> open() {
         if (opening == null) {
-            opening = opener.apply(this).contextWrite(caller -> transactionContext).cache();
+            opening = opener.apply(this)
+                    .contextWrite(caller -> transactionContext)
+                    .cache();
         }
         return opened();
     }

@@ -41,12 +41,14 @@ public class UnitsOfWork {
                                 .delayUntil(result -> UnitOfWork.flush())
                                 .contextWrite(context -> context.put(UnitOfWork.class, unit)),
                         unit -> Mono.justOrEmpty(unit.transaction)
-                                .flatMap(transactions::commit).contextWrite(unit.transactionContext)
+                                .flatMap(transactions::commit)
+                                .contextWrite(unit.transactionContext)
                                 .doOnSuccess(done -> unit.afterCommit.forEach(Runnable::run)),
                         (unit, problem) -> rollBack(unit),
                         this::rollBack)
-                
-                .onErrorResume(OptimisticLockingFailureException.class, conflict -> TransactionalOperator.create(transactions).transactional(underLock.get()));
+                .onErrorResume(
+                        OptimisticLockingFailureException.class,
+                        conflict -> TransactionalOperator.create(transactions).transactional(underLock.get()));
     }
 
     /** Stores the caller's last change together with all earlier ones, and returns the value that it selects. */
@@ -55,7 +57,9 @@ public class UnitsOfWork {
                         .map(unit -> {
                             unit.changes.add(new WritePlan.Change(last, row));
                             return commits.add(unit)
-                                    .onErrorResume(UnitsOfWork::isRefused, refused -> UnitOfWork.withoutFlush(store(List.of(unit))).mapNotNull(alone -> alone.get(unit)))
+                                    .onErrorResume(UnitsOfWork::isRefused, refused -> UnitOfWork.withoutFlush(
+                                                    store(List.of(unit)))
+                                            .mapNotNull(alone -> alone.get(unit)))
                                     .onErrorMap(UnitsOfWork::notStored)
                                     .doOnNext(outcome -> unit.changes.clear());
                         })
@@ -78,7 +82,8 @@ public class UnitsOfWork {
         return unit.opened()
                 .onErrorComplete()
                 .then(Mono.defer(() -> Mono.justOrEmpty(unit.transaction)))
-                .flatMap(transactions::rollback).contextWrite(unit.transactionContext);
+                .flatMap(transactions::rollback)
+                .contextWrite(unit.transactionContext);
     }
 
     private Mono<Map<UnitOfWork, Outcome>> store(List<UnitOfWork> units) {

@@ -8,7 +8,11 @@ package org.bandeng.data;
  */
 public final class Write<R extends Record> {
 
-    enum Kind { CHECK, CHANGE, LAST }
+    enum Kind {
+        CHECK,
+        CHANGE,
+        LAST
+    }
 
     final Kind kind;
     final Class<R> type;

@@ -18,7 +18,8 @@ record AnswerConfirmer(ScriptRunner runner) {
         }
         if (given instanceof Input.Picture picture) {
             runner.addPicture(picture);
-            return runner.sayAndWait(runner.turn().phrase("picture-added", Map.of()) + "\n" + runner.fill(confirm.text()));
+            return runner.sayAndWait(
+                    runner.turn().phrase("picture-added", Map.of()) + "\n" + runner.fill(confirm.text()));
         }
         if (!(given instanceof Input.Words words)) {
             return confirmMissed();
@@ -28,10 +29,14 @@ record AnswerConfirmer(ScriptRunner runner) {
 
     private Step.Flow handleConfirmation(Input.Words words) {
         String said = words.text();
-        if (ScriptRunner.tapped(words, "confirm").equals("false") || YesNo.isNo(said) || AnswerPatterns.ordinal(said) == 2) {
+        if (ScriptRunner.tapped(words, "confirm").equals("false")
+                || YesNo.isNo(said)
+                || AnswerPatterns.ordinal(said) == 2) {
             return askWhatToChange();
         }
-        if (ScriptRunner.tapped(words, "confirm").equals("true") || YesNo.isYes(said) || AnswerPatterns.ordinal(said) == 1) {
+        if (ScriptRunner.tapped(words, "confirm").equals("true")
+                || YesNo.isYes(said)
+                || AnswerPatterns.ordinal(said) == 1) {
             return runner.next();
         }
         return applyCorrection(words).orElseGet(this::confirmMissed);
@@ -46,7 +51,8 @@ record AnswerConfirmer(ScriptRunner runner) {
     }
 
     private Step.Flow askWhatToChange() {
-        List<Candidate> known = runner.script().questions()
+        List<Candidate> known = runner.script()
+                .questions()
                 .filter(question -> runner.hasAnswer(question.slot()))
                 .map(question -> new Candidate(question.slot(), question.label()))
                 .toList();
@@ -60,10 +66,12 @@ record AnswerConfirmer(ScriptRunner runner) {
     }
 
     private Step.Flow change(Input.Words words) {
-        Optional<Candidate> one = CandidateMatcher.match(words.text(), runner.state().offered());
+        Optional<Candidate> one =
+                CandidateMatcher.match(words.text(), runner.state().offered());
         if (one.isPresent()) {
             String slot = one.get().value();
-            runner.setState(runner.state().without(CHANGING, slot, ScriptRunner.partialKey(slot))
+            runner.setState(runner.state()
+                    .without(CHANGING, slot, ScriptRunner.partialKey(slot))
                     .withOffered(List.of())
                     .at(runner.script().indexOf(slot)));
             return Step.Flow.CONTINUE;
@@ -83,7 +91,8 @@ record AnswerConfirmer(ScriptRunner runner) {
 
     /** Applies a correction. Returns empty if it changes nothing. */
     private Optional<Step.Flow> applyCorrection(Input.Words words) {
-        Optional<DialogFrame> better = AnswerHandler.applyCorrection(runner.turn(), runner.script(), runner.state(), words);
+        Optional<DialogFrame> better =
+                AnswerHandler.applyCorrection(runner.turn(), runner.script(), runner.state(), words);
         better.ifPresent(right -> {
             boolean asksAgain = right.at() < runner.state().at();
             runner.setState(right.without(CHANGING).withOffered(List.of()));

@@ -23,7 +23,8 @@ public final class AnswerPatterns {
             "不想说", "不说", "不方便说", "不告诉你", "跳过", "下一个", "不知道", "不清楚", "不晓得", "不记得", "记不清", "忘了", "说不清", "随便", "都行",
             "我也不知道", "我不知道", "我也不清楚", "我不清楚", "不想填", "不填", "不用问了", "你看着办", "都不是", "都不对", "哪个都不是", "哪件都不是", "两个都不是",
             "不留", "都不是这些");
-    private static final TextPattern ADDRESS = TextPattern.compile("(?:[0-9一二三四五六七八九十]{1,3}(?:号楼|栋|幢|座|单元|门|室))+[0-9]{0,4}");
+    private static final TextPattern ADDRESS =
+            TextPattern.compile("(?:[0-9一二三四五六七八九十]{1,3}(?:号楼|栋|幢|座|单元|门|室))+[0-9]{0,4}");
 
     /** Filler words that say nothing about the problem. */
     private static final TextPattern FILLER_WORDS = TextPattern.compile(
@@ -36,7 +37,8 @@ public final class AnswerPatterns {
     private static final TextPattern BROKEN = TextPattern.compile("坏了|故障");
 
     /** Words that describe a problem by themselves, such as 停水了. */
-    private static final TextPattern TROUBLE = TextPattern.compile("停[水电气暖了运]|[漏堵断掉破裂响脏臭占挡卡黑灭塌倒翻冒滴淹短]|没[有人水电气]|跳闸|不[亮热通开关动来走]");
+    private static final TextPattern TROUBLE =
+            TextPattern.compile("停[水电气暖了运]|[漏堵断掉破裂响脏臭占挡卡黑灭塌倒翻冒滴淹短]|没[有人水电气]|跳闸|不[亮热通开关动来走]");
 
     private static final int MIN_CONTENT_LENGTH = 2;
 

@@ -40,8 +40,9 @@ public final class NeighbourComplaint {
     private static final TextPattern ANY_NEIGHBOUR = TextPattern.compile(NEIGHBOUR);
 
     /** 楼下 alone is mostly the yard, and 邻居也 or 邻居说 calls a witness. */
-    private static final TextPattern ACCUSED = TextPattern.compile("(?!楼下(?!的?" + ROOM + "|" + HOUSEHOLD + "))" + NEIGHBOUR
-            + "(?!家?们?(?:[也都说]|正常|没事|反映|的灯))|(?<![我是住])" + ROOM + "(?:" + HOUSEHOLD + "|室?(?:[把又总]|老是|天天|每天|在楼道))");
+    private static final TextPattern ACCUSED = TextPattern.compile(
+            "(?!楼下(?!的?" + ROOM + "|" + HOUSEHOLD + "))" + NEIGHBOUR + "(?!家?们?(?:[也都说]|正常|没事|反映|的灯))|(?<![我是住])" + ROOM
+                    + "(?:" + HOUSEHOLD + "|室?(?:[把又总]|老是|天天|每天|在楼道))");
 
     private static final TextPattern SPEAKER_BEFORE = TextPattern.compile(
             "(?:[我俺]们?(?:家?[住是]|家)|本人|家住)(?:(?!" + NEIGHBOUR + "|投诉|举报)[^,。 ]|[, ](?=[0-9]+单元)){0,16}$");
@@ -49,7 +50,8 @@ public final class NeighbourComplaint {
             Pattern.compile("室?的?(?:[和跟与被]|[,。 ].*?)?(?:" + NEIGHBOUR + "(?![都也])|我家|是我)");
     private static final TextPattern ACCUSED_BEFORE = TextPattern.compile("(?:" + NEIGHBOUR + "|投诉|举报)[^,。 ]*$");
 
-    private static final TextPattern ROOM_OF_PLACE = TextPattern.compile("(?<![0-9A-Za-z])([0-9]{1,2})[0-9]{2}(?=[A-Z]?室?$)");
+    private static final TextPattern ROOM_OF_PLACE =
+            TextPattern.compile("(?<![0-9A-Za-z])([0-9]{1,2})[0-9]{2}(?=[A-Z]?室?$)");
 
     private final String text;
 
@@ -60,13 +62,10 @@ public final class NeighbourComplaint {
     /** Returns empty if the report is not about a neighbour. */
     public static Optional<NeighbourComplaint> in(String category, String words) {
         String text = normalize(words);
-        boolean repair =
-                (DEED.occursIn(text) ? LEAK : REPAIR).matcher(text).find();
+        boolean repair = (DEED.occursIn(text) ? LEAK : REPAIR).matcher(text).find();
         boolean complains = CATEGORIES.contains(category)
                 ? !repair || ANY_NEIGHBOUR.occursIn(text)
-                : !repair
-                        && !category.equals(UTILITIES)
-                        && ACCUSED.occursIn(text);
+                : !repair && !category.equals(UTILITIES) && ACCUSED.occursIn(text);
         return complains ? Optional.of(new NeighbourComplaint(text)) : Optional.empty();
     }
 
@@ -126,8 +125,7 @@ public final class NeighbourComplaint {
         // Somebody who has said 我住502 lives nowhere else.
         return rooms().anyMatch(this::isCalledOwn)
                 ? rooms().anyMatch(each -> each.group().equals(room.group()) && isCalledOwn(each))
-                : SPEAKER_AFTER.matcher(text.substring(room.end())).lookingAt()
-                        && !ACCUSED_BEFORE.occursIn(before);
+                : SPEAKER_AFTER.matcher(text.substring(room.end())).lookingAt() && !ACCUSED_BEFORE.occursIn(before);
     }
 
     private boolean isCalledOwn(MatchResult room) {

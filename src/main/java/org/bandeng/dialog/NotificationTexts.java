@@ -59,8 +59,10 @@ public final class NotificationTexts {
             if (name.endsWith(WORDS)) {
                 String list = name.substring(0, name.length() - WORDS.length());
                 String[] words = render(name, Map.of()).split("/");
-                wordLists.put(list, new WordList(Stream.of(words).map(String::strip).toList()));
-                normalizedLists.put(list, Stream.of(words).map(AnswerPatterns::normalize).toList());
+                wordLists.put(
+                        list, new WordList(Stream.of(words).map(String::strip).toList()));
+                normalizedLists.put(
+                        list, Stream.of(words).map(AnswerPatterns::normalize).toList());
             }
         }
     }

@@ -75,8 +75,8 @@ public final class RatingParser {
     private static final String NO_MEASURE = "(?!\\s*(?:单元|楼(?![道梯上下])|[号栋幢座层室期区个盏次]|天(?![天花台黑])|点(?!赞)|小时|分钟))";
 
     /** A digit before a comment. A numbered list is none. */
-    private static final TextPattern LEADING_DIGIT =
-            TextPattern.compile("(?s)^[1-5１-５]" + NO_MEASURE + "(?=[\\s，,。！!]+\\p{IsHan})(?!.*[\\s，,。；;][1-5][\\s，,、.])");
+    private static final TextPattern LEADING_DIGIT = TextPattern.compile(
+            "(?s)^[1-5１-５]" + NO_MEASURE + "(?=[\\s，,。！!]+\\p{IsHan})(?!.*[\\s，,。；;][1-5][\\s，,、.])");
 
     /** A score with its unit, or a digit that stands alone. A denied one is none: 不想给5分, 一分不交. */
     private static final TextPattern ANYWHERE = TextPattern.compile(
@@ -84,10 +84,12 @@ public final class RatingParser {
                     + NO_MEASURE);
 
     /** A caption of the scale that is a clause of its own. */
-    private static final TextPattern CAPTION = TextPattern.compile("(?<![^，,。！!\\s我们])(?:非常|很|十分|特别|比较|挺)?不?满意(?![^，,。！!\\s])");
+    private static final TextPattern CAPTION =
+            TextPattern.compile("(?<![^，,。！!\\s我们])(?:非常|很|十分|特别|比较|挺)?不?满意(?![^，,。！!\\s])");
 
     /** Words with a ticket's number may be about another rating. */
-    private static final TextPattern MISTAKE = TextPattern.compile("(?s)(?!.*[0-9]{4}).*(?:[按点打选看发搞弄][错反]|我(?:以为|当)|手滑|误会).*");
+    private static final TextPattern MISTAKE =
+            TextPattern.compile("(?s)(?!.*[0-9]{4}).*(?:[按点打选看发搞弄][错反]|我(?:以为|当)|手滑|误会).*");
 
     /** The longest wording with all its affixes. */
     private static final int LONGEST_SCORE = 19;

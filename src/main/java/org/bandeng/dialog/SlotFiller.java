@@ -93,7 +93,10 @@ record SlotFiller(ScriptRunner runner) {
     private Optional<Step.Flow> knownPlace(Question question, PlaceSlot kind) {
         PlaceMatch match = runner.state().opening().analysis().place();
         if (!match.places().isEmpty() && !runner.hasAnswer(ScriptRunner.partialKey(question.slot()))) {
-            return Optional.of(handleMatch(question, runner.state().opening(), parseAnswer(question, runner.state().opening())));
+            return Optional.of(handleMatch(
+                    question,
+                    runner.state().opening(),
+                    parseAnswer(question, runner.state().opening())));
         }
         Candidate home = runner.turn().home();
         if (kind.home() && home != null && !match.named()) {
@@ -112,11 +115,14 @@ record SlotFiller(ScriptRunner runner) {
     }
 
     private Answer placeOfReport(Answer place, String said, boolean own) {
-        String words = runner.script().questions()
+        String words = runner.script()
+                .questions()
                 .filter(question -> question.kind() instanceof TextSlot && runner.hasAnswer(question.slot()))
                 .map(question -> runner.answer(question.slot()).text())
                 .collect(Collectors.joining(" ", "", " " + said));
-        return runner.script().opensOrdinaryTickets() ? runner.awayFromComplainant(place, runner.script().name(), words, own) : place;
+        return runner.script().opensOrdinaryTickets()
+                ? runner.awayFromComplainant(place, runner.script().name(), words, own)
+                : place;
     }
 
     /** Parses a message for the question without changing the state. */
@@ -148,13 +154,17 @@ record SlotFiller(ScriptRunner runner) {
             return pose(question, runner.turn().phrase("which-place", Map.of()) + offered());
         }
         if (slotMatch instanceof SlotMatch.Partial partial) {
-            runner.setState(runner.state().with(ScriptRunner.partialKey(question.slot()), partial.candidate().answer())
+            runner.setState(runner.state()
+                    .with(
+                            ScriptRunner.partialKey(question.slot()),
+                            partial.candidate().answer())
                     .withFailedAttempt());
             return pose(
                     question,
-                    runner.turn().phrase(
-                            partial.wide() ? "which-building" : "which-unit",
-                            Map.of("place", partial.candidate().name())));
+                    runner.turn()
+                            .phrase(
+                                    partial.wide() ? "which-building" : "which-unit",
+                                    Map.of("place", partial.candidate().name())));
         }
         return slotMatch instanceof SlotMatch.Skipped ? skip(question) : handleNoMatch(question, given);
     }
@@ -187,7 +197,10 @@ record SlotFiller(ScriptRunner runner) {
 
     /** Marks the question as answered and clears its candidates. */
     private DialogFrame completeQuestion() {
-        return runner.state().withAnsweredStep(runner.state().at()).withOffered(List.of()).without(PLACES_OFFERED);
+        return runner.state()
+                .withAnsweredStep(runner.state().at())
+                .withOffered(List.of())
+                .without(PLACES_OFFERED);
     }
 
     private Step.Flow skip(Question question) {
@@ -204,7 +217,8 @@ record SlotFiller(ScriptRunner runner) {
             return Step.Flow.GIVE_UP;
         }
         if (given instanceof Input.Words words) {
-            DialogFrame told = runner.turn().fillMentionedSlots(runner.script(), runner.state(), words, question.slot());
+            DialogFrame told =
+                    runner.turn().fillMentionedSlots(runner.script(), runner.state(), words, question.slot());
             if (told.answers().size() > runner.state().answers().size()) {
                 // The message answers a later question, so it does not count as a failed answer.
                 runner.setState(told);

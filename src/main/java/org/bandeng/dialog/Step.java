@@ -1,7 +1,6 @@
 package org.bandeng.dialog;
 
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** One step of a script, executed by a {@link ScriptRunner}. */

@@ -21,7 +21,8 @@ final class TicketMentions {
     /** The number as authors write it, with what it is about in brackets. */
     private static final Pattern NUMBER = Pattern.compile("编号 ?\\{ticket\\.number}(（[^（）]{1,80}）)? ?");
 
-    private static final TextPattern MENTION = TextPattern.compile(NUMBER.pattern() + "|\\{ticket\\.office}|\\{ticket\\.line}");
+    private static final TextPattern MENTION =
+            TextPattern.compile(NUMBER.pattern() + "|\\{ticket\\.office}|\\{ticket\\.line}");
     private static final TextPattern SHOWN_NUMBER = TextPattern.compile("编号 ?([0-9]{1,12})");
 
     private final NotificationTexts texts;

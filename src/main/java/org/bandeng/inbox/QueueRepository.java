@@ -204,13 +204,20 @@ public class QueueRepository {
     /** Finds a text in the recent messages of the reader's residents, latest first. The caller must drop the hidden messages. */
     Flux<Match> matchingMessages(Reader reader, String text) {
         return query(
-                Match.class, reader, """
+                Match.class,
+                reader,
+                """
                 select resident_id, ids as message_ids from (
                     select resident_id, array_agg(id order by id desc) as ids, max(id) as latest from message
                     where $4 and id > (select max(id) from message) - $7 and author in ('resident', 'staff') and kind in ('text', 'voice')
                         and case when content like any($10::text[]) then content ~* $6 end
                     group by resident_id) found join residents r on r.id = resident_id
-                where not starts_with(open_id, $8) order by latest desc limit $9""", SearchText.regex(text), SEARCHED_MESSAGES, OpenId.OFFICE, MATCHED_RESIDENTS, SearchText.likePatterns(text));
+                where not starts_with(open_id, $8) order by latest desc limit $9""",
+                SearchText.regex(text),
+                SEARCHED_MESSAGES,
+                OpenId.OFFICE,
+                MATCHED_RESIDENTS,
+                SearchText.likePatterns(text));
     }
 
     /** Finds residents by name or telephone number, the registered ones, and the senders of these messages. Such a message is the title of its row. */

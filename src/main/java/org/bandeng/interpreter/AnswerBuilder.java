@@ -99,7 +99,8 @@ public record AnswerBuilder(Situation situation, Message message) {
 
     /** Raises the alarm for the message that led to the question about danger. */
     public Command confirmedAlarm(Confirmation asked) {
-        String kind = message.analyses().dangerSign(asked.words())
+        String kind = message.analyses()
+                .dangerSign(asked.words())
                 .map(DangerSigns.Sign::kind)
                 .orElseGet(() -> message.reader().understanding().detectEmergency(asked.words(), 0));
         return new EmergencyBuilder(situation, message).alarm(kind, asked.words() + "，" + message.text());

@@ -28,7 +28,8 @@ public record ExactCommands(Situation situation, Message message) {
     /** The id of a tapped survey choice: rate:TICKET:SCORE. */
     private static final TextPattern TAPPED_RATING = TextPattern.compile("rate:([0-9]{2,15}):([1-5])");
 
-    private static final TextPattern TAPPED_FEATURE = TextPattern.compile("([a-z-]{1,40}):([0-9]{1,18})(?::(.{0,40}))?");
+    private static final TextPattern TAPPED_FEATURE =
+            TextPattern.compile("([a-z-]{1,40}):([0-9]{1,18})(?::(.{0,40}))?");
 
     /** A longer text that holds a slot's value may say more, so a model reads it. */
     private static final int LONGEST_BARE_ANSWER = 6;

@@ -22,7 +22,8 @@ public record HomeAddress(Place place, String name, PlaceDirectory directory) {
     private static final TextPattern OUTDOORS = TextPattern.compile(
             "(?:楼|栋|幢|座)[^，,。]{0,3}(?:[东西南北]头|[东西南北前后外侧背]面|[东西南北][侧边]|墙角|后身|门前|下面|下边|底下|房檐|楼前|楼后|外墙|楼下|门口|旁边|边上|中间|当中|之间|对面|附近|背后|后头|前头|空地|跟前|[前后外]边|底商|门市|门面|商铺|垃圾[桶箱站]|(?<![电线管])路)|[号栋幢]楼下(?!水)|(?:号楼|[栋幢])(?:[前后旁](?![天来两几些半阵段])|.{0,3}(?:草[坪地]|绿化带|花坛|井盖))|地库|车库|车位|停车场|车棚|充电[棚桩站]");
 
-    private static final TextPattern AT_HOME = TextPattern.compile("(?<!不是)[我咱俺]们?家|(?<![妈爸人居儿子友他她])家(?:里|门口)|我们楼|我们单元|我住的");
+    private static final TextPattern AT_HOME =
+            TextPattern.compile("(?<!不是)[我咱俺]们?家|(?<![妈爸人居儿子友他她])家(?:里|门口)|我们楼|我们单元|我住的");
 
     /**
      * Creates the address of a room at a place.

@@ -52,7 +52,9 @@ public record MessageReader(
 
     /** Returns a text with its place and time. */
     public Input.Words words(String text, String tap, @Nullable Place context) {
-        TimeMatch time = understanding.analyses().time(text, now)
+        TimeMatch time = understanding
+                .analyses()
+                .time(text, now)
                 .map(found -> new TimeMatch(found.value(), found.text(), found.past()))
                 .orElse(null);
         return new Input.Words(text, tap, new MessageAnalysis(place(text, context), time, "", ""));

@@ -79,10 +79,7 @@ public record RepairReader(Situation situation, Message message) {
         for (Repair repair : Repair.values()) {
             for (String words : repair.words(situation.texts())) {
                 if (text.startsWith(words)) {
-                    return command(
-                            repair,
-                            named,
-                            EDGES.replaceAll(text.substring(words.length()), ""));
+                    return command(repair, named, EDGES.replaceAll(text.substring(words.length()), ""));
                 }
             }
         }

@@ -107,7 +107,9 @@ public record Situation(
 
     /** Returns the tickets that the sender has reported or follows. */
     public List<KnownTicket> reported() {
-        return tickets.isEmpty() ? tickets : tickets.stream().filter(ticket -> !ticket.isAssigned()).toList();
+        return tickets.isEmpty()
+                ? tickets
+                : tickets.stream().filter(ticket -> !ticket.isAssigned()).toList();
     }
 
     /** Returns the open ticket that the sender has heard of last, if that was within the given time. */

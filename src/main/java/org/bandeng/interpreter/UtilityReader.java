@@ -18,7 +18,8 @@ import org.bandeng.dialog.NotificationTexts;
 public record UtilityReader(NotificationTexts texts) {
 
     /** An emergency number, or a telephone number that somebody should ring. Other digits are an address. */
-    private static final TextPattern NUMBER_TO_CALL = TextPattern.compile("(?<![0-9])(?:110|119|120)(?![0-9])|[0-9]{7}");
+    private static final TextPattern NUMBER_TO_CALL =
+            TextPattern.compile("(?<![0-9])(?:110|119|120)(?![0-9])|[0-9]{7}");
 
     private static final TextPattern LISTED_NUMBERS = TextPattern.compile("\\p{Nd}[、,，/]\\s*\\p{Nd}");
 

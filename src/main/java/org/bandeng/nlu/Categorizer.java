@@ -35,7 +35,8 @@ final class Categorizer {
         Map<Long, String> categories = new HashMap<>();
         examples.forEach((category, sentences) ->
                 sentences.forEach(each -> categories.put(fingerprint(PlainText.withoutAddress(each)), category)));
-        verbatim = new TermIndex(categories.keySet().stream().mapToLong(Long::longValue).toArray());
+        verbatim = new TermIndex(
+                categories.keySet().stream().mapToLong(Long::longValue).toArray());
         verbatimCategories = List.copyOf(categories.values());
         this.characters = characters;
         meanings = new NearestExamples(examples);

@@ -44,7 +44,8 @@ public final class TextAnalyses {
 
     SentenceEmbedding meaning(String text) {
         String plain = withoutAddress(text);
-        return once(SentenceEncoder.class, plain, () -> SentenceEncoder.shipped().encode(plain));
+        return once(
+                SentenceEncoder.class, plain, () -> SentenceEncoder.shipped().encode(plain));
     }
 
     public Map<String, Double> probabilities(CharacterModel model, String text) {

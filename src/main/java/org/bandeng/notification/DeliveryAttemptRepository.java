@@ -52,11 +52,13 @@ public class DeliveryAttemptRepository {
      * @return the attempt's id; empty if the quota is used up
      */
     Mono<Long> begin(PendingMessage message, DeliveryRoute route) {
-        Mono<Long> attempt = messageQuota.consume(message.resident(), route).filter(taken -> taken).flatMap(taken -> queue.beginAttempt(message, route));
+        Mono<Long> attempt = messageQuota
+                .consume(message.resident(), route)
+                .filter(taken -> taken)
+                .flatMap(taken -> queue.beginAttempt(message, route));
         boolean hasQuota = route.channel() == Channel.SERVICE || route.channel() == Channel.SUBSCRIBE;
         return hasQuota ? transaction.transactional(attempt) : attempt;
     }
-
 
     Mono<Void> end(long attempt, Delivery.Outcome outcome) {
         String platformId = outcome instanceof Delivery.Outcome.Sent sent

@@ -133,15 +133,23 @@ class DeliveryQueue {
     /** Records the route that a message is about to use, and returns the id of that attempt. Fails if the sender has lost its lease. */
     Mono<Long> beginAttempt(PendingMessage message, DeliveryRoute route) {
         Instant now = clock.instant();
-        return sql.queryFirst(Long.class, """
+        return sql.queryFirst(
+                        Long.class,
+                        """
                 with routed as (
                     update delivery set channel = $3, claimed_until = $6, template_id = case when $3 = 'template' then $4 end,
                         template_since = case when $3 = 'template' then coalesce(template_since, $5) end
                     where message_id = $1 and attempts = $2 and status = 'sending' returning message_id)
                 insert into delivery_attempt (message_id, channel, template_id, started_at)
                 select message_id, $3, $4, $5 from routed returning id""",
-                        message.messageId(), message.attempt(), route.channel().code(), route.templateId(), now, now.plus(LEASE))
-                .switchIfEmpty(Mono.error(() -> new IllegalStateException("The lease of message %d has ended".formatted(message.messageId()))));
+                        message.messageId(),
+                        message.attempt(),
+                        route.channel().code(),
+                        route.templateId(),
+                        now,
+                        now.plus(LEASE))
+                .switchIfEmpty(Mono.error(() ->
+                        new IllegalStateException("The lease of message %d has ended".formatted(message.messageId()))));
     }
 
     /** Stores a message's status. A success that is stored late corrects what the recovery had to assume. */

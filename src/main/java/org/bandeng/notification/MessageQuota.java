@@ -72,7 +72,8 @@ public class MessageQuota {
                 .flatMap(windows -> UnitOfWork.flush())
                 .thenMany(sql.read(STATUS, new Recipients(residents, now, now.minus(REFUSAL_LIFETIME))))
                 .collect(Collectors.toMap(Row::id, row -> row.toStatus(account), QuotaStatus::merge))
-                .delayUntil(all -> UnitOfWork.memory(Remembered.class, Remembered::new).doOnNext(known -> known.statuses.putAll(all)));
+                .delayUntil(all -> UnitOfWork.memory(Remembered.class, Remembered::new)
+                        .doOnNext(known -> known.statuses.putAll(all)));
     }
 
     private static final class Remembered {
@@ -84,7 +85,8 @@ public class MessageQuota {
     private record Window(ResidentId resident, String kind, Instant until, int remaining) {}
 
     /** Maps a row with one template. The template is null if the resident has no consent records. */
-    private record Row(ResidentId id,
+    private record Row(
+            ResidentId id,
             boolean followed,
             int remaining,
             @Nullable Instant until,
@@ -109,7 +111,8 @@ public class MessageQuota {
     public Mono<Void> openWindow(ResidentId resident, MessagingWindow window, Instant at) {
         return window == MessagingWindow.NONE
                 ? Mono.empty()
-                : sql.write(OPEN_WINDOW, new Window(resident, window.code(), at.plus(window.window()), window.messages()));
+                : sql.write(
+                        OPEN_WINDOW, new Window(resident, window.code(), at.plus(window.window()), window.messages()));
     }
 
     /** Records that the resident accepted one more message with a template, or refused the template. */

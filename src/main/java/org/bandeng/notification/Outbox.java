@@ -78,9 +78,25 @@ public class Outbox {
     private final Sinks.Many<Priority> wakeUps = Sinks.many().unicast().onBackpressureBuffer();
 
     /** A message and its delivery, as they are stored. */
-    record Row(ResidentId resident, OutgoingMessage.Author author, @Nullable StaffId staff, String kind, String text,
-            @Nullable String choices, String notice, String facts, boolean aiMade, @Nullable Long media, @Nullable Long ticket,
-            @Nullable Integer version, @Nullable Long replyTo, boolean important, int reserve, boolean urgent, Instant at, Instant due) {}
+    record Row(
+            ResidentId resident,
+            OutgoingMessage.Author author,
+            @Nullable StaffId staff,
+            String kind,
+            String text,
+            @Nullable String choices,
+            String notice,
+            String facts,
+            boolean aiMade,
+            @Nullable Long media,
+            @Nullable Long ticket,
+            @Nullable Integer version,
+            @Nullable Long replyTo,
+            boolean important,
+            int reserve,
+            boolean urgent,
+            Instant at,
+            Instant due) {}
 
     private record Release(ResidentId resident, boolean pushes, Instant at) {}
 
@@ -91,10 +107,25 @@ public class Outbox {
     public Mono<Void> put(OutgoingMessage message) {
         OutgoingMessage.Options options = message.options();
         Instant now = Instant.now(clock);
-        Row row = new Row(message.resident(), message.author(), message.staff(), message.kind(), message.text(),
-                message.storedChoices(), options.notice(), json.writeValueAsString(options.facts()), options.aiMade(),
-                options.media(), options.ticketId(), options.version(), options.replyTo(), options.important(),
-                message.priority().reserve(), message.priority() == Priority.URGENT, now, now.plus(message.delay()));
+        Row row = new Row(
+                message.resident(),
+                message.author(),
+                message.staff(),
+                message.kind(),
+                message.text(),
+                message.storedChoices(),
+                options.notice(),
+                json.writeValueAsString(options.facts()),
+                options.aiMade(),
+                options.media(),
+                options.ticketId(),
+                options.version(),
+                options.replyTo(),
+                options.important(),
+                message.priority().reserve(),
+                message.priority() == Priority.URGENT,
+                now,
+                now.plus(message.delay()));
         return sql.write(PUT, row).then(message.delay().isZero() ? wakeRelay(message.priority()) : Mono.empty());
     }
 
@@ -206,8 +237,7 @@ public class Outbox {
     public Mono<Void> sendAgain(ResidentId resident, long messageId) {
         return sql.execute("""
                 update delivery set status = 'pending', due_at = $3, attempts = 0, template_id = null, template_since = null
-                where message_id = $2 and resident_id = $1 and status in ('failed', 'unconfirmed', 'held')""", resident, messageId, clock.instant())
-                .then(wakeRelay(Priority.URGENT));
+                where message_id = $2 and resident_id = $1 and status in ('failed', 'unconfirmed', 'held')""", resident, messageId, clock.instant()).then(wakeRelay(Priority.URGENT));
     }
 
     /** Makes all scheduled retries due now, after an outage has ended. */
@@ -217,7 +247,6 @@ public class Outbox {
                         clock.instant())
                 .then(wakeRelay(Priority.URGENT));
     }
-
 
     /** Wakes the relay after the commit, or at once if there is no transaction. */
     private Mono<Void> wakeRelay(Priority priority) {

@@ -105,7 +105,8 @@ public class OutboxRelay implements SmartLifecycle {
     }
 
     private Flux<PendingMessage> claimAllUrgent() {
-        return recover().then(batchOf(queue.claimUrgent(BATCH_SIZE)))
+        return recover()
+                .then(batchOf(queue.claimUrgent(BATCH_SIZE)))
                 .repeat()
                 .takeUntil(batch -> batch.size() < BATCH_SIZE)
                 .concatMapIterable(batch -> batch, 1);
@@ -115,10 +116,11 @@ public class OutboxRelay implements SmartLifecycle {
     Mono<Void> drain() {
         // Avoid recursion: under steady load there is always more to send, and each call would keep the previous one in
         // memory.
-        return recover().thenMany(batchOf(queue.claimOrdinary(BATCH_SIZE))
-                .delayUntil(batch -> Flux.fromIterable(batch).flatMap(sender::send))
-                .repeat()
-                .takeUntil(List::isEmpty))
+        return recover()
+                .thenMany(batchOf(queue.claimOrdinary(BATCH_SIZE))
+                        .delayUntil(batch -> Flux.fromIterable(batch).flatMap(sender::send))
+                        .repeat()
+                        .takeUntil(List::isEmpty))
                 .then();
     }
 

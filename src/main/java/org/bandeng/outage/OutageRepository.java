@@ -26,7 +26,8 @@ public class OutageRepository implements OutageSource, PlaceListener {
 
     private final Sql sql;
     private final Clock clock;
-    private final OpenActivities<Outage> open = new OpenActivities<>(() -> query(ALL + "and status = 'open' order by starts_at, id"));
+    private final OpenActivities<Outage> open =
+            new OpenActivities<>(() -> query(ALL + "and status = 'open' order by starts_at, id"));
 
     /** A resident whom the bot has told of an outage, with the latest time. */
     public record Enquirer(ResidentId resident, Instant at) {}

@@ -121,7 +121,8 @@ public class DialogUpdater {
         // New files come first, because the others may call them.
         Set<String> added = new TreeSet<>(plan.after().keySet());
         added.removeAll(plan.before().keySet());
-        added.forEach(file -> DialogFileStore.save(layout.path(file), plan.after().getOrDefault(file, "")));
+        added.forEach(
+                file -> DialogFileStore.save(layout.path(file), plan.after().getOrDefault(file, "")));
         Set<String> replaced = new TreeSet<>(plan.before().keySet());
         replaced.removeIf(
                 file -> plan.before().getOrDefault(file, "").equals(plan.after().get(file)));

@@ -102,8 +102,9 @@ public class AccountSteps {
     }
 
     private Step verification() {
-        String name =
-                VerificationFile.stored(settings, VerificationFile.WECHAT).map(VerificationFile::name).orElse("");
+        String name = VerificationFile.stored(settings, VerificationFile.WECHAT)
+                .map(VerificationFile::name)
+                .orElse("");
         return Step.of("verification", !name.isEmpty(), name, ADDRESS + "#verification");
     }
 

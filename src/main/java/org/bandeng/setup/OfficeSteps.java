@@ -130,8 +130,9 @@ public class OfficeSteps {
         Routing routing = dialogs.release().config(Routing.class);
         TradePolicy policy = TradePolicy.anywhere(routing, roles);
         String open = dialogs.scripts().ticketScripts().stream()
-                .filter(script -> RequestKind.in(script.name()).stream()
-                        .anyMatch(kind -> routing.trades().getOrDefault(kind.id(), policy.usualFor(kind)).isEmpty()))
+                .filter(script -> RequestKind.in(script.name()).stream().anyMatch(kind -> routing.trades()
+                        .getOrDefault(kind.id(), policy.usualFor(kind))
+                        .isEmpty()))
                 .map(Script::title)
                 .collect(Collectors.joining("、"));
         Step step = Step.of("trades", true, open, "/inbox/routing#table-trades");
@@ -142,7 +143,9 @@ public class OfficeSteps {
     }
 
     private static Step register(List<Place> doors, Map<PlaceId, Long> flatsByDoor) {
-        long count = doors.stream().mapToLong(door -> flatsByDoor.getOrDefault(door.id(), 0L)).sum();
+        long count = doors.stream()
+                .mapToLong(door -> flatsByDoor.getOrDefault(door.id(), 0L))
+                .sum();
         return Step.of("register", count > 0, count, "/inbox/households");
     }
 

@@ -62,7 +62,8 @@ public class DraftService {
                                     .toList(),
                             Stream.concat(
                                             report.notes().stream()
-                                                    .filter(note -> note.file().endsWith("/" + file) && !unfinished.contains(note)),
+                                                    .filter(note -> note.file().endsWith("/" + file)
+                                                            && !unfinished.contains(note)),
                                             script.stream()
                                                     .flatMap(found -> ScriptWarnings.of(found, release).stream()))
                                     .toList(),
@@ -214,7 +215,8 @@ public class DraftService {
     public Mono<Void> updateStories(DialogRelease before) {
         return places.directory()
                 .publishOn(Schedulers.boundedElastic())
-                .doOnNext(own -> rewrite(new StoryUpdater(before, dialogs.release(), List.of(FileDirectory.demo(), own))))
+                .doOnNext(
+                        own -> rewrite(new StoryUpdater(before, dialogs.release(), List.of(FileDirectory.demo(), own))))
                 .then();
     }
 

@@ -41,13 +41,16 @@ public final class LoadedTickets {
     }
 
     synchronized Optional<StoredTicket> find(Predicate<Ticket> wanted) {
-        return tickets.values().stream().filter(each -> wanted.test(each.ticket())).findAny();
+        return tickets.values().stream()
+                .filter(each -> wanted.test(each.ticket()))
+                .findAny();
     }
 
     /** Returns the tickets that a resident has reported or follows, latest first; empty if some may be missing. */
     synchronized Optional<List<Ticket>> allOf(ResidentId resident) {
         return Optional.of(resident).filter(one -> one.equals(completeFor)).map(one -> tickets.values().stream()
-                .filter(each -> each.ticket().resident().equals(one) || each.followers().contains(one.value()))
+                .filter(each ->
+                        each.ticket().resident().equals(one) || each.followers().contains(one.value()))
                 .map(StoredTicket::ticket)
                 .sorted(Comparator.comparingLong(ticket -> -ticket.id().value()))
                 .toList());
@@ -55,13 +58,17 @@ public final class LoadedTickets {
 
     synchronized void apply(TicketEvent event) {
         StoredTicket before = add(new StoredTicket(event.ticket(), null, List.of(), null, ""));
-        before.lastEvent().ifPresent(earlierEvents.computeIfAbsent(event.ticket().id(), id -> new ArrayList<>())::add);
+        before.lastEvent()
+                .ifPresent(earlierEvents.computeIfAbsent(event.ticket().id(), id -> new ArrayList<>())::add);
         tickets.put(event.ticket().id(), before.after(event));
     }
 
     synchronized void addFollower(TicketId ticket, ResidentId resident) {
-        tickets.computeIfPresent(ticket, (id, stored) ->
-                stored.withFollowers(Stream.concat(stored.followers().stream(), Stream.of(resident.value())).toList()));
+        tickets.computeIfPresent(
+                ticket,
+                (id, stored) ->
+                        stored.withFollowers(Stream.concat(stored.followers().stream(), Stream.of(resident.value()))
+                                .toList()));
     }
 
     synchronized Optional<TicketEvent> eventBefore(Ticket ticket) {

@@ -14,7 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param rowVersion changes with every update of its row, also with those that are no event; empty if it is not stored yet
  */
 public record StoredTicket(
-        Ticket ticket, @Nullable Instant lateSince, @With List<Long> followers, @Nullable LastEvent last, String rowVersion) {
+        Ticket ticket,
+        @Nullable Instant lateSince,
+        @With List<Long> followers,
+        @Nullable LastEvent last,
+        String rowVersion) {
 
     /** Selects from the ticket {@code t}. The caller adds the condition. */
     public static final String SELECT = "select " + TicketRepository.COLUMNS + """
@@ -27,11 +31,13 @@ public record StoredTicket(
             """;
 
     /** A {@link TicketEvent} without its ticket. */
-    public record LastEvent(TicketAction action, Actor actor, @Nullable ChangeReason cause, String note, boolean isPrivate) {}
+    public record LastEvent(
+            TicketAction action, Actor actor, @Nullable ChangeReason cause, String note, boolean isPrivate) {}
 
     Optional<TicketEvent> lastEvent() {
         return Optional.ofNullable(last)
-                .map(event -> new TicketEvent(0, event.action, event.actor, ticket, event.cause, event.note, event.isPrivate));
+                .map(event -> new TicketEvent(
+                        0, event.action, event.actor, ticket, event.cause, event.note, event.isPrivate));
     }
 
     StoredTicket after(TicketEvent event) {

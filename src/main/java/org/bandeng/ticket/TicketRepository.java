@@ -44,7 +44,11 @@ public class TicketRepository {
             new Read<>(TicketNumber.class, StoredTicket.class, StoredTicket.SELECT + "where number = given.value");
 
     private static final Set<TicketStatus> TAKEN = EnumSet.of(
-            TicketStatus.ACCEPTED, TicketStatus.IN_PROGRESS, TicketStatus.WAITING, TicketStatus.RESOLVED, TicketStatus.CLOSED);
+            TicketStatus.ACCEPTED,
+            TicketStatus.IN_PROGRESS,
+            TicketStatus.WAITING,
+            TicketStatus.RESOLVED,
+            TicketStatus.CLOSED);
 
     private final Sql sql;
 
@@ -54,9 +58,9 @@ public class TicketRepository {
 
     Mono<StoredTicket> load(TicketNumber number) {
         return loaded(ticket -> ticket.number().equals(number))
-                .switchIfEmpty(sql.read(BY_NUMBER, number)
-                        .next()
-                        .flatMap(read -> LoadedTickets.current().map(all -> all.add(read)).defaultIfEmpty(read)));
+                .switchIfEmpty(sql.read(BY_NUMBER, number).next().flatMap(read -> LoadedTickets.current()
+                        .map(all -> all.add(read))
+                        .defaultIfEmpty(read)));
     }
 
     private static Mono<StoredTicket> loaded(Predicate<Ticket> wanted) {
@@ -104,7 +108,8 @@ public class TicketRepository {
                         from ticket where id = any(array(
                             select id from ticket where resident_id = $1
                             union select ticket_id from ticket_follower where resident_id = $1 order by 1 desc limit $2))
-                        order by id desc""", resident, limit).collectList())
+                        order by id desc""", resident, limit)
+                        .collectList())
                 .flatMapIterable(all -> all)
                 .take(limit);
     }
@@ -181,9 +186,12 @@ public class TicketRepository {
     public record Standing(boolean late, @Nullable StaffId assignee) {}
 
     public Mono<Standing> standing(TicketNumber number, Instant now) {
-        return load(number).map(stored -> new Standing(
-                stored.ticket().status().isOpen() && stored.firstMissed(now) != null,
-                TAKEN.contains(stored.ticket().status()) ? stored.ticket().assignee() : null));
+        return load(number)
+                .map(stored -> new Standing(
+                        stored.ticket().status().isOpen() && stored.firstMissed(now) != null,
+                        TAKEN.contains(stored.ticket().status())
+                                ? stored.ticket().assignee()
+                                : null));
     }
 
     /** Returns whether the latest words of a resident on the ticket came from a follower. */
@@ -234,7 +242,11 @@ public class TicketRepository {
     public Flux<ResidentId> followersOf(TicketId ticket) {
         return loaded(each -> each.id().equals(ticket))
                 .map(StoredTicket::followers)
-                .switchIfEmpty(sql.query(Long.class, "select resident_id from ticket_follower where ticket_id = $1 order by joined_at", ticket).collectList())
+                .switchIfEmpty(sql.query(
+                                Long.class,
+                                "select resident_id from ticket_follower where ticket_id = $1 order by joined_at",
+                                ticket)
+                        .collectList())
                 .flatMapIterable(ids -> ids)
                 .map(ResidentId::new);
     }
@@ -266,7 +278,8 @@ public class TicketRepository {
     public Mono<TicketEvent> eventBefore(Ticket ticket) {
         return LoadedTickets.current()
                 .flatMap(all -> Mono.justOrEmpty(all.eventBefore(ticket)))
-                .switchIfEmpty(sql.queryFirst(TicketEvent.class, EVENTS + "and e.version = $2", ticket.id(), ticket.version() - 1));
+                .switchIfEmpty(sql.queryFirst(
+                        TicketEvent.class, EVENTS + "and e.version = $2", ticket.id(), ticket.version() - 1));
     }
 
     /** Returns the tickets whose reminder or deadline is due, longest overdue first. */

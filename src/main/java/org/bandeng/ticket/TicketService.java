@@ -71,8 +71,12 @@ public class TicketService {
                             Actor.SYSTEM,
                             given.assignment().office())
                     .because(given.cause());
-            return transaction.transactional(assignmentPolicy.roles().workload()
-                    .whileOpening(given.assignment().assignee(), store.insert(ticket, given.assignment(), true, assignmentPolicy.now()))
+            return transaction.transactional(assignmentPolicy
+                    .roles()
+                    .workload()
+                    .whileOpening(
+                            given.assignment().assignee(),
+                            store.insert(ticket, given.assignment(), true, assignmentPolicy.now()))
                     .delayUntil(dispatched -> recordEvent(dispatched.beforeDispatch(first), open))
                     .delayUntil(dispatched -> recordEvent(dispatched, dispatch)));
         });
@@ -188,8 +192,13 @@ public class TicketService {
     public Mono<Ticket> join(TicketNumber number, ResidentId neighbour, String note) {
         return transaction.transactional(lockAndLoad(number)
                 .filter(ticket -> ticket.allows(TicketAction.JOIN))
-                .flatMap(ticket -> tickets.followersOf(ticket.id()).hasElement(neighbour).flatMap(follows -> follows
- ? Mono.just(ticket) : store.follow(ticket.id(), neighbour, now()).then(apply(ticket, TicketCommand.of(TicketAction.JOIN, Actor.NEIGHBOUR, note))))));
+                .flatMap(ticket -> tickets.followersOf(ticket.id())
+                        .hasElement(neighbour)
+                        .flatMap(follows -> follows
+                                ? Mono.just(ticket)
+                                : store.follow(ticket.id(), neighbour, now())
+                                        .then(apply(
+                                                ticket, TicketCommand.of(TicketAction.JOIN, Actor.NEIGHBOUR, note))))));
     }
 
     /** Reassigns the tickets that a staff member may no longer handle. Those that cannot be reassigned are escalated at their deadline. */
@@ -247,7 +256,8 @@ public class TicketService {
     Mono<Ticket> lockAndLoad(TicketNumber number) {
         return tickets.load(number).flatMap(read -> LoadedTickets.current()
                 .flatMap(collecting -> store.requireUnchanged(read).thenReturn(read.ticket()))
-                .switchIfEmpty(Mono.defer(() -> residents.lock(read.ticket().resident()).then(tickets.byNumber(number)))));
+                .switchIfEmpty(Mono.defer(
+                        () -> residents.lock(read.ticket().resident()).then(tickets.byNumber(number)))));
     }
 
     /** Validates and executes a command. Illegal actions are refused before any assignee is looked up. */
@@ -387,7 +397,9 @@ public class TicketService {
     }
 
     private Mono<Ticket> save(Ticket next, TicketCommand ticketCommand) {
-        return store.update(next, ticketCommand.action()).then(recordEvent(next, ticketCommand)).thenReturn(next);
+        return store.update(next, ticketCommand.action())
+                .then(recordEvent(next, ticketCommand))
+                .thenReturn(next);
     }
 
     private Lifecycle lifecycle() {
@@ -395,7 +407,8 @@ public class TicketService {
     }
 
     private Mono<Void> recordEvent(Ticket ticket, TicketCommand command) {
-        TicketEvent event = new TicketEvent(0, command.action(), command.actor(), ticket, command.cause(), command.note(), command.isPrivate());
+        TicketEvent event = new TicketEvent(
+                0, command.action(), command.actor(), ticket, command.cause(), command.note(), command.isPrivate());
         return store.append(event)
                 .thenMany(Flux.fromIterable(listeners).concatMap(listener -> listener.onEvent(ticket, event)))
                 .then();

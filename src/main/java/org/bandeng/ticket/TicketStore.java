@@ -34,7 +34,9 @@ class TicketStore {
             given.proposal_side, given.proposal_start, given.proposal_end, nullif(assignment_limit_at, assignment_resolve_by)""";
 
     private static final Read<Reservation, Serials> RESERVE = new Read<>(
-            Reservation.class, Serials.class, "select nextval('ticket_id_seq') as id, nextval('ticket_serial') as serial, given.token");
+            Reservation.class,
+            Serials.class,
+            "select nextval('ticket_id_seq') as id, nextval('ticket_serial') as serial, given.token");
 
     private static final Write<Version> INSERT = Write.change(Version.class, """
             insert into ticket (id, number, resident_id, summary, words, urgent, plate, bay, charger, version, opened_at, updated_at, %s)
@@ -62,7 +64,8 @@ class TicketStore {
                 select 1 from resident r join ticket t on t.resident_id = r.id
                 where t.id = seen.ticket and t.xmin::text = seen.row_version for no key update skip locked)""");
 
-    private static final Write<Follower> FOLLOW = Write.change(Follower.class,
+    private static final Write<Follower> FOLLOW = Write.change(
+            Follower.class,
             "insert into ticket_follower (ticket_id, resident_id, joined_at) select ticket, resident, at from given");
 
     private final Sql sql;
@@ -75,7 +78,13 @@ class TicketStore {
 
     private record Version(Ticket ticket, TicketAction action) {}
 
-    private record Event(Ticket ticket, String type, Actor actor, @Nullable String cause, String note, boolean isPrivate) {}
+    private record Event(
+            Ticket ticket,
+            String type,
+            Actor actor,
+            @Nullable String cause,
+            String note,
+            boolean isPrivate) {}
 
     private record Seen(TicketId ticket, String rowVersion) {}
 
@@ -83,7 +92,9 @@ class TicketStore {
 
     /** Makes the caller's unit of work fail if the ticket changes, or its reporter is locked, before the unit is stored. */
     Mono<Void> requireUnchanged(StoredTicket read) {
-        return read.rowVersion().isEmpty() ? Mono.empty() : sql.write(UNCHANGED, new Seen(read.ticket().id(), read.rowVersion()));
+        return read.rowVersion().isEmpty()
+                ? Mono.empty()
+                : sql.write(UNCHANGED, new Seen(read.ticket().id(), read.rowVersion()));
     }
 
     /** Returns everybody assigned to the ticket since it reached its current level or was reopened. */
@@ -111,12 +122,29 @@ class TicketStore {
     Mono<Ticket> insert(NewTicket ticket, Assignment assignment, boolean dispatched, Instant now) {
         return sql.read(RESERVE, new Reservation(reservations.incrementAndGet()))
                 .single()
-                .map(serials -> new Ticket(serials.id, TicketNumber.ofSerial(serials.serial), ticket.resident(), ticket.category(),
-                        ticket.title(), ticket.summary(), ticket.words(), ticket.place(), ticket.placeText(), ticket.parking(),
-                        ticket.urgent(), dispatched ? TicketStatus.DISPATCHED : TicketStatus.OPENED,
-                        dispatched ? assignment : assignment.withAssignee(null), null, null,
+                .map(serials -> new Ticket(
+                        serials.id,
+                        TicketNumber.ofSerial(serials.serial),
+                        ticket.resident(),
+                        ticket.category(),
+                        ticket.title(),
+                        ticket.summary(),
+                        ticket.words(),
+                        ticket.place(),
+                        ticket.placeText(),
+                        ticket.parking(),
+                        ticket.urgent(),
+                        dispatched ? TicketStatus.DISPATCHED : TicketStatus.OPENED,
+                        dispatched ? assignment : assignment.withAssignee(null),
+                        null,
+                        null,
                         new Labels(ticket.today() ? Labels.Priority.TODAY : Labels.Priority.NORMAL, List.of()),
-                        null, null, null, dispatched ? 2 : 1, now, now))
+                        null,
+                        null,
+                        null,
+                        dispatched ? 2 : 1,
+                        now,
+                        now))
                 .delayUntil(opened -> sql.write(INSERT, new Version(opened, TicketAction.OPEN)));
     }
 
@@ -134,11 +162,14 @@ class TicketStore {
 
     Mono<Void> append(TicketEvent event) {
         String cause = event.cause() == null ? null : event.cause().code();
-        Event row = new Event(event.ticket(), event.action().code(), event.actor(), cause, event.note(), event.isPrivate());
+        Event row =
+                new Event(event.ticket(), event.action().code(), event.actor(), cause, event.note(), event.isPrivate());
         return LoadedTickets.current()
                 .doOnNext(all -> all.apply(event))
                 .then(sql.write(APPEND, row))
-                .onErrorMap(DuplicateKeyException.class, taken -> new TicketChangedException(event.ticket().number()));
+                .onErrorMap(
+                        DuplicateKeyException.class,
+                        taken -> new TicketChangedException(event.ticket().number()));
     }
 
     /** Adds the merged ticket's reporter and followers as followers of the target. */
@@ -184,6 +215,4 @@ class TicketStore {
         return sql.queryFirst(
                 Instant.class, "select planned_for from ticket where id = $1 and planned_for is not null", ticket);
     }
-
-
 }

@@ -162,7 +162,7 @@ public class ApiCircuitBreaker {
         log.error("WeChat is closed for {} for {}", what, how, problem);
         return redis.opsForValue()
                 .set(blockKey(what), String.valueOf(problem.getMessage()), how)
-.doOnNext(stored -> open.clear())
+                .doOnNext(stored -> open.clear())
                 .then(recordProblem(what, problem));
     }
 

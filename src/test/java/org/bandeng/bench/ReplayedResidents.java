@@ -19,10 +19,11 @@ final class ReplayedResidents {
             List.of("请看一下", "麻烦了", "好几天了", "快来人吧", "请处理", "昨天就这样", "帮忙看看", "邻居也说了", "辛苦安排下", "挺长时间了", "早上发现的");
     private static final List<String> FOLLOW_UPS = List.of("谢谢", "查进度", "好的，辛苦了", "怎么还没人来，催一下", "行，等你们消息");
 
-    private static final List<String> REPORTS = shuffled(DialogRelease.read(Path.of("dialogs").toAbsolutePath()).scripts().ticketScripts().stream()
-            .filter(script -> script.asksForPlace() && !script.head().interrupts())
-            .flatMap(script -> script.head().examples().stream())
-            .toList());
+    private static final List<String> REPORTS =
+            shuffled(DialogRelease.read(Path.of("dialogs").toAbsolutePath()).scripts().ticketScripts().stream()
+                    .filter(script -> script.asksForPlace() && !script.head().interrupts())
+                    .flatMap(script -> script.head().examples().stream())
+                    .toList());
 
     private final List<String> places;
     private final AtomicInteger begun = new AtomicInteger();
@@ -51,7 +52,8 @@ final class ReplayedResidents {
         }
         String reply = webhook.post(resident, (i % 4 == 1 ? "" : pick(places, i) + " ") + report(i));
         for (int answers = 0; answers < MAX_ANSWERS && !Replies.isReceipt(reply); answers++) {
-            reply = webhook.post(resident, reply.contains("一起关注") ? "不是" : reply.contains("\n1") ? "1" : pick(places, i));
+            reply = webhook.post(
+                    resident, reply.contains("一起关注") ? "不是" : reply.contains("\n1") ? "1" : pick(places, i));
         }
         if (i % 4 >= 2) {
             webhook.post(resident, pick(FOLLOW_UPS, i));

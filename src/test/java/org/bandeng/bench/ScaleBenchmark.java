@@ -108,7 +108,13 @@ public final class ScaleBenchmark {
         long[] measured = LongStream.of(millis).skip(WARM_UPS).sorted().toArray();
         System.out.printf(
                 "%s: median %d ms, slowest %d ms, first %d ms; processor time: Java %d ms, PostgreSQL %d ms; load %.1f%n",
-                name, measured[RUNS / 2], measured[RUNS - 1], millis[0], used.java() / millis.length, used.postgreSql() / millis.length, load());
+                name,
+                measured[RUNS / 2],
+                measured[RUNS - 1],
+                millis[0],
+                used.java() / millis.length,
+                used.postgreSql() / millis.length,
+                load());
     }
 
     /** Reads a megabyte, stalls, and reads the rest into a file. Notes the live heap after every eight megabytes. */

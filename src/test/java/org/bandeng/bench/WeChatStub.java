@@ -15,8 +15,8 @@ final class WeChatStub {
     private final DisposableServer server = HttpServer.create()
             .host("127.0.0.1")
             .port(0)
-            .handle((request, response) -> response.header("Content-Type", "application/json")
-                    .sendString(Mono.just(answer(request.uri()))))
+            .handle((request, response) ->
+                    response.header("Content-Type", "application/json").sendString(Mono.just(answer(request.uri()))))
             .bindNow();
 
     private String answer(String uri) {

@@ -86,7 +86,10 @@ public final class WebhookBenchmark implements Callable<Integer> {
         if (parts.contains(Part.OLD)) {
             List<Part> repeated =
                     chosen.stream().filter(part -> part != Part.CONVERSATIONS).toList();
-            compare("old tickets / none", run(new Build("old-tickets", script, jar), oldTickets, flags, repeated), today);
+            compare(
+                    "old tickets / none",
+                    run(new Build("old-tickets", script, jar), oldTickets, flags, repeated),
+                    today);
         }
         return 0;
     }
@@ -106,7 +109,8 @@ public final class WebhookBenchmark implements Callable<Integer> {
                 } else {
                     load.saturate(scenario, Duration.ofSeconds(warmUpSeconds));
                     settle();
-                    results.put(part, measure(name, program, () -> load.saturate(scenario, Duration.ofSeconds(seconds))));
+                    results.put(
+                            part, measure(name, program, () -> load.saturate(scenario, Duration.ofSeconds(seconds))));
                 }
             }
         }

@@ -46,7 +46,8 @@ class TextPatternTest {
 
     @Provide
     Arbitrary<String> expressions() {
-        String all = "号 楼 5 ] . $ \\s \\d \\| \\p{IsHan} [0-9] [^号] [-楼|] [\\s-] [\\]a] [a[号]] [a-z&&[^b]] (?<=号) (?<!楼)";
+        String all =
+                "号 楼 5 ] . $ \\s \\d \\| \\p{IsHan} [0-9] [^号] [-楼|] [\\s-] [\\]a] [a[号]] [a-z&&[^b]] (?<=号) (?<!楼)";
         Arbitrary<String> atoms = Arbitraries.of(all.split(" ", -1));
         Arbitrary<String> groups = Combinators.combine(
                         Arbitraries.of("(", "(?:", "(?=", "(?!", "(?>"), alternativesOf(atoms))

@@ -23,13 +23,18 @@ class DirectoryCacheIT {
     private final TestProgram program = TestEnvironment.program();
 
     /** The shared program's pool has no second connection for a reader beside a transaction. */
-    private final ConnectionFactory connections = program.bean(ConnectionPool.class).unwrap();
+    private final ConnectionFactory connections =
+            program.bean(ConnectionPool.class).unwrap();
 
     private final Sql sql = new Sql(DatabaseClient.create(connections));
     private final DirectoryCache cache = new DirectoryCache(sql);
-    private final StaffRepository staff = new StaffRepository(sql, program.bean(Secrets.class), Clock.systemUTC(), cache);
-    private final TransactionalOperator transaction = TransactionalOperator.create(new R2dbcTransactionManager(connections));
-    private final StaffId wu = staff.add("wu" + System.nanoTime(), "吴敏", StaffMember.Role.VIEWER, "{noop}x").block().id();
+    private final StaffRepository staff =
+            new StaffRepository(sql, program.bean(Secrets.class), Clock.systemUTC(), cache);
+    private final TransactionalOperator transaction =
+            TransactionalOperator.create(new R2dbcTransactionManager(connections));
+    private final StaffId wu = staff.add("wu" + System.nanoTime(), "吴敏", StaffMember.Role.VIEWER, "{noop}x")
+            .block()
+            .id();
     private final Mono<StaffMember.Role> role = staff.find(wu).map(StaffMember::role);
 
     @AfterEach
@@ -41,14 +46,22 @@ class DirectoryCacheIT {
     void othersSeeAChangeWithItsCommit() {
         Mono<StaffMember.Role> outside = role.contextWrite(inside -> Context.empty());
 
-        assertThat(transaction.transactional(staff.changeRole(wu, StaffMember.Role.HANDLER).thenMany(Flux.concat(role, outside, role))).collectList().block())
+        assertThat(transaction
+                        .transactional(staff.changeRole(wu, StaffMember.Role.HANDLER)
+                                .thenMany(Flux.concat(role, outside, role)))
+                        .collectList()
+                        .block())
                 .containsExactly(StaffMember.Role.HANDLER, StaffMember.Role.VIEWER, StaffMember.Role.HANDLER);
         assertThat(role.block()).isEqualTo(StaffMember.Role.HANDLER);
     }
 
     @Test
     void nobodySeesARolledBackChange() {
-        transaction.execute(open -> staff.changeRole(wu, StaffMember.Role.HANDLER).then(role).doOnNext(seen -> open.setRollbackOnly())).blockLast();
+        transaction
+                .execute(open -> staff.changeRole(wu, StaffMember.Role.HANDLER)
+                        .then(role)
+                        .doOnNext(seen -> open.setRollbackOnly()))
+                .blockLast();
 
         assertThat(role.block()).isEqualTo(StaffMember.Role.VIEWER);
     }
@@ -56,7 +69,9 @@ class DirectoryCacheIT {
     @Test
     void pollNoticesAnotherInstancesChange() {
         cache.poll().then(role).block();
-        program.bean(Sql.class).execute("update staff set role = 'handler' where id = $1", wu).block();
+        program.bean(Sql.class)
+                .execute("update staff set role = 'handler' where id = $1", wu)
+                .block();
 
         assertThat(cache.poll().then(role).block()).isEqualTo(StaffMember.Role.HANDLER);
     }

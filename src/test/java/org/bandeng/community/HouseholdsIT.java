@@ -362,7 +362,8 @@ class HouseholdsIT {
         assertThat(page(ticket).select("#contact").text()).startsWith("罗素珍").contains("101", "高龄", earlier + " ");
         assertThat(page(ticket + "/panel").text()).contains("罗素珍", "高龄");
         assertThat(admin.get("/inbox/tickets.csv").body()).contains("罗素珍");
-        for (Clerk other : List.of(loggedIn(StaffMember.Role.HANDLER, "听涛苑2栋"), loggedIn(StaffMember.Role.VIEWER, "听涛苑"))) {
+        for (Clerk other :
+                List.of(loggedIn(StaffMember.Role.HANDLER, "听涛苑2栋"), loggedIn(StaffMember.Role.VIEWER, "听涛苑"))) {
             assertThat(other.get(ticket).body()).contains("垃圾").doesNotContain("罗素珍", "高龄", "tickets/" + earlier);
         }
 
@@ -376,7 +377,9 @@ class HouseholdsIT {
         TestResident reporter = livingAt("望江苑2栋1单元202");
         TicketNumber number = reporter.reports("望江苑2栋楼下我的车位B区23号被宁A70315占了");
         String ticket = "/inbox/tickets/" + number;
-        assertThat(page(ticket).select("#car-owners").text()).contains("马国栋", "13900007031").containsOnlyOnce("许文静");
+        assertThat(page(ticket).select("#car-owners").text())
+                .contains("马国栋", "13900007031")
+                .containsOnlyOnce("许文静");
 
         assertThat(asksToMove(ticket)).doesNotContain("problem");
 
@@ -388,7 +391,8 @@ class HouseholdsIT {
         assertThat(page("/inbox/audit").select("tbody").text()).contains("请车主挪车", "望江苑1栋1单元101");
 
         // As when WeChat reports that an accepted message did not arrive.
-        program.rows("update delivery set status = 'held' where message_id = (select max(id) from message where notice = 'move-car') returning 1");
+        program.rows(
+                "update delivery set status = 'held' where message_id = (select max(id) from message where notice = 'move-car') returning 1");
         push(reporter, "还没有联系上");
     }
 
@@ -401,18 +405,23 @@ class HouseholdsIT {
             TestEnvironment.weChat().answersSending(43004, "require subscribe");
             assertThat(asksToMove(ticket)).doesNotContain("problem");
             program.rows("update move_request set at = at - interval '3 minutes' returning 1");
-            await().untilAsserted(() -> assertThat(page(ticket).select("#car-owners").text()).contains("没能确认送到"));
+            await().untilAsserted(() ->
+                    assertThat(page(ticket).select("#car-owners").text()).contains("没能确认送到"));
         } finally {
             TestEnvironment.weChat().works();
         }
-        String told = "select content from message where content like '%车主%' and resident_id = " + resident(reporter).id().value();
+        String told = "select content from message where content like '%车主%' and resident_id = "
+                + resident(reporter).id().value();
         assertThat(program.rows(told)).isEmpty();
 
         asksToMove(ticket, "called=true");
 
         assertThat(program.rows(told)).singleElement().asString().contains("已经联系上车主");
-        program.bean(ResidentRepository.class).scheduleErasure(resident(reporter).id(), Instant.EPOCH).block();
-        await().until(() -> program.rows("select 1 from move_request where plate = '宁A70316'").isEmpty());
+        program.bean(ResidentRepository.class)
+                .scheduleErasure(resident(reporter).id(), Instant.EPOCH)
+                .block();
+        await().until(() -> program.rows("select 1 from move_request where plate = '宁A70316'")
+                .isEmpty());
     }
 
     @Test
@@ -425,9 +434,15 @@ class HouseholdsIT {
         program.bean(OccupantRepository.class).initialize().block();
 
         assertThat(asksToMove(ticket)).as("an unverified resident").contains("owner-unreachable");
-        assertThat(loggedIn(StaffMember.Role.HANDLER, "栖霞苑").get(ticket).body()).contains("韩立群", "139****7032").doesNotContain("13900007032");
-        assertThat(loggedIn(StaffMember.Role.DISPATCHER, "栖霞苑2栋").get(ticket).body()).contains("没有这辆车").doesNotContain("韩立群");
-        assertThat(loggedIn(StaffMember.Role.VIEWER, "栖霞苑").get(ticket).body()).contains("乱停").doesNotContain("韩立群", "宁A70317");
+        assertThat(loggedIn(StaffMember.Role.HANDLER, "栖霞苑").get(ticket).body())
+                .contains("韩立群", "139****7032")
+                .doesNotContain("13900007032");
+        assertThat(loggedIn(StaffMember.Role.DISPATCHER, "栖霞苑2栋").get(ticket).body())
+                .contains("没有这辆车")
+                .doesNotContain("韩立群");
+        assertThat(loggedIn(StaffMember.Role.VIEWER, "栖霞苑").get(ticket).body())
+                .contains("乱停")
+                .doesNotContain("韩立群", "宁A70317");
     }
 
     @Test
@@ -476,9 +491,12 @@ class HouseholdsIT {
     }
 
     private TestResident carOwner(String compound, String plate) throws Exception {
-        imports("住址,姓名,电话,车牌,车位\n" + compound + "1栋1单元101,马国栋,13900007031," + plate + ",\n" + compound + "2栋1单元202,许文静,,,B-023\n");
+        imports("住址,姓名,电话,车牌,车位\n" + compound + "1栋1单元101,马国栋,13900007031," + plate + ",\n" + compound
+                + "2栋1单元202,许文静,,,B-023\n");
         TestResident owner = livingAt(compound + "1栋1单元101");
-        program.bean(PhoneContacts.class).update(resident(owner).id(), "", "13900007031").block();
+        program.bean(PhoneContacts.class)
+                .update(resident(owner).id(), "", "13900007031")
+                .block();
         return owner;
     }
 

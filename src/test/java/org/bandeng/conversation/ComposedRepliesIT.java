@@ -192,7 +192,15 @@ class ComposedRepliesIT extends TownStories {
     }
 
     private MessageContext context(String text) {
-        Arrival arrival = program.bean(ArrivalSource.class).lookUp(new InboundMessage(new OpenId(resident.openId()), "", "unsent", clock.instant(), MessagingWindow.MESSAGE, new InboundMessage.Content.Text(text, ""))).block();
+        Arrival arrival = program.bean(ArrivalSource.class)
+                .lookUp(new InboundMessage(
+                        new OpenId(resident.openId()),
+                        "",
+                        "unsent",
+                        clock.instant(),
+                        MessagingWindow.MESSAGE,
+                        new InboundMessage.Content.Text(text, "")))
+                .block();
         DialogRelease release = program.bean(PublishedDialogs.class).release();
         MessageReader reader = new MessageReader(
                 release.understanding(),

@@ -50,27 +50,40 @@ class RoundTripsIT {
         @Bean
         static ConnectionFactoryOptionsBuilderCustomizer throughProxy() {
             return options -> {
-                postgreSql = new DisconnectableProxy((Integer) options.build().getRequiredValue(ConnectionFactoryOptions.PORT));
+                postgreSql = new DisconnectableProxy(
+                        (Integer) options.build().getRequiredValue(ConnectionFactoryOptions.PORT));
                 options.option(ConnectionFactoryOptions.PORT, postgreSql.port());
             };
         }
 
         @Bean
         static ClientResourcesBuilderCustomizer countingCommands() {
-            return resources -> resources.commandLatencyRecorder((local, remote, type, first, complete) -> REDIS_COMMANDS.incrementAndGet());
+            return resources -> resources.commandLatencyRecorder(
+                    (local, remote, type, first, complete) -> REDIS_COMMANDS.incrementAndGet());
         }
     }
 
     @BeforeAll
     static void startAnOfficeWithStaff() throws Exception {
-        program = TestProgram.start(PreparedData.directory(), List.of(Counters.class), TestEnvironment.arguments("--bandeng.job-interval=1h"));
+        program = TestProgram.start(
+                PreparedData.directory(),
+                List.of(Counters.class),
+                TestEnvironment.arguments("--bandeng.job-interval=1h"));
         // Sending is no part of a turn.
         program.bean(OutboxRelay.class).stop();
         program.bean(DirectoryImportService.class)
-                .importFiles(List.of(new DirectoryImportService.NamedFile("people.csv", "name,role,scope\n赵师傅,物业维修,幸福里\n")))
+                .importFiles(
+                        List.of(new DirectoryImportService.NamedFile("people.csv", "name,role,scope\n赵师傅,物业维修,幸福里\n")))
                 .block();
-        for (StaffMember member : program.bean(StaffRepository.class).findActive().toIterable()) {
-            assertThat(say(TestResident.of(program), "绑定 " + program.bean(LinkCodes.class).issue(member.id()).block())).contains("欢迎您");
+        for (StaffMember member :
+                program.bean(StaffRepository.class).findActive().toIterable()) {
+            assertThat(say(
+                            TestResident.of(program),
+                            "绑定 "
+                                    + program.bean(LinkCodes.class)
+                                            .issue(member.id())
+                                            .block()))
+                    .contains("欢迎您");
         }
     }
 
@@ -133,12 +146,14 @@ class RoundTripsIT {
         }
 
         List<String> replies = Flux.fromIterable(neighbours)
-                .flatMap(neighbour -> Mono.fromCallable(() -> say(neighbour, "是")).subscribeOn(Schedulers.boundedElastic()))
+                .flatMap(neighbour ->
+                        Mono.fromCallable(() -> say(neighbour, "是")).subscribeOn(Schedulers.boundedElastic()))
                 .collectList()
                 .block();
 
         assertThat(replies).allMatch(reply -> reply.contains("也告诉您"));
-        assertThat(program.rows("select version from ticket join ticket_follower on ticket_id = id where number = " + number))
+        assertThat(program.rows(
+                        "select version from ticket join ticket_follower on ticket_id = id where number = " + number))
                 .hasSize(12)
                 .containsOnly(Map.of("version", 14));
     }
@@ -152,8 +167,15 @@ class RoundTripsIT {
         postgreSql.loseAnswer(4);
 
         assertThat(say(resident, "3号楼2单元")).contains("登记好了");
-        assertThat(program.bean(ConversationLock.class).peek(new OpenId(resident.openId())).block().dialogState().top()).isNull();
-        assertThat(program.rows("select 1 from ticket join resident r on r.id = resident_id where open_id = '" + resident.openId() + "'")).hasSize(1);
+        assertThat(program.bean(ConversationLock.class)
+                        .peek(new OpenId(resident.openId()))
+                        .block()
+                        .dialogState()
+                        .top())
+                .isNull();
+        assertThat(program.rows("select 1 from ticket join resident r on r.id = resident_id where open_id = '"
+                        + resident.openId() + "'"))
+                .hasSize(1);
     }
 
     private static TestResident play(List<String> steps) throws Exception {
@@ -164,7 +186,7 @@ class RoundTripsIT {
                 case "NEIGHBOUR" -> resident = TestResident.of(program);
                 case "RESOLVED" -> {
                     Staff.wangFang(program).does(TicketAction.ACCEPT, TestResident.numberIn(reply), "");
-Staff.wangFang(program).does(TicketAction.RESOLVE, TestResident.numberIn(reply), "换了灯泡");
+                    Staff.wangFang(program).does(TicketAction.RESOLVE, TestResident.numberIn(reply), "换了灯泡");
                     program.rows("update delivery set status = 'sent'");
                 }
                 default -> reply = say(resident, step);
@@ -176,6 +198,7 @@ Staff.wangFang(program).does(TicketAction.RESOLVE, TestResident.numberIn(reply),
     private static String say(TestResident resident, String words) throws Exception {
         long id = TestResident.nextMsgId();
         String picture = "<PicUrl>p</PicUrl><MediaId>m</MediaId><MsgId>" + id + "</MsgId>";
-        return resident.postsEncrypted(words.equals("PICTURE") ? resident.message("image", picture) : resident.text(words, id), KEY);
+        return resident.postsEncrypted(
+                words.equals("PICTURE") ? resident.message("image", picture) : resident.text(words, id), KEY);
     }
 }

@@ -64,9 +64,11 @@ class ReadThroughCacheTest {
     void unitsOfWorkShareOneLoad() {
         AtomicInteger started = new AtomicInteger();
         Sinks.One<Integer> answer = Sinks.one();
-        ReadThroughCache<String, Integer> slow = new ReadThroughCache<>(Duration.ofMinutes(1), key -> answer.asMono().doOnSubscribe(any -> started.incrementAndGet()));
+        ReadThroughCache<String, Integer> slow = new ReadThroughCache<>(
+                Duration.ofMinutes(1), key -> answer.asMono().doOnSubscribe(any -> started.incrementAndGet()));
         CompletableFuture<List<Integer>> values = Flux.range(0, 3)
-                .flatMap(i -> slow.get("places").contextWrite(context -> context.put(UnitOfWork.class, new UnitOfWork(unit -> Mono.empty()))))
+                .flatMap(i -> slow.get("places")
+                        .contextWrite(context -> context.put(UnitOfWork.class, new UnitOfWork(unit -> Mono.empty()))))
                 .collectList()
                 .toFuture();
 

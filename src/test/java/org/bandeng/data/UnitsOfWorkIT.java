@@ -19,9 +19,11 @@ class UnitsOfWorkIT {
 
     private record Entry(String name, int amount) {}
 
-    private static final Write<Entry> ADD = Write.change(Entry.class, "insert into ledger select name, amount from given");
+    private static final Write<Entry> ADD =
+            Write.change(Entry.class, "insert into ledger select name, amount from given");
     private static final Write<Entry> SCALE = Write.change(
-            Entry.class, "update ledger set amount = ledger.amount * given.amount from given where ledger.name = given.name");
+            Entry.class,
+            "update ledger set amount = ledger.amount * given.amount from given where ledger.name = given.name");
     private static final Write<Entry> EVEN = Write.check(Entry.class, "select unit from given where amount % 2 = 1");
     private static final Write<Entry> TOTAL = Write.last(
             Entry.class, "select unit, (select sum(amount) from ledger where name = given.name) as value from given");
@@ -49,20 +51,29 @@ class UnitsOfWorkIT {
                     String name = "n" + i;
                     Mono<Void> add = sql.write(ADD, new Entry(name, 1));
                     Mono<Void> scale = sql.write(SCALE, new Entry(name, 10));
-                    return run(name, i % 2 == 0 ? add.then(scale).then(scale) : scale.then(add).then(scale).then(add));
+                    return run(
+                            name,
+                            i % 2 == 0
+                                    ? add.then(scale).then(scale)
+                                    : scale.then(add).then(scale).then(add));
                 })
                 .collectList()
                 .block();
 
-        assertThat(totals).isEqualTo(IntStream.range(0, 40).mapToObj(i -> i % 2 == 0 ? 100L : 11L).toList());
-        assertThat((Long) program.value("select count(distinct xmin::text) from ledger")).isLessThan(40);
+        assertThat(totals)
+                .isEqualTo(IntStream.range(0, 40)
+                        .mapToObj(i -> i % 2 == 0 ? 100L : 11L)
+                        .toList());
+        assertThat((Long) program.value("select count(distinct xmin::text) from ledger"))
+                .isLessThan(40);
     }
 
     @Test
     void aRejectedUnitStoresNothingAndSparesTheOthers() {
         List<Long> totals = Flux.range(0, 6)
                 .map(i -> new Entry("n" + i, i))
-                .flatMapSequential(entry -> run(entry.name, sql.write(ADD, entry).then(sql.write(EVEN, entry))))
+                .flatMapSequential(
+                        entry -> run(entry.name, sql.write(ADD, entry).then(sql.write(EVEN, entry))))
                 .collectList()
                 .block();
 
@@ -72,7 +83,8 @@ class UnitsOfWorkIT {
 
     @Test
     void onlyTheUnitThatBreaksACommitIsTriedAgain() {
-        Flux<Long> totals = Flux.just(1, 2, -5, 3).flatMapSequential(amount -> run("n" + amount, sql.write(ADD, new Entry("n" + amount, amount))));
+        Flux<Long> totals = Flux.just(1, 2, -5, 3)
+                .flatMapSequential(amount -> run("n" + amount, sql.write(ADD, new Entry("n" + amount, amount))));
 
         assertThat(totals.toIterable()).containsExactly(1L, 2L, RETRIED, 3L);
     }
@@ -90,7 +102,8 @@ class UnitsOfWorkIT {
         AtomicBoolean announced = new AtomicBoolean();
         Mono<Void> work = sql.write(ADD, new Entry("a", 1))
                 .then(UnitOfWork.afterCommit(() -> announced.set(true)))
-                .then(sql.execute("update ledger set amount = 7").as(program.bean(TransactionalOperator.class)::transactional))
+                .then(sql.execute("update ledger set amount = 7")
+                        .as(program.bean(TransactionalOperator.class)::transactional))
                 .then(Mono.error(new IllegalStateException("broken")));
 
         assertThatThrownBy(run("a", work)::block).hasMessage("broken");
@@ -101,7 +114,9 @@ class UnitsOfWorkIT {
     @Test
     void aSwallowedRejectionStillRejects() {
         Entry odd = new Entry("a", 1);
-        Mono<Void> work = sql.write(EVEN, odd).then(sql.execute("select 1").onErrorComplete()).then(sql.write(ADD, odd));
+        Mono<Void> work = sql.write(EVEN, odd)
+                .then(sql.execute("select 1").onErrorComplete())
+                .then(sql.write(ADD, odd));
 
         assertThat(run("a", work).block()).isEqualTo(RETRIED);
         assertThat(stored()).isEqualTo(0L);

@@ -148,7 +148,9 @@ class NeighbourComplaintsIT {
                                 "sanitation",
                                 directory.place(complaint.place()).orElseThrow(),
                                 directory,
-                                complaint.words(), new TextAnalyses()).map(Ticket::number)
+                                complaint.words(),
+                                new TextAnalyses())
+                        .map(Ticket::number)
                         .block())
                 .isNotEqualTo(first);
         wangFang.does(TicketAction.WITHDRAW, first, "测试结束");

@@ -46,7 +46,9 @@ class OfficePagesIT {
         for (String link : manual.select("main section a").eachAttr("href")) {
             assertThat(page(link).text()).as(link).doesNotContain("??");
         }
-        assertThat(page("/inbox/faq/unanswered").select(".top-tabs [aria-current]").text())
+        assertThat(page("/inbox/faq/unanswered")
+                        .select(".top-tabs [aria-current]")
+                        .text())
                 .isEqualTo("没答上的问题");
     }
 
@@ -82,7 +84,8 @@ class OfficePagesIT {
         clerk.upload(page(step), step + "/verification", "file", Map.of("WW_verify_Zx81 (1).txt", "Zx81"));
 
         Clerk anybody = new Clerk(program);
-        assertThat(anybody.get(page(step).select("#served").attr("href")).body()).isEqualTo("Zx81");
+        assertThat(anybody.get(page(step).select("#served").attr("href")).body())
+                .isEqualTo("Zx81");
         assertThat(anybody.get("/MP_verify_Zx81.txt").statusCode()).isEqualTo(404);
     }
 }

@@ -22,7 +22,8 @@ class NearestExamplesTest {
             大型犬乱跑 | pets
             """)
     void aParaphraseGetsTheLabelOfItsMeaning(String sentence, String label) {
-        assertThat(examples.probabilities(sentence, new TextAnalyses()).get(label)).isGreaterThan(0.5);
+        assertThat(examples.probabilities(sentence, new TextAnalyses()).get(label))
+                .isGreaterThan(0.5);
     }
 
     @Test

@@ -184,7 +184,8 @@ class DeliveryPromiseIT {
                             "words",
                             options,
                             Duration.ZERO,
-                            Priority.NORMAL)).block();
+                            Priority.NORMAL))
+                    .block();
             return (Long) program.value("select max(id) from message where resident_id = " + resident.value());
         }
 

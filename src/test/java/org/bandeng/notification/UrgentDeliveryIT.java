@@ -234,7 +234,8 @@ class UrgentDeliveryIT extends TownStories {
 
     private static long put(OutgoingMessage message) {
         program.bean(Outbox.class).put(message).block();
-        return (Long) program.value("select max(id) from message where resident_id = " + message.resident().value());
+        return (Long) program.value("select max(id) from message where resident_id = "
+                + message.resident().value());
     }
 
     /** Leaves the rows of an instance that died during its call to WeChat. */

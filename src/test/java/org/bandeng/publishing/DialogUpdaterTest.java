@@ -39,9 +39,10 @@ class DialogUpdaterTest {
         assertThat(DialogFileStore.texts(folder)).isEqualTo(ShippedDialogs.texts());
         assertThat(folder.resolve("dialog.schema.json")).exists();
         Path ours = Path.of("dialogs");
-        assertThat(DialogFolder.files(ours)).filteredOn(DialogFileStore::isContent).allSatisfy(file -> assertThat(
-                        folder.resolve(ours.relativize(file)))
-                .exists());
+        assertThat(DialogFolder.files(ours))
+                .filteredOn(DialogFileStore::isContent)
+                .allSatisfy(file ->
+                        assertThat(folder.resolve(ours.relativize(file))).exists());
     }
 
     @Test

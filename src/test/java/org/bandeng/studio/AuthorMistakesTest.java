@@ -90,7 +90,10 @@ class AuthorMistakesTest {
     @Test
     void aFileWithTheWrongExtensionIsReported(@TempDir Path folder) throws IOException {
         Files.createFile(folder.resolve("locker.yml"));
-        assertThat(DialogFileStore.misnamed(folder)).singleElement().asString().contains("locker.yml", "must end in .yaml");
+        assertThat(DialogFileStore.misnamed(folder))
+                .singleElement()
+                .asString()
+                .contains("locker.yml", "must end in .yaml");
     }
 
     @ParameterizedTest

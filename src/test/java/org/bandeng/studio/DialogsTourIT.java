@@ -273,7 +273,8 @@ class DialogsTourIT {
             desk.awaitWords("#chat", "有多久了？");
             desk.says("好几天");
             desk.awaitWords("#chat", "登记好了");
-            assertThat(program.rows("select 1 from ticket where summary like '%多久：好几天'")).hasSize(1);
+            assertThat(program.rows("select 1 from ticket where summary like '%多久：好几天'"))
+                    .hasSize(1);
             assertThat(desk.complaints()).isEmpty();
         }
     }

@@ -60,12 +60,19 @@ class ScriptFormsTest {
 
         assertThat(NAMES).allSatisfy(name -> {
             List<Story.Turn> turns = player.record(firstReport(name), answers);
-            assertThat(turns).as("added turns").filteredOn(turn -> turn.line() == 0).hasSize(1);
-            assertThat(turns.stream().filter(turn -> turn.opens() != null).map(turn -> turn.opens().get("summary")))
+            assertThat(turns)
+                    .as("added turns")
+                    .filteredOn(turn -> turn.line() == 0)
+                    .hasSize(1);
+            assertThat(turns.stream().filter(turn -> turn.opens() != null).map(turn -> turn.opens()
+                            .get("summary")))
                     .first()
                     .asString()
                     .endsWith("另问：" + shown);
-            assertThat(turns).flatMap(Story.Turn::bot).filteredOn(said -> said.contains(wording)).hasSize(1);
+            assertThat(turns)
+                    .flatMap(Story.Turn::bot)
+                    .filteredOn(said -> said.contains(wording))
+                    .hasSize(1);
         });
     }
 
@@ -74,7 +81,8 @@ class ScriptFormsTest {
         NewQuestion who = new NewQuestion("您是: \"哪种\" #住户？", "住户", "choice", List.of("业主", "租户"), true);
         DialogRelease draft = edited(text -> who.addTo(SINCE.addTo(text)));
 
-        assertThat(ScriptChecker.checkChanged(draft.scripts(), NAMES).problems()).isEmpty();
+        assertThat(ScriptChecker.checkChanged(draft.scripts(), NAMES).problems())
+                .isEmpty();
         assertThat(UnusedAnswers.in(draft.scripts())).isEmpty();
     }
 
@@ -105,8 +113,11 @@ class ScriptFormsTest {
         for (String name : NAMES) {
             String text = SHIPPED.texts().get(name + ".yaml");
             List<String> sentences = ScriptSentences.of(text);
-            assertThat(sentences).allSatisfy(old -> assertThat(ScriptSentences.of(ScriptSentences.reworded(text, old, wording)))
-                    .isEqualTo(sentences.stream().map(each -> each.equals(old) ? wording : each).toList()));
+            assertThat(sentences)
+                    .allSatisfy(old -> assertThat(ScriptSentences.of(ScriptSentences.reworded(text, old, wording)))
+                            .isEqualTo(sentences.stream()
+                                    .map(each -> each.equals(old) ? wording : each)
+                                    .toList()));
         }
     }
 
@@ -128,17 +139,22 @@ class ScriptFormsTest {
 
     @Test
     void anAnswerThatIsOnlyEchoedGetsAWarning() {
-        Scripts draft = edited(text -> SINCE.addTo(text).replace("{extra1}", "") + "  - say: 好的，{extra1}\n").scripts();
+        Scripts draft = edited(text -> SINCE.addTo(text).replace("{extra1}", "") + "  - say: 好的，{extra1}\n")
+                .scripts();
 
-        assertThat(UnusedAnswers.onlyEchoed(draft.named("pets").orElseThrow(), "")).hasSize(1);
-        assertThat(SHIPPED.scripts().all()).flatMap(script -> UnusedAnswers.onlyEchoed(script, "")).isEmpty();
+        assertThat(UnusedAnswers.onlyEchoed(draft.named("pets").orElseThrow(), ""))
+                .hasSize(1);
+        assertThat(SHIPPED.scripts().all())
+                .flatMap(script -> UnusedAnswers.onlyEchoed(script, ""))
+                .isEmpty();
     }
 
     private static Story firstReport(String name) {
         return REPORTS.stream()
                 .filter(story -> story.dialog().equals(name))
                 .filter(story -> story.turns().stream()
-                        .anyMatch(turn -> turn.opens() != null && name.equals(turn.opens().get("category"))))
+                        .anyMatch(turn ->
+                                turn.opens() != null && name.equals(turn.opens().get("category"))))
                 .findFirst()
                 .orElseThrow();
     }

@@ -107,7 +107,9 @@ public final class DisconnectableProxy implements AutoCloseable {
     private static void carry(Socket from, Socket to, Runnable onData) {
         try {
             byte[] buffer = new byte[65_536];
-            for (int read = from.getInputStream().read(buffer); read >= 0; read = from.getInputStream().read(buffer)) {
+            for (int read = from.getInputStream().read(buffer);
+                    read >= 0;
+                    read = from.getInputStream().read(buffer)) {
                 onData.run();
                 to.getOutputStream().write(buffer, 0, read);
             }

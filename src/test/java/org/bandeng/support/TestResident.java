@@ -130,12 +130,19 @@ public final class TestResident {
     public String postsEncrypted(String body, MessageCrypto key) throws IOException, InterruptedException {
         String timestamp = String.valueOf(clock.instant().getEpochSecond());
         String encrypted = key.encrypt(body);
-        URI call = URI.create("%s/wechat?signature=%s&timestamp=%s&nonce=1&encrypt_type=aes&msg_signature=%s".formatted(
-                address, MessageSignature.of(TOKEN, timestamp, "1"), timestamp, MessageSignature.of(TOKEN, timestamp, "1", encrypted)));
+        URI call = URI.create("%s/wechat?signature=%s&timestamp=%s&nonce=1&encrypt_type=aes&msg_signature=%s"
+                .formatted(
+                        address,
+                        MessageSignature.of(TOKEN, timestamp, "1"),
+                        timestamp,
+                        MessageSignature.of(TOKEN, timestamp, "1", encrypted)));
         HttpRequest request = HttpRequest.newBuilder(call)
-                .POST(HttpRequest.BodyPublishers.ofString("<xml>" + MessageXml.element("Encrypt", encrypted) + "</xml>"))
+                .POST(HttpRequest.BodyPublishers.ofString(
+                        "<xml>" + MessageXml.element("Encrypt", encrypted) + "</xml>"))
                 .build();
-        return textOf(key.decrypt(MessageXml.read(HTTP.send(request, HttpResponse.BodyHandlers.ofString()).body()).get("Encrypt")));
+        return textOf(key.decrypt(MessageXml.read(
+                        HTTP.send(request, HttpResponse.BodyHandlers.ofString()).body())
+                .get("Encrypt")));
     }
 
     public CompletableFuture<HttpResponse<String>> postsSoon(String body) {

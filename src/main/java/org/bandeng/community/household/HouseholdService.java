@@ -64,7 +64,8 @@ public class HouseholdService {
     private Mono<Map<ResidentId, String>> namesOf(Flux<HomeClaim> found) {
         return found.collectList()
                 .filter(claims -> !claims.isEmpty())
-                .flatMap(claims -> flats.at(claims.stream().map(HomeClaim::address).toList())
+                .flatMap(claims -> flats.at(
+                                claims.stream().map(HomeClaim::address).toList())
                         .collectList()
                         .flatMap(homes -> of(homes, claims)))
                 .flatMapIterable(Households::all)

@@ -56,7 +56,9 @@ public record Occupant(String name, List<String> phones, List<String> tags, Vehi
     public Set<SearchKey> keys() {
         return Stream.of(
                         Stream.of(name).filter(each -> !each.isEmpty()).map(SearchKey::name),
-                        phones.stream().flatMap(each -> PhoneNumber.allIn(each).stream()).map(SearchKey::phone),
+                        phones.stream()
+                                .flatMap(each -> PhoneNumber.allIn(each).stream())
+                                .map(SearchKey::phone),
                         vehicles.plates().stream().map(SearchKey::plate),
                         vehicles.bays().stream().map(SearchKey::bay))
                 .flatMap(keys -> keys)
@@ -122,8 +124,11 @@ public record Occupant(String name, List<String> phones, List<String> tags, Vehi
         occupants.forEach(each -> byName.merge(
                 each.name,
                 each,
-                (one, other) ->
-                        new Occupant(one.name, concat(one.phones, other.phones), concat(one.tags, other.tags), one.vehicles.plus(other.vehicles))));
+                (one, other) -> new Occupant(
+                        one.name,
+                        concat(one.phones, other.phones),
+                        concat(one.tags, other.tags),
+                        one.vehicles.plus(other.vehicles))));
         return List.copyOf(byName.values());
     }
 

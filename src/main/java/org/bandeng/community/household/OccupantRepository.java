@@ -44,14 +44,14 @@ public class OccupantRepository {
 
     /** Earlier releases stored no hashes. */
     private Mono<Long> addMissingKeys() {
-        return decrypted(sql.query(Row.class, "select id, flat_id, sealed from flat_occupant where keys is null limit " + ROWS_IN_BATCH))
+        return decrypted(sql.query(
+                        Row.class,
+                        "select id, flat_id, sealed from flat_occupant where keys is null limit " + ROWS_IN_BATCH))
                 .collectList()
-                .flatMap(entries -> sql.update(
-                        """
+                .flatMap(entries ->
+                        sql.update("""
                         update flat_occupant o set keys = given.keys::bigint[] from unnest($1::bigint[], $2::text[]) given(id, keys)
-                        where o.id = given.id and o.keys is null""",
-                        entries.stream().map(Entry::id).toList(),
-                        hashesOf(entries)));
+                        where o.id = given.id and o.keys is null""", entries.stream().map(Entry::id).toList(), hashesOf(entries)));
     }
 
     private List<String> hashesOf(List<Entry> entries) {
@@ -96,13 +96,10 @@ public class OccupantRepository {
                         .map(entry -> seal(entry.occupant.toLine()))
                         .toList())
                 .subscribeOn(Schedulers.boundedElastic())
-                .flatMap(texts -> sql.execute(
-                        """
+                .flatMap(texts ->
+                        sql.execute("""
                         insert into flat_occupant (flat_id, sealed, keys) select id, decode(sealed, 'base64'), keys::bigint[]
-                        from unnest($1::bigint[], $2::text[], $3::text[]) given(id, sealed, keys)""",
-                        entries.stream().map(Entry::flat).toList(),
-                        texts,
-                        hashesOf(entries)));
+                        from unnest($1::bigint[], $2::text[], $3::text[]) given(id, sealed, keys)""", entries.stream().map(Entry::flat).toList(), texts, hashesOf(entries)));
     }
 
     public Mono<Void> update(Entry entry) {

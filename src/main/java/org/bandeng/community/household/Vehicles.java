@@ -31,9 +31,7 @@ public record Vehicles(List<String> plates, List<String> bays) {
 
     /** Reads what staff have typed. */
     public static Vehicles of(String plates, String bays) {
-        return new Vehicles(
-                platesIn(plates, rejecting("plates")),
-                baysIn(bays, rejecting("bays")));
+        return new Vehicles(platesIn(plates, rejecting("plates")), baysIn(bays, rejecting("bays")));
     }
 
     private static Runnable rejecting(String field) {
@@ -47,7 +45,8 @@ public record Vehicles(List<String> plates, List<String> bays) {
         List<String> plates = new ArrayList<>();
         for (String part : Occupant.parts(field)) {
             String text = spell(part);
-            List<String> found = PLATE.matcher(text).results().map(MatchResult::group).toList();
+            List<String> found =
+                    PLATE.matcher(text).results().map(MatchResult::group).toList();
             if (found.isEmpty() || digitsIn(PLATE.matcher(text).replaceAll("")) > 1) {
                 onUnreadable.run();
             }

@@ -35,7 +35,6 @@ public class CommandExecutor {
         this.confirmations = new ConfirmationQuestions(actions);
     }
 
-
     /** Carries out the plan. Any text ends an open confirmation. */
     public Mono<TurnResult> execute(Plan plan, MessageContext given) {
         MessageContext context = given.with(plan.notingCallIn(given.before()).withConfirmation(null))

@@ -13,8 +13,7 @@ import reactor.core.publisher.Mono;
  *
  * @param action returns empty if the command turns out not to apply
  */
-public record CommandHandler<C extends Command>(
-        Class<C> type, BiFunction<C, MessageContext, Mono<TurnResult>> action) {
+public record CommandHandler<C extends Command>(Class<C> type, BiFunction<C, MessageContext, Mono<TurnResult>> action) {
 
     /** Creates a handler. */
     public static <C extends Command> CommandHandler<C> of(
@@ -26,10 +25,8 @@ public record CommandHandler<C extends Command>(
     static <C extends Command> CommandHandler<C> ofInput(
             Class<C> type, DialogRunner dialogs, BiFunction<C, MessageContext, Input> input) {
         return new CommandHandler<>(
-                type,
-                                (command, context) -> dialogs.runTurn(context, input.apply(command, context)));
+                type, (command, context) -> dialogs.runTurn(context, input.apply(command, context)));
     }
-
 
     Mono<TurnResult> handle(Command command, MessageContext context) {
         return action.apply(type.cast(command), context);

@@ -277,10 +277,11 @@ public class Transcript {
                 clock.instant());
     }
 
-
     /** Attaches a message and the resident's recent media to a ticket. */
     public Mono<Void> attach(ResidentId resident, long messageId, long ticket) {
-        return sql.write(ATTACH, new Attached(resident, messageId, ticket, clock.instant().minus(PICTURES_BEFORE_TICKET)));
+        return sql.write(
+                ATTACH,
+                new Attached(resident, messageId, ticket, clock.instant().minus(PICTURES_BEFORE_TICKET)));
     }
 
     private record Attached(ResidentId resident, long message, long ticket, Instant mediaSince) {}

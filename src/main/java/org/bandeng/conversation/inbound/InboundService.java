@@ -66,13 +66,12 @@ public class InboundService {
 
     /** Processes a message that was kept, and pushes the reply. Fails if the message must be kept longer. */
     public Mono<Void> resume(InboundMessage message) {
-        return process(message)
-                .flatMap(reply -> push(reply, message))
-                .doOnSuccess(done -> admission.caughtUp(message));
+        return process(message).flatMap(reply -> push(reply, message)).doOnSuccess(done -> admission.caughtUp(message));
     }
 
     private Mono<Reply> process(InboundMessage message) {
-        return conversation.process(message)
+        return conversation
+                .process(message)
                 .timed()
                 .doOnNext(reply -> metrics.recordSuccess(reply.elapsedSinceSubscription()))
                 .doOnError(problem -> metrics.recordFailure())
@@ -86,7 +85,8 @@ public class InboundService {
 
     /** Hands a kept message to staff, because the bot fails on it although the stores work. */
     public Mono<Void> giveUp(InboundMessage message) {
-        return unhandled.giveToStaff(message)
+        return unhandled
+                .giveToStaff(message)
                 .flatMap(reply -> push(reply, message))
                 .doOnSuccess(done -> admission.caughtUp(message));
     }

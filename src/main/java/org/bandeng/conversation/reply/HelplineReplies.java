@@ -31,7 +31,8 @@ public final class HelplineReplies {
         if (result.reply().isEmpty()) {
             return result;
         }
-        Helpline helpline = helplineOf(result, situation, words, context.reader().understanding().analyses());
+        Helpline helpline = helplineOf(
+                result, situation, words, context.reader().understanding().analyses());
         if (!helpline.isCrisis()) {
             return result;
         }
@@ -82,7 +83,10 @@ public final class HelplineReplies {
         StoredConversation.Emergency stored = result.after().emergency();
         boolean raised = stored != null && situation.ticket(stored.ticket()).isEmpty();
         Helpline known = Helpline.strongest(Stream.of(
-                situation.guardedAlarm(words, analyses).map(KnownTicket::helpline).orElse(Helpline.NONE),
+                situation
+                        .guardedAlarm(words, analyses)
+                        .map(KnownTicket::helpline)
+                        .orElse(Helpline.NONE),
                 situation.askedHelpline(analyses),
                 hasLoweredCrisis(situation) ? Helpline.CRISIS : Helpline.NONE));
         return raised || known.isCrisis() ? known.after(words, analyses) : known;

@@ -14,8 +14,6 @@ import tools.jackson.databind.json.JsonMapper;
 @RequiredArgsConstructor
 public class FallbackStates {
 
-    
-
     private final Sql sql;
     private final JsonMapper json;
 
@@ -46,10 +44,7 @@ public class FallbackStates {
      * @param inRedis the result if none was saved; it may know an emergency from before the failure
      */
     public Mono<StoredConversation> newerThan(ResidentId resident, StoredConversation inRedis) {
-        return sql.queryFirst(
-                        String.class,
-                        "select state from conversation_fallback where resident_id = $1",
-                        resident)
+        return sql.queryFirst(String.class, "select state from conversation_fallback where resident_id = $1", resident)
                 .map(this::read)
                 .map(saved -> saved.emergency() == null ? saved.withEmergency(inRedis.emergency()) : saved)
                 .defaultIfEmpty(inRedis);

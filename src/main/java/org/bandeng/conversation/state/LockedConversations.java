@@ -42,16 +42,20 @@ public class LockedConversations {
      *
      * @param waiting how long the turn may wait for outside services
      */
-    public Mono<Reply> inTurn(InboundMessage message, Duration waiting, Function<LockedConversation, Mono<Processed>> work) {
+    public Mono<Reply> inTurn(
+            InboundMessage message, Duration waiting, Function<LockedConversation, Mono<Processed>> work) {
         return lock.acquire(message.openId(), message.key())
                 .map(turn -> turn instanceof ConversationLock.AlreadyHandled handled
                         ? replies.repeat(handled.reply(), message)
-                        : withRedis((ConversationLock.Acquired) turn, TURN_TIMEOUT.plus(waiting), work).flatMap(done -> replies.to(message, done)))
+                        : withRedis((ConversationLock.Acquired) turn, TURN_TIMEOUT.plus(waiting), work)
+                                .flatMap(done -> replies.to(message, done)))
                 // Only a failure of the lock is Redis's. PostgreSQL's timeouts have the same type.
                 .onErrorResume(LockedConversations::isRedisDown, away -> {
                     log.warn("Redis does not answer; the message is processed without it", away);
-                    return Mono.just(localTurns.inOrder(message.openId(),
-                            Mono.defer(() -> work.apply(new InDatabase(message))).flatMap(done -> replies.to(message, done))));
+                    return Mono.just(localTurns.inOrder(
+                            message.openId(),
+                            Mono.defer(() -> work.apply(new InDatabase(message)))
+                                    .flatMap(done -> replies.to(message, done))));
                 })
                 .flatMap(reply -> reply);
     }
@@ -63,24 +67,32 @@ public class LockedConversations {
      * @param work returns the new state
      * @return false if the work was empty, or a later turn came first
      */
-    public Mono<Boolean> withoutMessage(Resident resident, String key, BiFunction<Resident, StoredConversation, Mono<StoredConversation>> work) {
-        return lock.acquire(resident.openId(), key).ofType(ConversationLock.Acquired.class).flatMap(turn -> residents
-                .lockForTurn(turn.openId(), resident.account(), turn.fence())
-                .flatMap(present -> fallbackStates
-                        .newerThan(present.id(), turn.state())
-                        .flatMap(state -> work.apply(present, state))
-                        .delayUntil(after -> fallbackStates.delete(present.id())))
-                .as(transaction::transactional)
-                .flatMap(after -> lock.commit(turn, resident.id(), after, Reply.NONE).thenReturn(true))
-                .switchIfEmpty(Mono.defer(() -> lock.release(turn).thenReturn(false)))
-                .onErrorResume(problem -> release(turn, problem)));
+    public Mono<Boolean> withoutMessage(
+            Resident resident, String key, BiFunction<Resident, StoredConversation, Mono<StoredConversation>> work) {
+        return lock.acquire(resident.openId(), key)
+                .ofType(ConversationLock.Acquired.class)
+                .flatMap(turn -> residents
+                        .lockForTurn(turn.openId(), resident.account(), turn.fence())
+                        .flatMap(present -> fallbackStates
+                                .newerThan(present.id(), turn.state())
+                                .flatMap(state -> work.apply(present, state))
+                                .delayUntil(after -> fallbackStates.delete(present.id())))
+                        .as(transaction::transactional)
+                        .flatMap(after -> lock.commit(turn, resident.id(), after, Reply.NONE)
+                                .thenReturn(true))
+                        .switchIfEmpty(Mono.defer(() -> lock.release(turn).thenReturn(false)))
+                        .onErrorResume(problem -> release(turn, problem)));
     }
 
-    private Mono<Processed> withRedis(ConversationLock.Acquired turn, Duration limit, Function<LockedConversation, Mono<Processed>> work) {
-        Mono<Processed> timeout = lock.renew(turn, limit).then(Mono.error(() -> new TimeoutException("The turn took longer than " + limit)));
+    private Mono<Processed> withRedis(
+            ConversationLock.Acquired turn, Duration limit, Function<LockedConversation, Mono<Processed>> work) {
+        Mono<Processed> timeout = lock.renew(turn, limit)
+                .then(Mono.error(() -> new TimeoutException("The turn took longer than " + limit)));
         return Mono.firstWithSignal(Mono.defer(() -> work.apply(new InRedis(turn))), timeout)
                 .delayUntil(done -> lock.commit(turn, done.sender(), done.after(), done.reply())
-                        .onErrorResume(LockedConversations::isRedisDown, away -> fallbackStates.save(done.sender(), done.after())))
+                        .onErrorResume(
+                                LockedConversations::isRedisDown,
+                                away -> fallbackStates.save(done.sender(), done.after())))
                 .onErrorResume(problem -> release(turn, problem));
     }
 
@@ -107,12 +119,16 @@ public class LockedConversations {
 
         @Override
         public Mono<StoredConversation> load(Arrival arrival) {
-            return arrival.hasFallbackState() ? fallbackStates.newerThan(arrival.sender().id(), turn.state()) : Mono.just(turn.state());
+            return arrival.hasFallbackState()
+                    ? fallbackStates.newerThan(arrival.sender().id(), turn.state())
+                    : Mono.just(turn.state());
         }
 
         @Override
         public Mono<Void> save(Arrival arrival, StoredConversation state) {
-            return arrival.hasFallbackState() ? fallbackStates.delete(arrival.sender().id()) : Mono.empty();
+            return arrival.hasFallbackState()
+                    ? fallbackStates.delete(arrival.sender().id())
+                    : Mono.empty();
         }
     }
 
@@ -124,7 +140,14 @@ public class LockedConversations {
 
         @Override
         public ConversationLock.Acquired turn() {
-            return new ConversationLock.Acquired(message.openId(), message.key(), ResidentRepository.NEXT_FENCE, "", StoredConversation.EMPTY, 0, false);
+            return new ConversationLock.Acquired(
+                    message.openId(),
+                    message.key(),
+                    ResidentRepository.NEXT_FENCE,
+                    "",
+                    StoredConversation.EMPTY,
+                    0,
+                    false);
         }
 
         @Override

@@ -21,8 +21,7 @@ final class PhrasesFile {
 
     private PhrasesFile() {}
 
-    static StandardReplies read(
-            DialogFolder folder, @Nullable String text, List<Problem> problems) {
+    static StandardReplies read(DialogFolder folder, @Nullable String text, List<Problem> problems) {
         String name = folder.label(NAME);
         Map<String, List<Template>> phrases = new HashMap<>();
         Map<String, List<String>> words = new HashMap<>();

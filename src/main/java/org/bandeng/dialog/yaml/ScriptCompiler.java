@@ -48,7 +48,8 @@ final class ScriptCompiler {
         Set<String> order = new LinkedHashSet<>();
         sources.keySet().forEach(name -> addInCallOrder(name, sources, order, new HashSet<>()));
         Set<String> unhandled = new HashSet<>(Grammar.REQUIRED_EVENTS);
-        texts.forEach((name, text) -> unhandled.removeAll(DialogFiles.isScript(name) ? DialogFiles.eventsOf(text) : Set.of()));
+        texts.forEach((name, text) ->
+                unhandled.removeAll(DialogFiles.isScript(name) ? DialogFiles.eventsOf(text) : Set.of()));
         for (String fileName : order) {
             String text = Objects.requireNonNull(sources.get(fileName));
             String file = folder.label(fileName);
@@ -101,8 +102,7 @@ final class ScriptCompiler {
                 .collect(Collectors.toMap(Script::name, ScriptCompiler::slots, (a, b) -> a));
     }
 
-    static void addInCallOrder(
-            String name, Map<String, String> sources, Set<String> order, Set<String> visited) {
+    static void addInCallOrder(String name, Map<String, String> sources, Set<String> order, Set<String> visited) {
         String text = sources.get(name);
         if (text == null || !visited.add(name)) {
             return;

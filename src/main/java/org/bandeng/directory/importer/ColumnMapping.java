@@ -46,7 +46,8 @@ final class ColumnMapping {
 
     private static final Pattern BUILDINGS = Pattern.compile("楼[栋号幢]|[0-9一二三四五六七八九十](?:号楼|[栋幢座#]|单元)");
 
-    private static final Pattern DEPARTMENT = Pattern.compile("部门|班组|科室|组别|条线|分工|分管|职责|专业|擅长|工种|岗位|职务|类别|负责(?:工作|事项|内容)|工作内容");
+    private static final Pattern DEPARTMENT =
+            Pattern.compile("部门|班组|科室|组别|条线|分工|分管|职责|专业|擅长|工种|岗位|职务|类别|负责(?:工作|事项|内容)|工作内容");
 
     private static final int SAMPLE_ROWS = 50;
     private static final int MAX_LIST_LENGTH = 200;
@@ -244,15 +245,19 @@ final class ColumnMapping {
         }
         columnsOf(Field.ROLE).stream()
                 .filter(table::hasValues)
-                .sorted(Comparator.comparing(column -> !List.of(Field.ROLE.code(), Field.ROLE.ownHeader()).contains(column.header())))
+                .sorted(Comparator.comparing(column ->
+                        !List.of(Field.ROLE.code(), Field.ROLE.ownHeader()).contains(column.header())))
                 .skip(1)
                 .filter(column -> !chosen.contains(column))
                 .forEach(column -> fields.put(column, Field.DEPARTMENT));
         List<Column> areas = unreadAreas();
         table.columns().stream()
                 .filter(column -> !chosen.contains(column) && !fields.containsKey(column) && !areas.contains(column))
-                .filter(column -> DEPARTMENT.matcher(ColumnNames.plain(column.header())).find())
-                .filter(column -> sample(column).stream().anyMatch(cell -> cell.length() <= MAX_LIST_LENGTH && !Trade.of(cell).isEmpty()))
+                .filter(column ->
+                        DEPARTMENT.matcher(ColumnNames.plain(column.header())).find())
+                .filter(column -> sample(column).stream()
+                        .anyMatch(cell -> cell.length() <= MAX_LIST_LENGTH
+                                && !Trade.of(cell).isEmpty()))
                 .forEach(column -> fields.put(column, Field.DEPARTMENT));
         if (!has(Field.ROLE)) {
             columnsOf(Field.DEPARTMENT).stream().findFirst().ifPresent(column -> fields.put(column, Field.ROLE));

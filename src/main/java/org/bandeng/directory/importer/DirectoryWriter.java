@@ -171,7 +171,8 @@ class DirectoryWriter {
     /** Somebody who got their login before the first import is the same person, unless there are namesakes. */
     private Mono<Void> findAccounts(Map<String, String> names, Map<String, Long> ids) {
         Map<String, List<String>> codesByName = names.entrySet().stream()
-                .collect(Collectors.groupingBy(Map.Entry::getValue, Collectors.mapping(Map.Entry::getKey, Collectors.toList())));
+                .collect(Collectors.groupingBy(
+                        Map.Entry::getValue, Collectors.mapping(Map.Entry::getKey, Collectors.toList())));
         return sql.query(Account.class, """
                         select min(id) as id, name from staff s where left_at is null group by name
                         having count(*) = 1 and bool_and(code is null and username is not null and not exists (select from post where staff_id = s.id))""")

@@ -85,6 +85,11 @@ enum Field implements Coded {
 
     /** Whether several columns may have this meaning. */
     boolean isRepeatable() {
-        return this == ALIASES || this == DEPARTMENT || this == HOLDER || this == DUTY || this == PHONE || !isImported();
+        return this == ALIASES
+                || this == DEPARTMENT
+                || this == HOLDER
+                || this == DUTY
+                || this == PHONE
+                || !isImported();
     }
 }

@@ -124,15 +124,22 @@ final class PeopleReader {
 
     /** Adds to the places that were read the grids that a staff sheet names beside them. A place keeps a grid that it has. */
     List<DirectoryFile.Row> withGrids(List<DirectoryFile.Row> read, DirectoryRows before) {
-        List<DirectoryFile.Row> all = before.with(new DirectoryRows(read, List.of())).places();
-        Set<List<String>> inGrids = all.stream().filter(row -> !row.grid().isEmpty()).map(DirectoryFile.Row::path).collect(Collectors.toSet());
+        List<DirectoryFile.Row> all =
+                before.with(new DirectoryRows(read, List.of())).places();
+        Set<List<String>> inGrids = all.stream()
+                .filter(row -> !row.grid().isEmpty())
+                .map(DirectoryFile.Row::path)
+                .collect(Collectors.toSet());
         Map<List<String>, DirectoryFile.Row> rows = new LinkedHashMap<>();
         read.forEach(row -> rows.put(row.path(), row));
         for (DirectoryFile.Row row : all) {
             List<String> path = row.path();
             List<String> grid = scopes.gridOf(String.join("", path));
-            if (!grid.isEmpty() && IntStream.rangeClosed(1, path.size()).noneMatch(end -> inGrids.contains(path.subList(0, end)))) {
-                rows.put(path, new DirectoryFile.Row(path, row.kinds(), row.aliases(), row.position(), grid, row.office()));
+            if (!grid.isEmpty()
+                    && IntStream.rangeClosed(1, path.size()).noneMatch(end -> inGrids.contains(path.subList(0, end)))) {
+                rows.put(
+                        path,
+                        new DirectoryFile.Row(path, row.kinds(), row.aliases(), row.position(), grid, row.office()));
             }
         }
         return List.copyOf(rows.values());
@@ -245,8 +252,11 @@ final class PeopleReader {
     /** A department is often written once for its rows, or as a heading. 负责区域 may name tasks. */
     private List<String> detailsOf(DirectoryRow row) {
         Stream<String> cells = row.table().columnsOf(Field.DEPARTMENT).stream()
-                .map(column -> row.cell(column).isEmpty() && column.header().contains("部") ? row.above(column) : row.cell(column));
-        return Stream.concat(cells, Stream.of(row.heading(), scopes.tasksIn(row))).toList();
+                .map(column -> row.cell(column).isEmpty() && column.header().contains("部")
+                        ? row.above(column)
+                        : row.cell(column));
+        return Stream.concat(cells, Stream.of(row.heading(), scopes.tasksIn(row)))
+                .toList();
     }
 
     /** Returns the one role that the row's heading or the nearest title names; empty if there is none, or several. */
@@ -271,8 +281,10 @@ final class PeopleReader {
     }
 
     private List<String> askForRole(DirectoryRow row, String column, String likely) {
-        List<String> options =
-                Stream.concat(roles.stream(), Stream.of(likely, LEAVE_OUT)).filter(each -> !each.isEmpty()).distinct().toList();
+        List<String> options = Stream.concat(roles.stream(), Stream.of(likely, LEAVE_OUT))
+                .filter(each -> !each.isEmpty())
+                .distinct()
+                .toList();
         String answer = row.ask(column, Kind.WHICH_ROLE, new Options(options, likely, false), row.section());
         return answer.isEmpty() || answer.equals(LEAVE_OUT) ? List.of() : List.of(answer);
     }

@@ -37,7 +37,8 @@ final class ScopeReader {
             Pattern.compile("全部|所有|全域|全区|不限|all|(?:全|整个|本)(?:社区|辖区)|(?:全部|所有|各)小区");
     private static final Pattern WHOLE_COMPOUND = Pattern.compile("(?:全|整个|本)(?:小区|园区)|(?:全部|所有)楼栋");
     private static final Pattern NUMBERED = Pattern.compile("[0-9一二三四五六七八九十](?:号|[#栋幢座楼]|单元|$)|除");
-    private static final Pattern TASKS = Pattern.compile("工作|全面|统筹|管理|事务|服务|财务|党[建务]|值班|办公|机动|公共|公区|外围|^园区|^小区|^[全各]|所有");
+    private static final Pattern TASKS =
+            Pattern.compile("工作|全面|统筹|管理|事务|服务|财务|党[建务]|值班|办公|机动|公共|公区|外围|^园区|^小区|^[全各]|所有");
     private static final Pattern ONE_GRID = Pattern.compile("(?![全各]|所有)[^-~至和、,，;；\\n]{1,50}");
     private static final List<Field> GRIDS = List.of(Field.BRANCH, Field.GRID, Field.MICRO_GRID);
 
@@ -92,7 +93,9 @@ final class ScopeReader {
         if (ONE_GRID.matcher(row.cell(Field.GRID)).matches()) {
             String written = gridPath(row, Field.GRID, row.cell(Field.GRID));
             List<String> meant = known.grids(written);
-            areas.forEach(area -> gridsByArea.computeIfAbsent(area, any -> new HashSet<>()).addAll(meant.isEmpty() ? List.of(written) : meant));
+            areas.forEach(area -> gridsByArea
+                    .computeIfAbsent(area, any -> new HashSet<>())
+                    .addAll(meant.isEmpty() ? List.of(written) : meant));
         }
     }
 
@@ -106,7 +109,11 @@ final class ScopeReader {
     /** Returns a row's scope if that names no known place, so that it may name tasks; else an empty string. */
     String tasksIn(DirectoryRow row) {
         String written = row.cell(Field.SCOPE);
-        return known.has(written) || NUMBERED.matcher(written).find() || !KnownPlaces.findIn(known.compounds(), written).isEmpty() ? "" : written;
+        return known.has(written)
+                        || NUMBERED.matcher(written).find()
+                        || !KnownPlaces.findIn(known.compounds(), written).isEmpty()
+                ? ""
+                : written;
     }
 
     private String compoundOf(DirectoryRow row) {
@@ -241,7 +248,9 @@ final class ScopeReader {
             if (undecided) {
                 return List.of();
             }
-            if (row.is(Dialect.EXPORT) || !row.table().has(Field.NAME) || NUMBERED.matcher(text).find()) {
+            if (row.is(Dialect.EXPORT)
+                    || !row.table().has(Field.NAME)
+                    || NUMBERED.matcher(text).find()) {
                 row.mistake(header, Kind.SCOPE, DirectoryTable.excerpt(text));
                 return List.of();
             }
@@ -252,18 +261,32 @@ final class ScopeReader {
         private List<String> settle() {
             List<String> compounds = known.compounds().stream().map(Node::name).toList();
             List<String> near = Stream.of(
-                            row.cell(Field.GRID).isEmpty() ? Stream.<String>empty() : known.grids(row.cell(Field.GRID)).stream(),
+                            row.cell(Field.GRID).isEmpty()
+                                    ? Stream.<String>empty()
+                                    : known.grids(row.cell(Field.GRID)).stream(),
                             known.compound(compound).map(Node::name).stream(),
                             compounds.stream().filter(written::contains))
                     .flatMap(names -> names)
                     .distinct()
                     .toList();
-            List<String> options = Stream.of(near, List.of(EVERYWHERE), compounds, List.of(LEAVE_OUT)).flatMap(List::stream).distinct().toList();
-            boolean tasks = !written.contains("网格") && (TASKS.matcher(written).find() || !Trade.of(written).isEmpty());
-            boolean likely = tasks && (compound.isEmpty() || !near.isEmpty()) && !NUMBERED.matcher(written).find();
-            String answer = row.ask(header, Kind.NOT_A_PLACE, new Options(options, likely ? options.get(0) : "", false),
-                    DirectoryTable.excerpt(written), String.join("、", near));
-            return answer.isEmpty() || answer.equals(LEAVE_OUT) ? List.of() : List.of(answer.equals(EVERYWHERE) ? "" : answer);
+            List<String> options = Stream.of(near, List.of(EVERYWHERE), compounds, List.of(LEAVE_OUT))
+                    .flatMap(List::stream)
+                    .distinct()
+                    .toList();
+            boolean tasks = !written.contains("网格")
+                    && (TASKS.matcher(written).find() || !Trade.of(written).isEmpty());
+            boolean likely = tasks
+                    && (compound.isEmpty() || !near.isEmpty())
+                    && !NUMBERED.matcher(written).find();
+            String answer = row.ask(
+                    header,
+                    Kind.NOT_A_PLACE,
+                    new Options(options, likely ? options.get(0) : "", false),
+                    DirectoryTable.excerpt(written),
+                    String.join("、", near));
+            return answer.isEmpty() || answer.equals(LEAVE_OUT)
+                    ? List.of()
+                    : List.of(answer.equals(EVERYWHERE) ? "" : answer);
         }
 
         private Optional<String> find(String text) {

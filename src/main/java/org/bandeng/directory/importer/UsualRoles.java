@@ -15,7 +15,8 @@ final class UsualRoles {
     private static final int MAX_DETAIL_LENGTH = 30;
 
     /** 维修记录 and 维修工单 list residents, so 维修 counts only alone or as a word for people. */
-    private static final Pattern STAFF = Pattern.compile("管家|网格员|(?:维修|保洁|保安|秩序|绿化|工程|客服)(?:$|人员|师傅|工(?![单程作])|[员组班队部]|(?=名单|通讯录))|水[电暖]工|电工");
+    private static final Pattern STAFF =
+            Pattern.compile("管家|网格员|(?:维修|保洁|保安|秩序|绿化|工程|客服)(?:$|人员|师傅|工(?![单程作])|[员组班队部]|(?=名单|通讯录))|水[电暖]工|电工");
 
     private static final Pattern NUMBERED = Pattern.compile("(?:[一二三四五六七八九十]{1,2}、|[(（][一二三四五六七八九十]{1,2}[)）]).+");
 
@@ -29,9 +30,16 @@ final class UsualRoles {
         }
         return details.stream()
                 .filter(detail -> !detail.isEmpty())
-                .map(detail -> "%s（%s）".formatted(title, detail.replaceAll("[、,，;；/兼\\s]+", "·").codePoints().limit(MAX_DETAIL_LENGTH)
-                        .mapToObj(Character::toString).collect(Collectors.joining())))
-                .filter(longer -> !Trade.of(longer).isEmpty() && !Trade.of(longer).equals(own))
+                .map(detail -> "%s（%s）"
+                        .formatted(
+                                title,
+                                detail.replaceAll("[、,，;；/兼\\s]+", "·")
+                                        .codePoints()
+                                        .limit(MAX_DETAIL_LENGTH)
+                                        .mapToObj(Character::toString)
+                                        .collect(Collectors.joining())))
+                .filter(longer ->
+                        !Trade.of(longer).isEmpty() && !Trade.of(longer).equals(own))
                 .min(Comparator.comparing(longer -> Trade.of(longer).stream().allMatch(Trade::isGeneral)))
                 .orElse(title);
     }

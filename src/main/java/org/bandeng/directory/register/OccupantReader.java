@@ -181,7 +181,8 @@ final class OccupantReader {
 
     /** Among several people, of whom none is called 车主, nobody can tell who drives. The car is then the flat's. */
     private void assignVehicles() {
-        List<Person> all = people.stream().filter(person -> !person.name.isEmpty()).toList();
+        List<Person> all =
+                people.stream().filter(person -> !person.name.isEmpty()).toList();
         Person owner = Objects.requireNonNullElseGet(carOwner, () -> all.size() == 1 ? all.get(0) : newPerson());
         owner.vehicles = vehicles;
     }

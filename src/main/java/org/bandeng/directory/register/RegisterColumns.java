@@ -53,7 +53,8 @@ final class RegisterColumns {
             Map.entry(
                     Meaning.TAGS,
                     "标签 客户类型 人员标签 住户标签 人员类别 人员类型 人群类别 特殊人群 重点人群 住户类型 住户类别 居住类型 居住性质 " + "居住情况 居住状态 房屋状态 使用情况 tags"),
-            Map.entry(Meaning.PLATE, "车牌 车牌号 车牌号码 车号 牌照 牌照号 号牌 号牌号码 车辆号牌 车辆牌照 车辆牌号 车辆信息 车牌1 车牌2 车牌号1 车牌号2 plate plates"),
+            Map.entry(
+                    Meaning.PLATE, "车牌 车牌号 车牌号码 车号 牌照 牌照号 号牌 号牌号码 车辆号牌 车辆牌照 车辆牌号 车辆信息 车牌1 车牌2 车牌号1 车牌号2 plate plates"),
             Map.entry(Meaning.BAY, "车位 车位号 车位号码 车位编号 车位编码 停车位 停车位号 停车位编号 固定车位 地下车位 产权车位 车位1 车位2 车位号1 车位号2 bay bays"),
             Map.entry(Meaning.REMARK, "备注 说明 情况说明 remark remarks note notes")));
 
@@ -80,7 +81,8 @@ final class RegisterColumns {
         addNumbered(table);
         table.columns().stream()
                 .filter(column -> !meanings.containsKey(column) && table.hasValues(column))
-                .filter(column -> !DOCUMENT.matcher(ColumnNames.plain(column.header())).find())
+                .filter(column ->
+                        !DOCUMENT.matcher(ColumnNames.plain(column.header())).find())
                 .toList()
                 .forEach(column -> choices.ask(column).ifPresent(meaning -> addChosen(column, meaning)));
         // Beside a building and a room, an address is the postal one or the registered residence.

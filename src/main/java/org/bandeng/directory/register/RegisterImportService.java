@@ -91,7 +91,8 @@ public class RegisterImportService {
         MemoryBudget budget = new MemoryBudget();
         return flats.countByDoor()
                 .publishOn(Schedulers.boundedElastic())
-                .map(counts -> new RegisterReader(new DoorResolver(lookup, counts.keySet()), compound, choices, findings, budget)
+                .map(counts -> new RegisterReader(
+                                new DoorResolver(lookup, counts.keySet()), compound, choices, findings, budget)
                         .read(Spreadsheets.read(file, budget)))
                 .flatMap(register -> storedPeopleByFlat(
                                 addresses(register, lookup).values())

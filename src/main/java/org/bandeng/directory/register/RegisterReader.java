@@ -50,7 +50,8 @@ final class RegisterReader {
     private Register.@Nullable Address previous;
 
     /** @param givenCompound for the rows that name none; may be empty */
-    RegisterReader(DoorResolver doors, String givenCompound, ColumnChoices choices, Findings findings, MemoryBudget budget) {
+    RegisterReader(
+            DoorResolver doors, String givenCompound, ColumnChoices choices, Findings findings, MemoryBudget budget) {
         this.budget = budget;
         this.doors = doors;
         this.choices = choices;
@@ -83,8 +84,7 @@ final class RegisterReader {
             return Stream.empty();
         }
         List<Table> usable = new ArrayList<>();
-        for (Table table :
-                Table.findAll(sheet, RegisterColumns::isHeader)) {
+        for (Table table : Table.findAll(sheet, RegisterColumns::isHeader)) {
             RegisterColumns columns = new RegisterColumns(table, choices);
             if (columns.has(Meaning.ROOM) || columns.has(Meaning.ADDRESS)) {
                 usable.add(withHeadings(table));
@@ -257,7 +257,11 @@ final class RegisterReader {
         previous = address;
         budget.take(households.containsKey(address) ? 0 : FLAT_BYTES);
         occupants.forEach(each -> budget.take(PERSON_BYTES
-                + (long) DETAIL_BYTES * (each.phones().size() + each.tags().size() + each.vehicles().plates().size() + each.vehicles().bays().size())));
+                + (long) DETAIL_BYTES
+                        * (each.phones().size()
+                                + each.tags().size()
+                                + each.vehicles().plates().size()
+                                + each.vehicles().bays().size())));
         households.computeIfAbsent(address, key -> new ArrayList<>()).addAll(occupants);
         return door;
     }

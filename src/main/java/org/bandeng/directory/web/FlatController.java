@@ -79,10 +79,11 @@ class FlatController {
     Mono<String> saveOccupant(@PathVariable long id, Form form, ServerWebExchange exchange) {
         return change(id, form, exchange, household -> {
             Occupant occupant = Occupant.of(
-                    form.value("name"),
-                    form.optional("phone", MAX_FIELD_LENGTH),
-                    form.optional("tags", MAX_FIELD_LENGTH))
-                    .with(Vehicles.of(form.optional("plates", MAX_FIELD_LENGTH), form.optional("bays", MAX_FIELD_LENGTH)));
+                            form.value("name"),
+                            form.optional("phone", MAX_FIELD_LENGTH),
+                            form.optional("tags", MAX_FIELD_LENGTH))
+                    .with(Vehicles.of(
+                            form.optional("plates", MAX_FIELD_LENGTH), form.optional("bays", MAX_FIELD_LENGTH)));
             ValidationException.require(!occupant.isEmpty(), "required", "name");
             if (!form.has("item")) {
                 return occupants.add(List.of(new OccupantRepository.Entry(0, id, occupant)));

@@ -54,10 +54,13 @@ class RegisterController {
     Mono<String> preview(@RequestPart("file") FilePart file, Form form, Model model) {
         String compound = CellText.oneLine(form.optional("compound", MAX_NAME_LENGTH));
         ColumnChoices choices = new ColumnChoices(form.fields().getOrDefault("column", List.of()));
-        model.addAttribute("compound", compound).addAttribute("choices", choices).addAttribute("limit", MAX_ROWS);
+        model.addAttribute("compound", compound)
+                .addAttribute("choices", choices)
+                .addAttribute("limit", MAX_ROWS);
         return Uploads.read(file, Spreadsheets.MAX_BYTES)
                 .onErrorMap(DataBufferLimitException.class, large -> Spreadsheets.tooLarge())
-                .flatMap(bytes -> registers.preview(bytes, compound, choices, form.user().id()))
+                .flatMap(bytes ->
+                        registers.preview(bytes, compound, choices, form.user().id()))
                 .as(limiter::run)
                 .doOnNext(preview -> model.addAttribute("preview", preview)
                         .addAttribute(

@@ -64,7 +64,8 @@ class StaffAccountController {
         boolean isFor(StaffMember member) {
             return member.username().isEmpty()
                     && member.name().equals(String.valueOf(name).strip())
-                    && (person == null || person.equals(String.valueOf(member.id().value())));
+                    && (person == null
+                            || person.equals(String.valueOf(member.id().value())));
         }
 
         boolean isComplete() {
@@ -136,19 +137,25 @@ class StaffAccountController {
     }
 
     private Mono<String> addUnlessAmbiguous(NewAccount form, Rights rights, ServerWebExchange exchange, Model model) {
-        return accounts.findActive().filter(form::isFor).collectList().flatMap(meant -> meant.size() > 1
-                ? refuse("namesakes", form, exchange, model)
-                : save(form, rights, meant).thenReturn(redirectWithMessage(meant.isEmpty() ? "added" : "login-added")));
+        return accounts.findActive()
+                .filter(form::isFor)
+                .collectList()
+                .flatMap(meant -> meant.size() > 1
+                        ? refuse("namesakes", form, exchange, model)
+                        : save(form, rights, meant)
+                                .thenReturn(redirectWithMessage(meant.isEmpty() ? "added" : "login-added")));
     }
 
     private Mono<List<String>> save(NewAccount form, Rights rights, List<StaffMember> meant) {
         String username = String.valueOf(form.username());
         return passwords
                 .hash(String.valueOf(form.password()))
-                .flatMap(hash -> transaction.transactional(Mono.justOrEmpty(meant.stream().findFirst())
-                        .flatMap(known -> accounts.addLogin(known.id(), username, rights.requestedRole(), hash))
-                        .switchIfEmpty(accounts.add(username, String.valueOf(form.name()).strip(), rights.requestedRole(), hash))
-                        .flatMap(added -> scopes.restrictTo(added.id(), rights.areaNames()))));
+                .flatMap(hash -> transaction.transactional(
+                        Mono.justOrEmpty(meant.stream().findFirst())
+                                .flatMap(known -> accounts.addLogin(known.id(), username, rights.requestedRole(), hash))
+                                .switchIfEmpty(accounts.add(
+                                        username, String.valueOf(form.name()).strip(), rights.requestedRole(), hash))
+                                .flatMap(added -> scopes.restrictTo(added.id(), rights.areaNames()))));
     }
 
     /** Changes an account's role and scope. */

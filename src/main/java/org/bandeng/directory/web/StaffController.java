@@ -72,11 +72,14 @@ class StaffController {
     record AreaRoleView(String role, String scope, int rank, String duty) {}
 
     @GetMapping("/inbox/staff")
-    Mono<String> page(@RequestParam(defaultValue = "") String text, @RequestParam(defaultValue = "0") long login, Model model) {
+    Mono<String> page(
+            @RequestParam(defaultValue = "") String text, @RequestParam(defaultValue = "0") long login, Model model) {
         return staff.findActive()
                 .filter(member -> member.id().value() == login)
                 .doOnNext(member -> model.addAttribute(
-                        "typed", new StaffAccountController.NewAccount(null, member.name(), null, null, null, String.valueOf(login))))
+                        "typed",
+                        new StaffAccountController.NewAccount(
+                                null, member.name(), null, null, null, String.valueOf(login))))
                 .then(fill(text.strip(), model))
                 .thenReturn(VIEW);
     }
@@ -162,11 +165,19 @@ class StaffController {
     /** Issues a code for everybody who has not linked their WeChat, on one sheet to print and cut. */
     @PostMapping("/inbox/staff/invitations")
     Mono<String> inviteAll(Model model) {
-        return areaRoles.assignments()
+        return areaRoles
+                .assignments()
                 .flatMapMany(roles -> staff.findActive()
                         .filter(member -> member.weChat() == null)
-                        .concatMap(member -> linkCodes.issue(member.id()).map(code -> new Invitation(
-                                member.name(), roles.of(member.id()).stream().map(AreaRole::role).distinct().toList(), code))))
+                        .concatMap(member -> linkCodes
+                                .issue(member.id())
+                                .map(code -> new Invitation(
+                                        member.name(),
+                                        roles.of(member.id()).stream()
+                                                .map(AreaRole::role)
+                                                .distinct()
+                                                .toList(),
+                                        code))))
                 .collectList()
                 .doOnNext(all -> model.addAttribute("invitations", all)
                         .addAttribute("until", times.show(times.now().plus(LinkCodes.VALIDITY))))

@@ -41,7 +41,11 @@ public class CarOwnerLookup {
     public record Owner(long flat, String address, String names, List<String> phones, boolean reporting) {}
 
     /** A car, with those of its owners whom WeChat lets us write to now. */
-    public record Car(String plate, List<Owner> owners, List<ResidentId> reachable, @Nullable MoveRequest request) {}
+    public record Car(
+            String plate,
+            List<Owner> owners,
+            List<ResidentId> reachable,
+            @Nullable MoveRequest request) {}
 
     /** A bay with a holder, who is usually not the one who is in the way. */
     public record Bay(String number, Owner holder) {}
@@ -54,9 +58,11 @@ public class CarOwnerLookup {
     }
 
     private Mono<Car> car(String plate, List<RegisterLookup.Match> found, Ticket ticket, TicketVisibility visibility) {
-        List<Owner> owners = found.stream().map(match -> owner(match, ticket, visibility)).toList();
+        List<Owner> owners =
+                found.stream().map(match -> owner(match, ticket, visibility)).toList();
         return Flux.fromIterable(found)
-                .concatMap(match -> Flux.fromIterable(match.people()).flatMapIterable(match.household()::followersWhoAre))
+                .concatMap(
+                        match -> Flux.fromIterable(match.people()).flatMapIterable(match.household()::followersWhoAre))
                 .distinct()
                 .filter(resident -> !resident.equals(ticket.resident()))
                 .filterWhen(resident -> notifications.canSendNow(resident, MoveRequestService.NOTICE))
@@ -94,7 +100,8 @@ public class CarOwnerLookup {
     /** Where the register has no name or no number for the owner, those of the household stand in. */
     private static Owner owner(RegisterLookup.Match match, Ticket ticket, TicketVisibility visibility) {
         Household home = match.household();
-        boolean hasPhone = match.people().stream().anyMatch(each -> !each.phones().isEmpty());
+        boolean hasPhone =
+                match.people().stream().anyMatch(each -> !each.phones().isEmpty());
         List<Occupant> toCall = hasPhone ? match.people() : home.occupants();
         return new Owner(
                 home.flat().id(),

@@ -50,7 +50,10 @@ class MoveRequestRepository implements PersonalDataStore {
 
     Mono<MoveRequest> find(TicketId ticket, String plate) {
         return sql.queryFirst(
-                MoveRequest.class, "select" + COLUMNS + "from move_request where ticket_id = $1 and plate = $2", ticket, plate);
+                MoveRequest.class,
+                "select" + COLUMNS + "from move_request where ticket_id = $1 and plate = $2",
+                ticket,
+                plate);
     }
 
     /** Returns whether the request still exists and had another state. */

@@ -85,7 +85,8 @@ public class MoveRequestService implements JobHandler {
                 .lock(ticket.resident())
                 .then(requests.start(ticket, car.plate(), staff, state))
                 .switchIfEmpty(ValidationException.error("owner-just-asked"))
-                .delayUntil(request -> jobs.schedule(DELETE, request.id(), request.at().plus(KEPT)));
+                .delayUntil(request ->
+                        jobs.schedule(DELETE, request.id(), request.at().plus(KEPT)));
     }
 
     /** Anybody can claim a neighbour's address and number, so the message has only the end of the plate. */
@@ -151,6 +152,8 @@ public class MoveRequestService implements JobHandler {
         boolean onlyCar = ticket.parking().plate().equals(request.plate());
         String whom = notifications.text(Notice.of(onlyCar ? "move-car-owner" : "move-car-one-owner"));
         return TicketCommand.of(
-                TicketAction.NOTE, Actor.staff(request.staff()), notifications.text(Notice.of(name).with("name", whom)));
+                TicketAction.NOTE,
+                Actor.staff(request.staff()),
+                notifications.text(Notice.of(name).with("name", whom)));
     }
 }

@@ -155,7 +155,8 @@ public class ConversationController {
         boolean everywhere = visibility.scope().isEverywhere();
         model.addAttribute("scoped", !everywhere)
                 .addAttribute("home", register.homeOf(resident, visibility))
-                .addAttribute("tickets", tickets.reportedBy(resident.id(), TICKETS).filter(visibility::covers))
+                .addAttribute(
+                        "tickets", tickets.reportedBy(resident.id(), TICKETS).filter(visibility::covers))
                 .addAttribute("homeVisits", homeVisits.findOpen(resident.id()).filter(task -> part.messages()
                         .test(task.messageId())))
                 // An unfinished report has no place yet, and so is in no scope.

@@ -77,7 +77,9 @@ public final class CommandModel {
     CommandModel(List<Label> kinds, Weights weights, String trainedOn) {
         this.trainedOn = trainedOn;
         this.kinds = kinds;
-        this.verbColumns = kinds.stream().mapToInt(kind -> kinds.size() + family(kind).ordinal()).toArray();
+        this.verbColumns = kinds.stream()
+                .mapToInt(kind -> kinds.size() + family(kind).ordinal())
+                .toArray();
         this.weights = weights;
     }
 

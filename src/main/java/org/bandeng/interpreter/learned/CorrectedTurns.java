@@ -53,7 +53,8 @@ public final class CorrectedTurns {
     }
 
     private static boolean mayBeDanger(Message message) {
-        return !message.alarm().isEmpty() || message.analyses().dangerSign(message.text()).isPresent();
+        return !message.alarm().isEmpty()
+                || message.analyses().dangerSign(message.text()).isPresent();
     }
 
     /** Returns the readings with the corrected one first, or unchanged if no correction fits. */

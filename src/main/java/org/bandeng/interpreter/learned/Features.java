@@ -126,12 +126,8 @@ final class Features {
      * @param after the rest of the message; null for its last part
      */
     int[] ofFacts(Part part, @Nullable Part before, @Nullable Part after) {
-        List<String> facts = new ArrayList<>(List.of(
-                "bias",
-                "length"
-                        + bucket(
-                                part.letters().length(),
-                                LENGTHS)));
+        List<String> facts =
+                new ArrayList<>(List.of("bias", "length" + bucket(part.letters().length(), LENGTHS)));
         addValues(part, facts);
         addQuestion(part, facts);
         situation.reported().stream().findFirst().ifPresent(ticket -> relation(part, ticket)

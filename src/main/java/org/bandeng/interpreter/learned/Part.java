@@ -97,7 +97,8 @@ record Part(
         double highest = -1;
         for (Map.Entry<String, Double> each : categories.entrySet()) {
             double probability = each.getValue();
-            if (probability > highest || (probability == highest && each.getKey().compareTo(likeliest) < 0)) {
+            if (probability > highest
+                    || (probability == highest && each.getKey().compareTo(likeliest) < 0)) {
                 likeliest = each.getKey();
                 highest = probability;
             }

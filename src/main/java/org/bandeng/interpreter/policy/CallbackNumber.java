@@ -24,12 +24,14 @@ record CallbackNumber(String text) {
             + "|师傅|管家|保安|房东|中介|厂家|商家|客服|公司|[0-9]{3}室?的)";
 
     /** The last of these before a number says whose it is. The first group is the sender. */
-    private static final TextPattern OWNER = TextPattern.compile("((?:[打找]给?|联系|通知|回)[我俺]|给[我俺][打回]|(?:[我俺]们?|本人)家?的?新?(?:"
-            + PHONE
-            + "|是?[ :：]?$)|[我俺]留|换成|改成|改打|新号|(?<![别要用我])打(?:这个)?[ :：]?$)"
-            + "|" + STRANGER + "(?:[的留给]{0,2}(?:联系)?" + PHONE + "|的是?[ :：]?$|给的|留[的了])"
-            + "|挡风|玻璃上|车窗|车[上里头前]|挪车(?:" + PHONE + "|牌|卡)|[写贴印]着|[写贴印]的|上面|广告"
-            + "|(?:订?单|[户卡表编账帐桩]|流水|设备)号|(?:不是|别打|不要打|不用打|我打了?)[ :：]?$|(?:原来|之前|以前|旧)的?(?:那个|" + PHONE + "|[ :：]?$)");
+    private static final TextPattern OWNER =
+            TextPattern.compile("((?:[打找]给?|联系|通知|回)[我俺]|给[我俺][打回]|(?:[我俺]们?|本人)家?的?新?(?:"
+                    + PHONE
+                    + "|是?[ :：]?$)|[我俺]留|换成|改成|改打|新号|(?<![别要用我])打(?:这个)?[ :：]?$)"
+                    + "|" + STRANGER + "(?:[的留给]{0,2}(?:联系)?" + PHONE + "|的是?[ :：]?$|给的|留[的了])"
+                    + "|挡风|玻璃上|车窗|车[上里头前]|挪车(?:" + PHONE + "|牌|卡)|[写贴印]着|[写贴印]的|上面|广告"
+                    + "|(?:订?单|[户卡表编账帐桩]|流水|设备)号|(?:不是|别打|不要打|不用打|我打了?)[ :：]?$|(?:原来|之前|以前|旧)的?(?:那个|" + PHONE
+                    + "|[ :：]?$)");
 
     private static final Pattern NOT_TO_CALL =
             Pattern.compile("[ ,，]?(?:这个号?码?|这是)?(?:(?:一直|老是|总是|根本)?(?:打不通|没人接|不接|关机)(?![ ,，]?[就的再])"
@@ -62,8 +64,7 @@ record CallbackNumber(String text) {
 
     /** Returns whether the message says nothing besides: 好，我电话138…. */
     boolean standsAlone() {
-        return FILLERS.replaceAll(DIGITS.replaceAll(text, ""), "")
-                .isEmpty();
+        return FILLERS.replaceAll(DIGITS.replaceAll(text, ""), "").isEmpty();
     }
 
     private List<MatchResult> runs() {

@@ -89,7 +89,8 @@ record DangerRules(Situation situation, Message message, Readings readings) {
 
     /** Returns the question for a message that may speak of danger, but has raised no alarm. */
     Optional<Confirmation> question(Decision ordinary) {
-        Optional<DangerSigns.Sign> sign = message.analyses().dangerSign(message.text()).filter(any -> !isEnquiryAfterHearsay());
+        Optional<DangerSigns.Sign> sign =
+                message.analyses().dangerSign(message.text()).filter(any -> !isEnquiryAfterHearsay());
         boolean settled =
                 (situation.emergency() != null && !situation.emergency().calledOff())
                         || ordinary.commands().stream()

@@ -142,13 +142,9 @@ record PlaceChangeReader(KnownPlace known, String report, String script) {
         Place other = known.reader().placeWithId(place.one().value());
         boolean sameUnit = other != null && other.equals(known.place());
         if (!mistake && LIKEWISE.occursIn(naming)) {
-            return Optional.of(PlaceChange.Kind.ALSO)
-                    .filter(also -> !sameUnit && ALSO_THERE.occursIn(naming));
+            return Optional.of(PlaceChange.Kind.ALSO).filter(also -> !sameUnit && ALSO_THERE.occursIn(naming));
         }
-        if (sameUnit
-                && !isAboutNeighbour()
-                && !mistake
-                && NEXT_DOOR.occursIn(naming)) {
+        if (sameUnit && !isAboutNeighbour() && !mistake && NEXT_DOOR.occursIn(naming)) {
             return Optional.empty();
         }
         return mistake && plain ? Optional.of(PlaceChange.Kind.CORRECTS) : byComparison(place, naming, plain, mistake);
@@ -210,8 +206,7 @@ record PlaceChangeReader(KnownPlace known, String report, String script) {
     private boolean saysOnlyWhere(String words, PlaceMatch place) {
         Place named = known.reader().placeWithId(place.one().value());
         String said = report + known.name() + place.one().name() + (named == null ? "" : named.aliases());
-        String rest = DENIED.replaceAll(
-                        MISTAKE.replaceAll(QUOTED.replaceAll(words, " "), " "), " ");
+        String rest = DENIED.replaceAll(MISTAKE.replaceAll(QUOTED.replaceAll(words, " "), " "), " ");
         return FILLERS.replaceAll(rest, "")
                         .chars()
                         .filter(sign -> said.indexOf(sign) < 0)

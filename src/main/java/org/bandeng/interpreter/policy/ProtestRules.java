@@ -36,7 +36,8 @@ record ProtestRules(Situation situation, Message message) {
 
     Decision applyTo(Decision decision) {
         Optional<KnownTicket> subject = subject(decision).filter(any -> mayApply(decision));
-        DeadlineProtest protest = subject.isEmpty() ? DeadlineProtest.NONE : DeadlineProtest.in(message.text(), message.analyses());
+        DeadlineProtest protest =
+                subject.isEmpty() ? DeadlineProtest.NONE : DeadlineProtest.in(message.text(), message.analyses());
         if (protest == DeadlineProtest.NONE) {
             return decision;
         }

@@ -226,7 +226,10 @@ record RepeatedReports(Situation situation, Message message, ProblemReader probl
                 .filter(keyword -> now.contains(keyword) && before.contains(keyword))
                 .findFirst()
                 .map(keyword -> qualifiesAlike(now.substring(0, now.indexOf(keyword)), before, ticket))
-                .orElseGet(() -> vectorizer.vector(now, message.analyses()).similarity(vectorizer.vector(before, message.analyses())) >= SAME_THING);
+                .orElseGet(() -> vectorizer
+                                .vector(now, message.analyses())
+                                .similarity(vectorizer.vector(before, message.analyses()))
+                        >= SAME_THING);
     }
 
     /** What stands before a keyword says which one is meant: 门口的灯 is not 楼道灯, but a bare 灯 is. */

@@ -19,7 +19,8 @@ record RunOnClauses(ProblemReader problems) {
         if (clause.length() > LONGEST || !problems.has("fault-end", clause)) {
             return Stream.of(clause);
         }
-        List<String> ends = problems.wordsOf("fault-end").filter(clause::contains).toList();
+        List<String> ends =
+                problems.wordsOf("fault-end").filter(clause::contains).toList();
         OptionalInt cut = IntStream.range(1, clause.length())
                 .filter(at -> ends.stream().anyMatch(end -> clause.startsWith(end, at - end.length())))
                 .filter(at -> areTwoProblems(clause.substring(0, at), clause.substring(at)))

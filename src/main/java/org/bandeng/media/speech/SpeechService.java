@@ -99,7 +99,8 @@ class SpeechService implements ConfigurableService {
                         .doOnNext(result -> restsUntil = Instant.MIN)
                         .doOnError(
                                 SpeechService::isDown,
-                                problem -> restsUntil = clock.instant().plus(properties().rest())));
+                                problem -> restsUntil =
+                                        clock.instant().plus(properties().rest())));
     }
 
     private static boolean isTransient(Throwable problem) {
@@ -118,7 +119,8 @@ class SpeechService implements ConfigurableService {
     public Mono<CallResult> test() {
         return Mono.fromCallable(SAMPLE::getContentAsByteArray)
                 .subscribeOn(Schedulers.boundedElastic())
-                .flatMap(bytes -> recognize(new Audio(bytes, MediaFormat.AMR), "", properties().timeout()));
+                .flatMap(bytes -> recognize(
+                        new Audio(bytes, MediaFormat.AMR), "", properties().timeout()));
     }
 
     @Override

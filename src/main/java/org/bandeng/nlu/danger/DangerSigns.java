@@ -35,10 +35,13 @@ public final class DangerSigns {
         // 有没有 and 是不是 end like a denial, but deny nothing.
         Stream<String> questions =
                 lists.doubts.stream().filter(doubt -> lists.denials.stream().anyMatch(doubt::endsWith));
-        this.masked = new WordList(Stream.concat(lists.everyday.stream(), questions).toList());
+        this.masked =
+                new WordList(Stream.concat(lists.everyday.stream(), questions).toList());
         this.figures = new WordList(lists.figures);
         this.doubts = new WordList(lists.doubts);
-        this.signs = new WordList(lists.signs.values().stream().flatMap(kind -> kind.words.stream()).toList());
+        this.signs = new WordList(lists.signs.values().stream()
+                .flatMap(kind -> kind.words.stream())
+                .toList());
     }
 
     /**
@@ -95,8 +98,7 @@ public final class DangerSigns {
     }
 
     private Optional<Sign> find(String text) {
-        boolean doubtful =
-                text.length() > LONGEST_CALL_FOR_HELP || doubts.occursIn(text);
+        boolean doubtful = text.length() > LONGEST_CALL_FOR_HELP || doubts.occursIn(text);
         boolean earnest = lists.earnest.stream().anyMatch(text::contains);
         return firstSign(figures.replaceIn(text, "_"), doubtful)
                 .or(() -> firstSign(text, doubtful || !earnest))
@@ -108,7 +110,8 @@ public final class DangerSigns {
         if (!signs.occursIn(text)) {
             return Optional.empty();
         }
-        List<String> clauses = CLAUSE_END.splitAsStream(masked.replaceIn(text, "_")).toList();
+        List<String> clauses =
+                CLAUSE_END.splitAsStream(masked.replaceIn(text, "_")).toList();
         return lists.signs.entrySet().stream()
                 .filter(kind -> kind.getValue().words.stream()
                         .filter(text::contains)

@@ -66,7 +66,8 @@ public final class EmergencyDetector {
 
     private static final int SHORTEST_CLAUSE = 5;
     private static final Pattern SENTENCE_PART = Pattern.compile("[，,。！!？?；;\\s]+");
-    private static final TextPattern NOT_NOW = TextPattern.compile("上次|上回|昨|去年|那天|后来|原来|结果|以为|万一|要是|如果|演[习练]|新闻|电视|没事|出来了|灭了");
+    private static final TextPattern NOT_NOW =
+            TextPattern.compile("上次|上回|昨|去年|那天|后来|原来|结果|以为|万一|要是|如果|演[习练]|新闻|电视|没事|出来了|灭了");
 
     /** Matches a message that only says that a sign of danger is absent. Examples alone do not outweigh 煤气味. */
     private static final Pattern DENIAL =
@@ -205,8 +206,7 @@ public final class EmergencyDetector {
             return Danger.NONE;
         }
         Danger whole = detectInText(words, analyses);
-        String rest = COURTESY.replaceAll(
-                        FORMALITIES.replaceAll(analyses.withoutPersonalData(words), ""), "");
+        String rest = COURTESY.replaceAll(FORMALITIES.replaceAll(analyses.withoutPersonalData(words), ""), "");
         Danger beside = rest.equals(words) || rest.isBlank() ? Danger.NONE : detectInText(rest, analyses);
         return beside.probability() > whole.probability() ? beside : whole;
     }
@@ -233,7 +233,8 @@ public final class EmergencyDetector {
                 .map(EmergencyDetector::normalized)
                 .filter(clause -> clause.length() >= MIN_LENGTH
                         && (verbatim.containsKey(clause)
-                                || clause.length() >= SHORTEST_CLAUSE && byCharacters(clause, analyses) >= CLAUSE_THRESHOLD))
+                                || clause.length() >= SHORTEST_CLAUSE
+                                        && byCharacters(clause, analyses) >= CLAUSE_THRESHOLD))
                 .map(piece -> detectInPiece(piece, analyses))
                 // Many ordinary complaints start with 救命啊.
                 .filter(found ->
@@ -263,9 +264,7 @@ public final class EmergencyDetector {
      * window and, in doubt, the embedding.
      */
     private Danger detectInPiece(String written, TextAnalyses analyses) {
-        String piece = verbatim.containsKey(written)
-                ? written
-                : FOREIGN_LETTERS.replaceAll(written, "");
+        String piece = verbatim.containsKey(written) ? written : FOREIGN_LETTERS.replaceAll(written, "");
         if (piece.length() < MIN_LENGTH || verbatim.containsKey(piece)) {
             String kind = verbatim.getOrDefault(piece, "");
             return new Danger(kind, kind.isEmpty() ? 0 : 1);

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class AddressResolver {
 
     /** A bare number, as an answer to 几单元. */
-    private static final TextPattern BARE = TextPattern.compile("\\s*第?([0-9]{1,2}|[一二两三四五六七八九十]{1,3})\\s*(?:个|号|单元|门)?\\s*");
+    private static final TextPattern BARE =
+            TextPattern.compile("\\s*第?([0-9]{1,2}|[一二两三四五六七八九十]{1,3})\\s*(?:个|号|单元|门)?\\s*");
 
     private static final TextPattern UNKNOWN_PHASE =
             TextPattern.compile("(?<![这那每上下首分几第0-9])[0-9]期(?=[0-9]{1,3}(?:号|栋|幢|#))|(?<=\u0000)[0-9]期");
@@ -154,9 +155,7 @@ final class AddressResolver {
         }
         List<Place> streets =
                 compounds.stream().filter(each -> names.hasNoBuildings(each)).toList();
-        if (!streets.isEmpty()
-                && streets.size() < compounds.size()
-                && HOME.occursIn(text)) {
+        if (!streets.isEmpty() && streets.size() < compounds.size() && HOME.occursIn(text)) {
             return reading(streets, parts, true);
         }
         List<Place> all = names.buildings(parts.building());

@@ -38,8 +38,7 @@ final class Corrections {
         String before = text.substring(0, denied.start());
         String wrong = denied.group(1);
         String after = DENIED.replaceAll(text.substring(denied.end()), "");
-        boolean partly = !BUILDING.occursIn(before)
-                && (UNIT.matcher(wrong).find() || ROOM.occursIn(wrong));
+        boolean partly = !BUILDING.occursIn(before) && (UNIT.matcher(wrong).find() || ROOM.occursIn(wrong));
         return before + (partly ? complete(after, wrong) : after);
     }
 

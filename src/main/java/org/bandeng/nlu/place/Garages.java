@@ -31,12 +31,9 @@ final class Garages {
 
     /** Returns the garages that the bay may be in; none if the text names no bay with a zone. */
     List<Place> withBay(String bay, String text) {
-        boolean onlyBay = text.strip().equalsIgnoreCase(bay)
-                || (ZONE_AND_NUMBER.occursIn(text)
-                        && !OTHER_ADDRESS.occursIn(text));
-        if (bay.isEmpty()
-                || !Character.isLetter(bay.charAt(0))
-                || !(onlyBay || PARKING.occursIn(text))) {
+        boolean onlyBay =
+                text.strip().equalsIgnoreCase(bay) || (ZONE_AND_NUMBER.occursIn(text) && !OTHER_ADDRESS.occursIn(text));
+        if (bay.isEmpty() || !Character.isLetter(bay.charAt(0)) || !(onlyBay || PARKING.occursIn(text))) {
             return List.of();
         }
         List<Place> named = all.stream()

@@ -11,8 +11,8 @@ public final class ListMarks {
 
     private static final String NUMERALS = "123456789一二三四五六七八九";
     private static final String SIGNS = "、.．,，)）";
-    private static final TextPattern MARK =
-            TextPattern.compile("(?<![0-9a-zA-Z一二三四五六七八九十、.．/-])([" + NUMERALS + "])([" + SIGNS + "])(?![0-9]{1,2}[./][0-9])");
+    private static final TextPattern MARK = TextPattern.compile(
+            "(?<![0-9a-zA-Z一二三四五六七八九十、.．/-])([" + NUMERALS + "])([" + SIGNS + "])(?![0-9]{1,2}[./][0-9])");
 
     private static final TextPattern CIRCLED = TextPattern.compile("[①-⒛]");
     private static final Pattern BUILDING = Pattern.compile(" ?([0-9]{1,3})(?:号楼|[栋幢座#])( ?[0-9一二三四五六]单元)?");

@@ -23,8 +23,8 @@ record Mention(String before, String text, String after, PlaceParts parts) {
     private static final String DOOR = "(?:[0-9]{1,2}[楼层](?![0-9]单元))?(?: ?[0-9]{3,4}(?![0-9])室?)?";
 
     private static final TextPattern ADDRESS =
-            TextPattern.compile("(?:" + COMPOUND + "++的?)?(?:" + SPOT + "++|(?<![0-9a-z-])(?:" + BUILDING + "(?: ?" + DASHED
-                    + "|(?:[的 ]?" + UNIT + ")?" + DOOR + ")|" + UNIT + DOOR + "|" + DASHED + "))");
+            TextPattern.compile("(?:" + COMPOUND + "++的?)?(?:" + SPOT + "++|(?<![0-9a-z-])(?:" + BUILDING + "(?: ?"
+                    + DASHED + "|(?:[的 ]?" + UNIT + ")?" + DOOR + ")|" + UNIT + DOOR + "|" + DASHED + "))");
 
     /** Each mention is compared with every other, so a message that is full of addresses needs a bound. */
     private static final int MAX_MENTIONS = 12;

@@ -10,19 +10,22 @@ import org.bandeng.chinese.TextPattern;
 /** Keeps the complainant's flat out of the place of a noise report. Otherwise staff would knock at her door. */
 final class NoiseSource {
 
-    private static final TextPattern NOISE = TextPattern.compile("吵|噪[音声]|扰民|闹腾|动静|声音?[很太特好挺]|响个不停|咚咚|蹦迪|跺脚|跑来跑去|蹦蹦跳跳|拖[椅桌凳]"
-            + "|唱歌|k歌|[钢弹练]琴|打鼓|音响|电钻|麻将|[狗鸡][^,。 ]{0,5}叫|大声|喧哗|半夜|深夜|凌晨|睡不[着好了]");
+    private static final TextPattern NOISE =
+            TextPattern.compile("吵|噪[音声]|扰民|闹腾|动静|声音?[很太特好挺]|响个不停|咚咚|蹦迪|跺脚|跑来跑去|蹦蹦跳跳|拖[椅桌凳]"
+                    + "|唱歌|k歌|[钢弹练]琴|打鼓|音响|电钻|麻将|[狗鸡][^,。 ]{0,5}叫|大声|喧哗|半夜|深夜|凌晨|睡不[着好了]");
 
     /** These make it a repair, which is done in the resident's own flat. */
-    private static final TextPattern REPAIR = TextPattern.compile("漏|渗|滴水|裂|堵|停[水电气]|没[水电气]|跳闸|坏了|不热|冷|着火|冒烟|[煤燃]气|[摔晕]倒|疼|救");
+    private static final TextPattern REPAIR =
+            TextPattern.compile("漏|渗|滴水|裂|堵|停[水电气]|没[水电气]|跳闸|坏了|不热|冷|着火|冒烟|[煤燃]气|[摔晕]倒|疼|救");
 
     private static final TextPattern FITTINGS = TextPattern.compile("水管|管道|暖气|马桶|龙头|热水器|电表|空调|家里|屋里");
 
     private static final String NEIGHBOUR = "(?<![住在])(?:楼[上下]|隔壁|对[门面]|邻居|[上下外]面|窗外)";
     private static final TextPattern ANY_NEIGHBOUR = TextPattern.compile(NEIGHBOUR);
 
-    private static final TextPattern DOOR = TextPattern.compile("(?<![0-9])(?:(?!(?:1[12]0|119)(?![0-9]))([0-9]{1,2}[0-2][0-9])"
-            + PlaceParts.NO_ROOM + "|([0-9]{1,2})[楼层](?![0-9]单元|道|梯))");
+    private static final TextPattern DOOR =
+            TextPattern.compile("(?<![0-9])(?:(?!(?:1[12]0|119)(?![0-9]))([0-9]{1,2}[0-2][0-9])" + PlaceParts.NO_ROOM
+                    + "|([0-9]{1,2})[楼层](?![0-9]单元|道|梯))");
 
     /** The resident's own words for her address, up to the floor or room. */
     private static final TextPattern OWN_BEFORE = TextPattern.compile(
@@ -63,15 +66,13 @@ final class NoiseSource {
     private static boolean isNoiseFromElsewhere(String text) {
         return (NOISE.occursIn(text) || NEXT_DOOR.occursIn(text))
                 && !REPAIR.occursIn(text)
-                && (ANY_NEIGHBOUR.occursIn(text)
-                        || !FITTINGS.occursIn(text));
+                && (ANY_NEIGHBOUR.occursIn(text) || !FITTINGS.occursIn(text));
     }
 
     private static boolean isOwn(MatchResult door, String text) {
         String before = text.substring(0, door.start());
         return OWN_BEFORE.occursIn(before)
-                || (OWN_AFTER.matcher(text.substring(door.end())).lookingAt()
-                        && !SOURCE_BEFORE.occursIn(before));
+                || (OWN_AFTER.matcher(text.substring(door.end())).lookingAt() && !SOURCE_BEFORE.occursIn(before));
     }
 
     private static String first(List<MatchResult> doors, int group) {

@@ -102,7 +102,9 @@ final class PlaceNames {
 
     private void addSearched(Name name) {
         for (int i = 0; i < name.text().length(); i++) {
-            byCharacter.computeIfAbsent(name.text().charAt(i), key -> new BitSet()).set(searched.size());
+            byCharacter
+                    .computeIfAbsent(name.text().charAt(i), key -> new BitSet())
+                    .set(searched.size());
         }
         searched.add(name);
     }
@@ -111,7 +113,8 @@ final class PlaceNames {
         Map<String, List<Place>> byNumber = new HashMap<>();
         for (Place child : children) {
             if (child.kind() == Place.Kind.UNIT) {
-                numbers(child).forEach(number -> byNumber.computeIfAbsent(number, key -> new ArrayList<>()).add(child));
+                numbers(child).forEach(number -> byNumber.computeIfAbsent(number, key -> new ArrayList<>())
+                        .add(child));
             }
         }
         units.put(parent.id(), byNumber);
@@ -294,8 +297,7 @@ final class PlaceNames {
                     || NUMBERED_UNIT.occursIn(text);
         }
         return name.length() == SHORTEST_BASE
-                && (DETERMINERS.indexOf(text.charAt(at)) >= 0
-                        || NUMBERED_UNIT.occursIn(text));
+                && (DETERMINERS.indexOf(text.charAt(at)) >= 0 || NUMBERED_UNIT.occursIn(text));
     }
 
     private static boolean startsAt(Pattern words, String text, int at) {

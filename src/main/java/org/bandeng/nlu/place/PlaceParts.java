@@ -26,7 +26,8 @@ record PlaceParts(String building, String unit, String floor, String room, Strin
     private static final TextPattern THREE =
             TextPattern.compile("(?<![0-9-])([0-9]{1,3})\\s*-\\s*([0-9]{1,2})\\s*-\\s*([0-9]{3,4}[a-z]?)(?![0-9-])");
 
-    private static final TextPattern TWO = TextPattern.compile("(?<![0-9-])([0-9]{1,3})\\s*-\\s*([0-9]{1,2})(?![0-9-])");
+    private static final TextPattern TWO =
+            TextPattern.compile("(?<![0-9-])([0-9]{1,3})\\s*-\\s*([0-9]{1,2})(?![0-9-])");
     private static final TextPattern UNIT_AND_ROOM =
             TextPattern.compile("(?<![0-9-])([0-9]{1,2})\\s*-\\s*([0-9]{3,4}[a-z]?)(?![0-9-])");
 
@@ -126,9 +127,7 @@ record PlaceParts(String building, String unit, String floor, String room, Strin
     static boolean hasNumberAndRoom(String text) {
         Matcher door = UNIT_AND_ROOM.matcher(text);
         // B2-120 is a parking space.
-        return door.find()
-                && !text.startsWith("b", door.start() - 1)
-                && !UNIT.occursIn(text);
+        return door.find() && !text.startsWith("b", door.start() - 1) && !UNIT.occursIn(text);
     }
 
     PlaceParts withUnitAsBuilding() {

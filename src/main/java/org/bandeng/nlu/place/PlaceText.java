@@ -20,7 +20,8 @@ final class PlaceText {
     /** Each correction needs one of these characters. Most short replies have none. */
     private static final TextPattern NUMBERED = TextPattern.compile(NUMBER + "|[而儿耳伞散栋幢\\s]");
 
-    private static final TextPattern DASHES = TextPattern.compile("(?<=" + NUMBER + ")\\s*[—–－─~杠]+\\s*(?=" + NUMBER + ")");
+    private static final TextPattern DASHES =
+            TextPattern.compile("(?<=" + NUMBER + ")\\s*[—–－─~杠]+\\s*(?=" + NUMBER + ")");
 
     private static final TextPattern SEPARATED =
             TextPattern.compile("(?<![0-9.])([0-9]{1,3})([./])([0-9]{1,2})\\2([0-9]{3,4}[a-z]?)(?![0-9])");
@@ -46,7 +47,8 @@ final class PlaceText {
             "[一二三四五六七八九十]{1,3}(?=(?:(?:" + AddressList.AND + "|[到至])[0-9一二三四五六七八九十]{1,3}){1,12}(?:号楼|[栋幢楼层]|单元))");
 
     /** 8栋-2-301, but not the basement in 8栋-2层. */
-    private static final TextPattern DASH_AFTER_WORD = TextPattern.compile("(?<=号楼|[栋幢座#]|单元)-(?=[0-9]{1,2}(?:-|单元)|[0-9]{3})");
+    private static final TextPattern DASH_AFTER_WORD =
+            TextPattern.compile("(?<=号楼|[栋幢座#]|单元)-(?=[0-9]{1,2}(?:-|单元)|[0-9]{3})");
 
     private static final TextPattern MISHEARD_HOUSE =
             TextPattern.compile("(?<=" + NUMBER + ")\\s*(?:号\\s*[漏搂喽褛篓流](?![水电气油雨了])|[好耗毫豪浩]楼)");
@@ -59,7 +61,8 @@ final class PlaceText {
     /** A number spelled digit by digit: 五零一 is a room, but 一二 probably is not. */
     private static final TextPattern SPELLED = TextPattern.compile("[零〇幺一二三四五六七八九]{3,4}(?![十百])");
 
-    private static final TextPattern HUNDREDS = TextPattern.compile("[一二三四五六七八九]百(?:零[一二三四五六七八九]|[一二三四五六七八九]十[一二三四五六七八九]?)");
+    private static final TextPattern HUNDREDS =
+            TextPattern.compile("[一二三四五六七八九]百(?:零[一二三四五六七八九]|[一二三四五六七八九]十[一二三四五六七八九]?)");
 
     /** Regional words for a unit: 2门 in the north, 2梯 in the south. 2梯4户 describes a floor plan. */
     private static final TextPattern DOOR =

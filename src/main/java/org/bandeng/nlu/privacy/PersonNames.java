@@ -91,7 +91,8 @@ final class PersonNames {
     private static final TextPattern BEFORE_NUMBER = TextPattern.compile(
             "(?<!\\p{IsHan})(" + FULL + ")[\\s,，:：]{0,2}(?=1[3-9][0-9][-\\s]?[0-9]{4}[-\\s]?[0-9]{4}(?![0-9]))");
 
-    private static final TextPattern SAID_SURNAME = TextPattern.compile("(?<=(?:我|他|她|免贵|家|人|主|本人)姓)" + SURNAME + "(?![么名氏])");
+    private static final TextPattern SAID_SURNAME =
+            TextPattern.compile("(?<=(?:我|他|她|免贵|家|人|主|本人)姓)" + SURNAME + "(?![么名氏])");
     private static final Pattern LONG_NAME = Pattern.compile(SURNAME + LONG_GIVEN);
     private static final Pattern SHORT_NAME = Pattern.compile(SURNAME + GIVEN);
 

@@ -121,7 +121,9 @@ public final class EverydayQuestions {
                 && (has(DAY, rest) || !officesIn(words).isEmpty())) {
             details.add(Detail.HOURS);
         }
-        return !details.isEmpty() && isName(without(rest, PRESENCE, DAY, FILLERS, NO_LETTER), words) ? details : List.of();
+        return !details.isEmpty() && isName(without(rest, PRESENCE, DAY, FILLERS, NO_LETTER), words)
+                ? details
+                : List.of();
     }
 
     /** Returns whether the words ask for the number for repairs, and name no other body such as 联通. */

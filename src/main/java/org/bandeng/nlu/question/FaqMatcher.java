@@ -105,7 +105,9 @@ public final class FaqMatcher {
     }
 
     public Optional<Faq.Entry> find(String words, TextAnalyses analyses) {
-        return known.isEmpty() ? Optional.empty() : analyses.once(this, words, () -> search(words, vectorizer.vector(words, analyses)));
+        return known.isEmpty()
+                ? Optional.empty()
+                : analyses.once(this, words, () -> search(words, vectorizer.vector(words, analyses)));
     }
 
     private Optional<Faq.Entry> search(String words, TextVector asked) {
@@ -207,8 +209,7 @@ public final class FaqMatcher {
         return !entry.own()
                 && (CERTIFICATE.matcher(words).results().anyMatch(paper -> !all.contains(paper.group()))
                         || QuestionSubject.isLeftOut(words, all)
-                        || (WEEKEND.occursIn(words)
-                                && !WEEKEND.occursIn(entry.answer())));
+                        || (WEEKEND.occursIn(words) && !WEEKEND.occursIn(entry.answer())));
     }
 
     private static boolean isAboutAnotherParty(Faq.Entry entry, String words, List<TextPattern> asked) {

@@ -34,8 +34,7 @@ public final class TimeReader {
                     + ")的?)?(?:" + CLOCK + ")?(?<vague>多|过(?!来|去|年)|左右|前后|以后|之后|往后|以前|之前)?");
 
     /** Every day, part and clock time must have one of these. The search begins shortly before the first. */
-    private static final TextPattern DAY_PART_OR_CLOCK =
-            TextPattern.compile("[天日周期拜月早晚夜晨午点时:：]|[0-9]号(?!楼)");
+    private static final TextPattern DAY_PART_OR_CLOCK = TextPattern.compile("[天日周期拜月早晚夜晨午点时:：]|[0-9]号(?!楼)");
 
     /** No expression has more characters before the first of them. */
     private static final int LONGEST_LEAD = 12;
@@ -46,8 +45,9 @@ public final class TimeReader {
                     + "|每(?:个|到|逢)?(?:周|星期|礼拜)(?<days>[1-6日天](?:(?:和|、|跟|,|，)?(?:周|星期|礼拜)?[1-6日天](?![0-9点号]))*)"
                     + "|(?<daily>每天|天天|每日|每(?=晚|早|夜))");
 
-    private static final TextPattern AGO = TextPattern.compile("(?<!提前)(?:([0-9]{1,3})|(半)|([1-9一二两三四五六七八九])个(半))个?(小时|钟头|分钟)"
-            + "(?:(前|以前|之前)|(后|以后|之后)(?!还|才|也|又|仍|都|没))");
+    private static final TextPattern AGO =
+            TextPattern.compile("(?<!提前)(?:([0-9]{1,3})|(半)|([1-9一二两三四五六七八九])个(半))个?(小时|钟头|分钟)"
+                    + "(?:(前|以前|之前)|(后|以后|之后)(?!还|才|也|又|仍|都|没))");
     private static final TextPattern NOW = TextPattern.compile("刚才|刚刚|现在|这会儿|此刻");
     private static final TextPattern TO = TextPattern.compile("\\s*+(?:开始\\s*+)?(?:1直)?(?:到|至|~|～|-|—|－)\\s*");
     /** Marks a period that lasts until now. */
@@ -69,10 +69,12 @@ public final class TimeReader {
 
     private TimeReader(LocalDateTime now, String message) {
         this.now = now.withSecond(0).withNano(0);
-        String plain = NO_CLOCK.replaceAll(SpokenClock.writtenOut(message)
+        String plain = NO_CLOCK.replaceAll(
+                SpokenClock.writtenOut(message)
                         .replace("昨睌", "昨晚")
                         .replace('晩', '晚')
-                        .replace('號', '号'), "些");
+                        .replace('號', '号'),
+                "些");
         this.text = ChineseNumbers.timesInDigits(plain).replace("一刻", "1刻").replace("三刻", "3刻");
         this.words = new DayResolver(now, text);
     }

@@ -70,8 +70,8 @@ class AnnouncementController {
                                 .orElseThrow(() -> new ValidationException("outage-places", "places")))
                         .toList();
         return ticked.stream()
-                .filter(place -> ticked.stream()
-                        .noneMatch(other -> !other.equals(place) && directory.isWithin(place, other)))
+                .filter(place ->
+                        ticked.stream().noneMatch(other -> !other.equals(place) && directory.isWithin(place, other)))
                 .toList();
     }
 }

@@ -139,7 +139,11 @@ class TicketExportController {
     private Mono<Related> lookUp(List<Ticket> batch, TicketVisibility visibility) {
         List<ResidentId> residents = batch.stream().map(Ticket::resident).toList();
         return callers.hiddenAmong(residents, visibility)
-                .flatMap(hidden -> namesOf(residents.stream().filter(each -> !hidden.contains(each)).toList(), visibility))
+                .flatMap(hidden -> namesOf(
+                        residents.stream()
+                                .filter(each -> !hidden.contains(each))
+                                .toList(),
+                        visibility))
                 .flatMap(reporters -> surveys.ratingsOf(batch)
                         .zipWith(
                                 lists.details(batch).collectMap(TicketQueries.Details::id),

@@ -99,7 +99,8 @@ class RoutingForm extends SettingsForm {
                                         optional("cost", TEXT),
                                         optional("be-at-home", TEXT)),
                                 rows(text, "answers"),
-                                1, "usual-answers"))
+                                1,
+                                "usual-answers"))
                 .map(table -> withUnits(table, UNITS, CHINESE_UNITS))
                 .toList();
     }
@@ -168,7 +169,8 @@ class RoutingForm extends SettingsForm {
                                 .collect(Collectors.toMap(Map.Entry::getKey, cell -> span.matcher(cell.getValue())
                                         .replaceFirst(found -> found.group(1) + to.get(from.indexOf(found.group(2)))))))
                         .toList(),
-                table.blankRows(), table.key());
+                table.blankRows(),
+                table.key());
     }
 
     private static Map<String, String> row(Optional<YamlMap> parent, String key) {

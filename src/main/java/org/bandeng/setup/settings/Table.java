@@ -104,7 +104,8 @@ public record Table(String name, List<Column> columns, List<Map<String, String>>
     public List<Column> overview() {
         return columns.stream()
                 .filter(column -> column.input != Input.HIDDEN && column.input != Input.DETAILS)
-                .filter(column -> IntStream.range(0, rows.size()).anyMatch(row -> !cell(row, column.name).isEmpty()))
+                .filter(column -> IntStream.range(0, rows.size())
+                        .anyMatch(row -> !cell(row, column.name).isEmpty()))
                 .toList();
     }
 
@@ -112,7 +113,8 @@ public record Table(String name, List<Column> columns, List<Map<String, String>>
     public List<List<String>> summarize(UnaryOperator<String> texts) {
         List<Column> shown = overview();
         return IntStream.range(0, rows.size())
-                .mapToObj(row -> shown.stream().map(column -> text(row, column, texts)).toList())
+                .mapToObj(row ->
+                        shown.stream().map(column -> text(row, column, texts)).toList())
                 .toList();
     }
 
@@ -120,8 +122,11 @@ public record Table(String name, List<Column> columns, List<Map<String, String>>
     public List<String> describe(UnaryOperator<String> texts) {
         return IntStream.range(0, rows.size())
                 .mapToObj(row -> columns.stream()
-                        .filter(column -> column.input != Input.HIDDEN && !cell(row, column.name).isEmpty())
-                        .map(column -> (column.input == Input.FIXED ? "" : texts.apply("table." + key + "." + column.name) + "：")
+                        .filter(column -> column.input != Input.HIDDEN
+                                && !cell(row, column.name).isEmpty())
+                        .map(column -> (column.input == Input.FIXED
+                                        ? ""
+                                        : texts.apply("table." + key + "." + column.name) + "：")
                                 + text(row, column, texts))
                         .collect(Collectors.joining(" · ")))
                 .toList();

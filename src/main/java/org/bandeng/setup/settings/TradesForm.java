@@ -35,7 +35,8 @@ class TradesForm extends RoutingForm {
         this(dialogs, publisher, areaRoles, RoleAssignments.EMPTY);
     }
 
-    private TradesForm(PublishedDialogs dialogs, DialogPublisher publisher, AreaRoleRepository areaRoles, RoleAssignments roles) {
+    private TradesForm(
+            PublishedDialogs dialogs, DialogPublisher publisher, AreaRoleRepository areaRoles, RoleAssignments roles) {
         super(dialogs, publisher);
         this.areaRoles = areaRoles;
         this.roles = roles;
@@ -63,7 +64,8 @@ class TradesForm extends RoutingForm {
                 Table.Column.optional("titles", Table.Input.CHOICES).with(titles),
                 Table.Column.optional("people", Table.Input.TEXT),
                 Table.Column.optional("usual", Table.Input.HIDDEN));
-        return Stream.concat(Stream.of(new Table(TRADES, columns, rows, 0)), super.read(text).stream()).toList();
+        return Stream.concat(Stream.of(new Table(TRADES, columns, rows, 0)), super.read(text).stream())
+                .toList();
     }
 
     private Map<String, String> row(RequestKind kind, List<String> usual, @Nullable List<String> chosen) {
@@ -83,7 +85,9 @@ class TradesForm extends RoutingForm {
         // A client of an earlier release sends no grid.
         Map<String, List<String>> trades = new TreeMap<>(grid.rows().isEmpty() ? stored() : Map.of());
         for (int row = 0; row < grid.rows().size(); row++) {
-            List<String> chosen = Stream.concat(grid.cell(row, "titles").lines(), people(grid.cell(row, "people"))).distinct().toList();
+            List<String> chosen = Stream.concat(grid.cell(row, "titles").lines(), people(grid.cell(row, "people")))
+                    .distinct()
+                    .toList();
             if (!Set.copyOf(chosen).equals(grid.cell(row, "usual").lines().collect(Collectors.toSet()))) {
                 trades.put(grid.cell(row, "kind"), chosen);
             }
@@ -95,12 +99,17 @@ class TradesForm extends RoutingForm {
     }
 
     private Stream<String> people(String typed) {
-        return Stream.of(typed.split("[、,，;；]|(?<=\\p{IsHan})\\h", -1)).map(String::strip).filter(name -> !name.isEmpty()).map(this::known);
+        return Stream.of(typed.split("[、,，;；]|(?<=\\p{IsHan})\\h", -1))
+                .map(String::strip)
+                .filter(name -> !name.isEmpty())
+                .map(this::known);
     }
 
     /** Somebody who has left since they were chosen must not block other changes. */
     private String known(String name) {
-        if (roles.roles().stream().noneMatch(post -> post.holder().name().equals(name) || post.role().equals(name))
+        if (roles.roles().stream()
+                        .noneMatch(post ->
+                                post.holder().name().equals(name) || post.role().equals(name))
                 && stored().values().stream().noneMatch(chosen -> chosen.contains(name))) {
             throw problem("nobody with a role is called \"%s\"".formatted(name));
         }

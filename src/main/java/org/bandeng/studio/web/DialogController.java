@@ -127,10 +127,7 @@ class DialogController {
                         versions.writtenByStaff()
                                 .filter(file ->
                                         file.endsWith(".yaml") && DialogFiles.isScript(file) && !files.contains(file)))
-                .addAttribute(
-                        "warnings",
-                        Mono.fromCallable(this::warnings)
-                                .subscribeOn(Schedulers.boundedElastic()))
+                .addAttribute("warnings", Mono.fromCallable(this::warnings).subscribeOn(Schedulers.boundedElastic()))
                 .addAttribute(
                         "conflictCount", Mono.fromCallable(conflicts::count).subscribeOn(Schedulers.boundedElastic()))
                 .addAttribute("misses", misses(miss -> miss.step().isEmpty()));

@@ -69,11 +69,14 @@ class KnownTickets implements TicketSource, ArrivalSource {
                      from survey where ticket_id = t.id and resident_id = who.sender_id) surveys
             where who.tickets or who.staff order by t.id desc offset 0""".formatted(MAX_TICKETS, StoredTicket.SELECT);
 
-    private static final Read<Arrival.Key, Found> SITUATION = new Read<>(Arrival.Key.class, Found.class,
+    private static final Read<Arrival.Key, Found> SITUATION = new Read<>(
+            Arrival.Key.class,
+            Found.class,
             "select * from (%s offset 0) who left join lateral (%s) known on true".formatted(Arrival.SELECT, KNOWN));
 
     private static final String OF_RESIDENT =
-            "select known.* from (select $1::bigint as sender_id, $2::boolean as staff, true as tickets) who, lateral (" + KNOWN + ") known";
+            "select known.* from (select $1::bigint as sender_id, $2::boolean as staff, true as tickets) who, lateral ("
+                    + KNOWN + ") known";
 
     private final Sql sql;
     private final WorkHandlers work;
@@ -82,21 +85,26 @@ class KnownTickets implements TicketSource, ArrivalSource {
 
     @Override
     public Mono<Arrival> lookUp(InboundMessage message) {
-        return sql.read(SITUATION, Arrival.Key.of(message, clock.instant())).collectList().flatMap(found -> {
-            Arrival arrival = found.get(0).arrival;
-            List<Row> rows = found.stream().map(Found::known).filter(Objects::nonNull).toList();
-            return LoadedTickets.current()
-                    .doOnNext(loaded -> {
-                        rows.forEach(row -> loaded.add(row.stored));
-                        if (rows.size() < MAX_TICKETS) {
-                            loaded.markCompleteFor(arrival.sender().id());
-                        }
-                    })
-                    .then(UnitOfWork.remember(new Remembered(rows)))
-                    .then(UnitOfWork.remember(arrival))
-                    .then(PhoneContacts.remember(arrival.sender().id(), arrival.contact()))
-                    .thenReturn(arrival);
-        });
+        return sql.read(SITUATION, Arrival.Key.of(message, clock.instant()))
+                .collectList()
+                .flatMap(found -> {
+                    Arrival arrival = found.get(0).arrival;
+                    List<Row> rows = found.stream()
+                            .map(Found::known)
+                            .filter(Objects::nonNull)
+                            .toList();
+                    return LoadedTickets.current()
+                            .doOnNext(loaded -> {
+                                rows.forEach(row -> loaded.add(row.stored));
+                                if (rows.size() < MAX_TICKETS) {
+                                    loaded.markCompleteFor(arrival.sender().id());
+                                }
+                            })
+                            .then(UnitOfWork.remember(new Remembered(rows)))
+                            .then(UnitOfWork.remember(arrival))
+                            .then(PhoneContacts.remember(arrival.sender().id(), arrival.contact()))
+                            .thenReturn(arrival);
+                });
     }
 
     private record Found(Arrival arrival, @Nullable Row known) {}
@@ -112,7 +120,12 @@ class KnownTickets implements TicketSource, ArrivalSource {
                 .filter(LoadedTickets::isUnchanged)
                 .flatMap(loaded -> UnitOfWork.recall(Remembered.class))
                 .map(Remembered::rows)
-                .switchIfEmpty(sql.query(Row.class, OF_RESIDENT, context.sender(), context.subjects().staff()).collectList())
+                .switchIfEmpty(sql.query(
+                                Row.class,
+                                OF_RESIDENT,
+                                context.sender(),
+                                context.subjects().staff())
+                        .collectList())
                 .flatMap(rows -> {
                     Instant now = clock.instant();
                     return Flux.fromIterable(rows)
@@ -134,12 +147,22 @@ class KnownTickets implements TicketSource, ArrivalSource {
 
     @Override
     public Flux<String> awaitingAnswer(MessageContext context) {
-        return UnitOfWork.withoutFlush(sql.query(Long.class, "select number from ticket where resident_id = $1 and waiting_for = 'resident'", context.sender()).collectList())
+        return UnitOfWork.withoutFlush(sql.query(
+                                Long.class,
+                                "select number from ticket where resident_id = $1 and waiting_for = 'resident'",
+                                context.sender())
+                        .collectList())
                 .flatMapIterable(numbers -> numbers)
                 .map(String::valueOf);
     }
 
-    private record Row(StoredTicket stored, boolean assigned, Instant toldAt, @Nullable Instant surveyAt, @Nullable Instant ratedAt, boolean justProposed) {
+    private record Row(
+            StoredTicket stored,
+            boolean assigned,
+            Instant toldAt,
+            @Nullable Instant surveyAt,
+            @Nullable Instant ratedAt,
+            boolean justProposed) {
 
         KnownTicket toTicket(MessageContext context, Instant now, ZoneId zone) {
             Ticket ticket = stored.ticket();

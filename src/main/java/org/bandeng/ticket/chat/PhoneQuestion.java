@@ -32,7 +32,7 @@ class PhoneQuestion {
                 .flatMap(ticket -> contacts.contact(ticket.resident()))
                 .filter(contact -> contact.phone().isEmpty())
                 .flatMap(contact -> tickets.reportedOrFollowedBy(opened.resident(), EARLIER_TICKETS)
-.filter(ticket -> ticket.resident().equals(opened.resident()))
+                        .filter(ticket -> ticket.resident().equals(opened.resident()))
                         .all(ticket -> ticket.id().equals(opened.id()) || !isInsideFlat(ticket)))
                 .defaultIfEmpty(false);
     }

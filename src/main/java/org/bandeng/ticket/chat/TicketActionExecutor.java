@@ -79,7 +79,8 @@ class TicketActionExecutor implements DialogActionExecutor {
 
     @Override
     public Mono<Input.Outcome> execute(DialogAction action, MessageContext context) {
-        return Mono.defer(() -> Objects.requireNonNull(executors.get(action.getClass()), () -> "Nobody carries out " + action.getClass())
+        return Mono.defer(() -> Objects.requireNonNull(
+                        executors.get(action.getClass()), () -> "Nobody carries out " + action.getClass())
                 .execute(action, context));
     }
 
@@ -87,20 +88,30 @@ class TicketActionExecutor implements DialogActionExecutor {
         return Map.ofEntries(
                 on(DialogAction.FindTickets.class, (all, context) -> find(context)),
                 on(DialogAction.Work.class, (work, context) -> assigneeCommands.execute(work, context)),
-                on(DialogAction.OpenTicket.class, (open, context) -> open(open, context).map(Input.Outcome::of)),
+                on(DialogAction.OpenTicket.class, (open, context) -> open(open, context)
+                        .map(Input.Outcome::of)),
                 values(DialogAction.FindTicket.class, this::findOne),
                 values(DialogAction.FindSimilar.class, this::similar),
                 values(DialogAction.Join.class, this::join),
-                values(DialogAction.AddToTicket.class, (add, context) -> applyWithNote(add.ticket(), TicketAction.ADD, add.note(), context)),
-                values(DialogAction.Urge.class, (urge, context) -> applyWithNote(urge.ticket(), TicketAction.URGE, urge.note(), context)),
-                values(DialogAction.Reopen.class, (again, context) -> applyWithNote(again.ticket(), TicketAction.REOPEN, again.note(), context)),
+                values(
+                        DialogAction.AddToTicket.class,
+                        (add, context) -> applyWithNote(add.ticket(), TicketAction.ADD, add.note(), context)),
+                values(
+                        DialogAction.Urge.class,
+                        (urge, context) -> applyWithNote(urge.ticket(), TicketAction.URGE, urge.note(), context)),
+                values(
+                        DialogAction.Reopen.class,
+                        (again, context) -> applyWithNote(again.ticket(), TicketAction.REOPEN, again.note(), context)),
                 values(DialogAction.LocateTicket.class, this::locate),
                 values(DialogAction.Withdraw.class, this::withdraw),
                 values(DialogAction.Rate.class, this::rate),
                 values(DialogAction.Prioritize.class, this::prioritize),
                 values(DialogAction.RaiseAlarm.class, this::raiseAlarm),
                 values(DialogAction.LowerAlarm.class, this::lowerAlarm),
-                values(DialogAction.Recategorize.class, (action, context) -> attempt(action.ticket(), "changed", context, ticket -> recategorize(ticket, action, context))),
+                values(
+                        DialogAction.Recategorize.class,
+                        (action, context) -> attempt(
+                                action.ticket(), "changed", context, ticket -> recategorize(ticket, action, context))),
                 values(DialogAction.NoteParking.class, this::noteParking),
                 values(DialogAction.RetractRating.class, this::retractRating),
                 values(DialogAction.Merge.class, this::merge),
@@ -113,15 +124,20 @@ class TicketActionExecutor implements DialogActionExecutor {
                 silent(DialogAction.SaveContact.class, this::saveContact));
     }
 
-    private static <A> Map.Entry<Class<?>, DialogActionExecutor> on(Class<A> type, BiFunction<A, MessageContext, Mono<Input.Outcome>> executor) {
+    private static <A> Map.Entry<Class<?>, DialogActionExecutor> on(
+            Class<A> type, BiFunction<A, MessageContext, Mono<Input.Outcome>> executor) {
         return Map.entry(type, (action, context) -> executor.apply(type.cast(action), context));
     }
 
-    private <A> Map.Entry<Class<?>, DialogActionExecutor> values(Class<A> type, BiFunction<A, MessageContext, Mono<Map<String, String>>> executor) {
-        return on(type, (action, context) -> executor.apply(action, context).flatMap(this::withStanding).map(Input.Outcome::of));
+    private <A> Map.Entry<Class<?>, DialogActionExecutor> values(
+            Class<A> type, BiFunction<A, MessageContext, Mono<Map<String, String>>> executor) {
+        return on(type, (action, context) -> executor.apply(action, context)
+                .flatMap(this::withStanding)
+                .map(Input.Outcome::of));
     }
 
-    private static <A> Map.Entry<Class<?>, DialogActionExecutor> silent(Class<A> type, BiFunction<A, MessageContext, Mono<?>> executor) {
+    private static <A> Map.Entry<Class<?>, DialogActionExecutor> silent(
+            Class<A> type, BiFunction<A, MessageContext, Mono<?>> executor) {
         return on(type, (action, context) -> executor.apply(action, context).thenReturn(Input.Outcome.of(Map.of())));
     }
 
@@ -131,7 +147,6 @@ class TicketActionExecutor implements DialogActionExecutor {
                         .map(told -> with(scriptVariables(ticket, context), "ticket.told", String.valueOf(told))))
                 .defaultIfEmpty(Map.of());
     }
-
 
     /** Completes a ticket's script variables with those that need a query. Other values pass unchanged. */
     Mono<Map<String, String>> withStanding(Map<String, String> values) {
@@ -144,8 +159,6 @@ class TicketActionExecutor implements DialogActionExecutor {
                         .map(named -> with(named, "ticket.late", String.valueOf(standing.late()))))
                 .defaultIfEmpty(values);
     }
-
-
 
     /** Tries a change, which is empty if it does not apply. The flag in the outcome says whether it did. */
     private Mono<Map<String, String>> attempt(
@@ -161,28 +174,49 @@ class TicketActionExecutor implements DialogActionExecutor {
 
     /** If the priority stays, the words are still added to the ticket. */
     private Mono<Map<String, String>> prioritize(DialogAction.Prioritize action, MessageContext context) {
-        return attempt(action.ticket(), "changed", context, ticket -> priorities.makeForToday(ticket.number(), actor(ticket, context), action.note()));
+        return attempt(
+                action.ticket(),
+                "changed",
+                context,
+                ticket -> priorities.makeForToday(ticket.number(), actor(ticket, context), action.note()));
     }
 
     private Mono<Map<String, String>> raiseAlarm(DialogAction.RaiseAlarm action, MessageContext context) {
-        return attempt(action.ticket(), "changed", context, ticket -> priorities.raiseAlarm(ticket.number(), action.note()));
+        return attempt(
+                action.ticket(), "changed", context, ticket -> priorities.raiseAlarm(ticket.number(), action.note()));
     }
 
     private Mono<Map<String, String>> lowerAlarm(DialogAction.LowerAlarm action, MessageContext context) {
-        return attempt(action.ticket(), "changed", context, ticket -> isReporter(ticket, context) ? priorities.lowerAlarm(ticket.number(), action.note()) : Mono.empty());
+        return attempt(
+                action.ticket(),
+                "changed",
+                context,
+                ticket -> isReporter(ticket, context)
+                        ? priorities.lowerAlarm(ticket.number(), action.note())
+                        : Mono.empty());
     }
 
     private Mono<Map<String, String>> noteParking(DialogAction.NoteParking action, MessageContext context) {
         ParkingDetails said = new ParkingDetails(action.plate(), action.bay(), action.charger());
-return attempt(action.ticket(), "changed", context, ticket -> ticketCorrections.noteParking(ticket.number(), said, action.adds(), action.note()));
+        return attempt(
+                action.ticket(),
+                "changed",
+                context,
+                ticket -> ticketCorrections.noteParking(ticket.number(), said, action.adds(), action.note()));
     }
 
     private Mono<Map<String, String>> retractRating(DialogAction.RetractRating action, MessageContext context) {
-        return attempt(action.ticket(), "retracted", context, ticket -> surveys.retract(context.sender(), ticket.id(), action.note()));
+        return attempt(
+                action.ticket(),
+                "retracted",
+                context,
+                ticket -> surveys.retract(context.sender(), ticket.id(), action.note()));
     }
 
     private Mono<Map<String, String>> merge(DialogAction.Merge action, MessageContext context) {
-        return attempt(action.ticket(), "changed", context, ticket -> Mono.justOrEmpty(TicketNumber.parse(action.duplicate())).flatMap(duplicate -> relations.mergeByReporter(duplicate, ticket.number(), context.sender())));
+        return attempt(
+                action.ticket(), "changed", context, ticket -> Mono.justOrEmpty(TicketNumber.parse(action.duplicate()))
+                        .flatMap(duplicate -> relations.mergeByReporter(duplicate, ticket.number(), context.sender())));
     }
 
     private Mono<Ticket> addWords(Ticket ticket, String words, MessageContext context) {
@@ -244,7 +278,6 @@ return attempt(action.ticket(), "changed", context, ticket -> ticketCorrections.
                         phone.isEmpty() ? known.phone() : phone));
     }
 
-
     private Mono<Map<String, String>> open(DialogAction.OpenTicket open, MessageContext context) {
         Optional<Place> place = place(open.place(), context)
                 .or(() -> EnquiryRoutes.compoundAsked(
@@ -278,13 +311,16 @@ return attempt(action.ticket(), "changed", context, ticket -> ticketCorrections.
         if (!context.subjects().tickets() || opened.urgent() || opened.words().isEmpty()) {
             return Mono.empty();
         }
-        return Arrival.current().map(Arrival::hasRecentMedia).defaultIfEmpty(true).filter(recent -> recent)
+        return Arrival.current()
+                .map(Arrival::hasRecentMedia)
+                .defaultIfEmpty(true)
+                .filter(recent -> recent)
                 .flatMapMany(recent -> tickets.reportedOrFollowedBy(opened.resident(), TICKETS_SHOWN))
                 .filter(earlier -> !earlier.id().equals(opened.id()))
                 .map(earlier -> earlier.id().value())
                 .collectList()
                 .filter(earlier -> !earlier.isEmpty())
-.flatMap(earlier -> transcript.movePicturesToReport(
+                .flatMap(earlier -> transcript.movePicturesToReport(
                         opened.resident(), earlier, opened.words(), opened.id().value()))
                 .filter(moved -> moved > 0);
     }
@@ -319,7 +355,12 @@ return attempt(action.ticket(), "changed", context, ticket -> ticketCorrections.
     private Mono<Map<String, String>> similar(DialogAction.FindSimilar similar, MessageContext context) {
         return Mono.justOrEmpty(place(similar.place(), context))
                 .flatMap(place -> similarTickets.find(
-                        context.resident().id(), similar.category(), place, context.directory(), similar.words(), context.reader().understanding().analyses()))
+                        context.resident().id(),
+                        similar.category(),
+                        place,
+                        context.directory(),
+                        similar.words(),
+                        context.reader().understanding().analyses()))
                 .map(ticket -> Map.of(
                         "similar.number",
                         ticket.number().toString(),

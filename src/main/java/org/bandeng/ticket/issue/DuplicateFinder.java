@@ -52,8 +52,8 @@ class DuplicateFinder implements TicketListener {
               and not t.words_forgotten and t.opened_at between :since and :until and %s
             order by t.opened_at desc limit :limit""";
 
-    private static final Write<TicketId> UNCLUSTER =
-            Write.change(TicketId.class, "update ticket set issue_id = null from given where id = value and issue_id is not null");
+    private static final Write<TicketId> UNCLUSTER = Write.change(
+            TicketId.class, "update ticket set issue_id = null from given where id = value and issue_id is not null");
 
     private final Sql sql;
     private final PlaceRepository places;
@@ -76,7 +76,10 @@ class DuplicateFinder implements TicketListener {
 
     @DueJob
     Mono<Void> find() {
-        return clusterBatch().repeat().takeUntil(found -> found < BATCH_SIZE || turns.isBusy()).then();
+        return clusterBatch()
+                .repeat()
+                .takeUntil(found -> found < BATCH_SIZE || turns.isBusy())
+                .then();
     }
 
     /** Clusters one batch and returns the number of tickets processed. The latest come first, because they matter most. */

@@ -21,7 +21,10 @@ final class NearbyPlaces {
         for (int i = 0; i < near.size(); i++) {
             near.addAll(directory.childrenOf(near.get(i)));
         }
-        directory.selfAndAncestors(root).stream().skip(1).filter(each -> each.kind() != Place.Kind.COMPOUND).forEach(near::add);
+        directory.selfAndAncestors(root).stream()
+                .skip(1)
+                .filter(each -> each.kind() != Place.Kind.COMPOUND)
+                .forEach(near::add);
         return near.stream().map(each -> each.id().value()).toList();
     }
 }

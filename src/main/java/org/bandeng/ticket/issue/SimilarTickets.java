@@ -77,11 +77,23 @@ public class SimilarTickets {
      * @param words the resident's first choice, followed by the report
      */
     public Mono<Ticket> find(
-            ResidentId resident, String category, Place place, PlaceDirectory directory, String words, TextAnalyses analyses) {
+            ResidentId resident,
+            String category,
+            Place place,
+            PlaceDirectory directory,
+            String words,
+            TextAnalyses analyses) {
         boolean spreads = comparison.affectsCompound(category, words);
         Set<String> subjects = comparison.subjects(category, words);
         List<Long> places = List.copyOf(NearbyPlaces.of(place, directory, spreads));
-        return sql.read(NEARBY, new Report(resident, category, place.id(), places, clock.instant().minus(RECENT)))
+        return sql.read(
+                        NEARBY,
+                        new Report(
+                                resident,
+                                category,
+                                place.id(),
+                                places,
+                                clock.instant().minus(RECENT)))
                 .filter(open ->
                         spreads || !areDifferentFlats(words, open.words().words()))
                 .filter(open -> !Subjects.differ(
@@ -94,7 +106,9 @@ public class SimilarTickets {
                                 open.stream()
                                         .filter(each -> each.here() && isRecognizable(each, category, subjects))
                                         .toList(),
-                                words, SAME_PLACE_THRESHOLD, analyses)
+                                words,
+                                SAME_PLACE_THRESHOLD,
+                                analyses)
                         .or(() -> nearest(open, words, OTHER_PLACE_THRESHOLD, analyses))))
                 .flatMap(tickets::byNumber)
                 .filter(PersonalAlarms::maySuggest)

@@ -90,7 +90,9 @@ class AssigneeNotifications {
         return Flux.fromIterable(notices)
                 .concatMap(notice -> notifyStaff(ticket.assignee(), notice, event))
                 .then(
-                        notices.contains(OFFERED) && !TicketChange.opensTicket(event) && !isActor(ticket.assignee(), event)
+                        notices.contains(OFFERED)
+                                        && !TicketChange.opensTicket(event)
+                                        && !isActor(ticket.assignee(), event)
                                 ? sendLatestPhoto(ticket, event)
                                 : Mono.empty());
     }
@@ -166,7 +168,9 @@ class AssigneeNotifications {
         return staff.findOfficeStaffWithPushes()
                 .filter(member -> !isActor(member.id(), event))
                 .collectList()
-                .delayUntil(all -> quota.prefetch(all.stream().map(member -> Objects.requireNonNull(member.recipient())).toList()))
+                .delayUntil(all -> quota.prefetch(all.stream()
+                        .map(member -> Objects.requireNonNull(member.recipient()))
+                        .toList()))
                 .flatMapIterable(all -> all)
                 .concatMap(member -> viewers.visibilityOf(member)
                         .zipWhen(

@@ -174,7 +174,9 @@ class AssigneePushes {
     private Map<String, String> choices(Push push) {
         Map<String, String> choices = new LinkedHashMap<>();
         for (String action : actions(push)) {
-            choices.put("work:" + action + ":" + push.ticket.number(), dialogs.notices().render("work-tap-" + action, Map.of()));
+            choices.put(
+                    "work:" + action + ":" + push.ticket.number(),
+                    dialogs.notices().render("work-tap-" + action, Map.of()));
         }
         return choices;
     }
@@ -188,8 +190,7 @@ class AssigneePushes {
         return switch (push.notice) {
             case UNASSIGNED, ALERTED -> List.of("accept", "hand-over");
             case OFFERED -> List.of("accept", "decline", "hand-over");
-            case "work-relocated" ->
-                push.ticket.allows(TicketAction.ACCEPT) ? List.of("accept", "decline") : List.of();
+            case "work-relocated" -> push.ticket.allows(TicketAction.ACCEPT) ? List.of("accept", "decline") : List.of();
             case TODAY, NO_DANGER, "work-reminder", "work-overdue", "work-urged", "work-resumed" ->
                 push.ticket.status() == TicketStatus.DISPATCHED
                         ? List.of("accept", "decline")

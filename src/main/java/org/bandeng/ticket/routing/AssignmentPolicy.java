@@ -227,7 +227,8 @@ public record AssignmentPolicy(
         Optional<Routing.Route> rule = route(criteria).filter(route -> route.level() == level);
         String role = rule.map(Routing.Route::role).orElse("");
         // The compound's own role is that of the repairers, who answer no questions.
-        boolean enquiry = level == Level.COMPOUND && rule.isPresent() && role.isEmpty() && EnquiryRoutes.appliesTo(criteria);
+        boolean enquiry =
+                level == Level.COMPOUND && rule.isPresent() && role.isEmpty() && EnquiryRoutes.appliesTo(criteria);
         RequestKind kind = criteria.kind();
         List<List<String>> titles = rule.filter(route -> !route.makesException())
                 .filter(route -> !enquiry || kind.id().equals(EnquiryRoutes.CATEGORY))
@@ -240,7 +241,9 @@ public record AssignmentPolicy(
     /** A building has no office, so residents hear the assignee's own title. */
     private String officeOf(@Nullable StaffId assignee, Level level, RoutingCriteria criteria) {
         String office = office(level, criteria);
-        if (assignee == null || level != Level.BUILDING || !routing().settingsOf(level).office().isEmpty()) {
+        if (assignee == null
+                || level != Level.BUILDING
+                || !routing().settingsOf(level).office().isEmpty()) {
             return office;
         }
         List<String> titles = roles.of(assignee).stream().map(AreaRole::role).toList();

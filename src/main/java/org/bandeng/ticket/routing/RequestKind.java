@@ -48,7 +48,13 @@ public record RequestKind(String id, @Nullable Pattern words, Level level, List<
             whole("sanitation", CLEANER),
             whole("greening", GARDENER, CLEANER),
             whole("parking", PARKING, GUARD),
-            part("security-fire/devices", "门禁|对讲|刷[卡脸]|人脸|门锁|闭门器|(?:单元门|监控|摄像头).{0,6}(?:坏|[关打锁开]不|故障)", ELECTRONICS, REPAIRER, ELECTRICIAN, GUARD),
+            part(
+                    "security-fire/devices",
+                    "门禁|对讲|刷[卡脸]|人脸|门锁|闭门器|(?:单元门|监控|摄像头).{0,6}(?:坏|[关打锁开]不|故障)",
+                    ELECTRONICS,
+                    REPAIRER,
+                    ELECTRICIAN,
+                    GUARD),
             part("security-fire/fire", "消防|火|烟感|喷淋", FIRE_WARDEN, GUARD),
             whole("security-fire", GUARD, FIRE_WARDEN),
             whole("noise", GUARD),
@@ -79,7 +85,8 @@ public record RequestKind(String id, @Nullable Pattern words, Level level, List<
 
     static RequestKind of(String category, String summary) {
         return in(category).stream()
-                .filter(kind -> kind.words == null || kind.words.matcher(summary).find())
+                .filter(kind ->
+                        kind.words == null || kind.words.matcher(summary).find())
                 .findFirst()
                 .orElseThrow();
     }

@@ -91,7 +91,10 @@ public final class RoutingFile {
     }
 
     private Map<String, List<String>> trades(YamlMap map) {
-        map.allowOnly(categories.stream().flatMap(category -> RequestKind.in(category).stream()).map(RequestKind::id).toList());
+        map.allowOnly(categories.stream()
+                .flatMap(category -> RequestKind.in(category).stream())
+                .map(RequestKind::id)
+                .toList());
         return map.names().stream().collect(Collectors.toMap(kind -> kind, map::texts));
     }
 

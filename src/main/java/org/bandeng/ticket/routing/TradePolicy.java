@@ -82,7 +82,9 @@ public record TradePolicy(Routing routing, RoleAssignments roles, Predicate<Stri
 
     /** What cannot wait goes to another trade while its own is off duty. */
     List<List<String>> withResponders(List<List<String>> first) {
-        return first.isEmpty() && routing.settingsOf(Level.COMPOUND).role().isEmpty() ? first : join(first, titlesOf(RESPONDERS));
+        return first.isEmpty() && routing.settingsOf(Level.COMPOUND).role().isEmpty()
+                ? first
+                : join(first, titlesOf(RESPONDERS));
     }
 
     /** A trade's workers come before its superiors. The head of all repairs comes after every repairer. */
@@ -92,7 +94,8 @@ public record TradePolicy(Routing routing, RoleAssignments roles, Predicate<Stri
         for (Trade trade : trades) {
             List<String> titles = roles.titlesOf(trade).stream().filter(held).toList();
             List<String> superiors = titles.stream().filter(Trade::isSuperior).toList();
-            groups.add(titles.stream().filter(title -> !superiors.contains(title)).toList());
+            groups.add(
+                    titles.stream().filter(title -> !superiors.contains(title)).toList());
             if (trade == REPAIRER) {
                 last.addAll(superiors);
             } else {
@@ -103,6 +106,8 @@ public record TradePolicy(Routing routing, RoleAssignments roles, Predicate<Stri
     }
 
     private static List<List<String>> join(List<List<String>> first, List<List<String>> then) {
-        return Stream.concat(first.stream(), then.stream()).filter(group -> !group.isEmpty()).toList();
+        return Stream.concat(first.stream(), then.stream())
+                .filter(group -> !group.isEmpty())
+                .toList();
     }
 }

@@ -60,7 +60,8 @@ record TextSearch(List<Word> words, List<ResidentId> reporters, List<StaffId> as
                 inText += " and concat_ws(' ', number, place_text, summary, plate, bay, charger) ~* :word" + i;
                 values.with("word" + i, CharacterVariants.regex(word.text));
             }
-            all.add("(" + inText + or("place_id", "renamed" + i, word.renamed.stream().map(PlaceId::value), values) + ")");
+            all.add("(" + inText
+                    + or("place_id", "renamed" + i, word.renamed.stream().map(PlaceId::value), values) + ")");
         }
         return "(" + String.join(" and ", all)
                 + or("resident_id", "reporters", reporters.stream().map(ResidentId::value), values)

@@ -195,7 +195,8 @@ public class TicketQueries {
         // Frequent words fill a page from the head of the list, and the text index is fast for all others.
         // Without "offset 0", the planner walks the whole list for a word that was frequent years ago.
         String matching = " ticket where " + resolved.text.matches(values);
-        String head = "(select * from ticket" + where(conditions) + order(filter) + "limit " + HEAD_SIZE + ")" + matching;
+        String head =
+                "(select * from ticket" + where(conditions) + order(filter) + "limit " + HEAD_SIZE + ")" + matching;
         conditions.add(resolved.text.candidates(values));
         // The candidates are sorted first, so the exact check stops when the page is full.
         String indexed = """
@@ -203,8 +204,7 @@ public class TicketQueries {
                 lateral (select * from ticket where id = found_id offset 0)%s order by position limit :limit""".formatted(where(conditions), order(filter), matching);
         return select(head + rest, values)
                 .collectList()
-                .flatMapMany(
-                        found -> found.size() == limit ? Flux.fromIterable(found) : select(indexed, values));
+                .flatMapMany(found -> found.size() == limit ? Flux.fromIterable(found) : select(indexed, values));
     }
 
     private Flux<Ticket> select(String from, SqlParameters values) {

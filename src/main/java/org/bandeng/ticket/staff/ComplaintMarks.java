@@ -20,7 +20,8 @@ import reactor.core.publisher.Mono;
 public class ComplaintMarks implements TicketListener {
 
     private static final Write<TicketId> CLEAR = Write.change(
-            TicketId.class, "update ticket set complained_at = null from given where id = value and complained_at is not null");
+            TicketId.class,
+            "update ticket set complained_at = null from given where id = value and complained_at is not null");
 
     private final Sql sql;
     private final Clock clock;

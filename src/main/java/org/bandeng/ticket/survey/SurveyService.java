@@ -56,7 +56,8 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
             select id, resident_id, score from survey
             where ticket_id = given.value and asked_at = (select max(asked_at) from survey where ticket_id = given.value)""");
 
-    private static final Write<Rating> RATE = Write.change(Rating.class,
+    private static final Write<Rating> RATE = Write.change(
+            Rating.class,
             "update survey s set score = given.score, answered_at = at from given where s.id = survey and s.score is null");
 
     private final Sql sql;
@@ -107,13 +108,16 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
     @Override
     public Mono<Tally> tally(Ticket ticket) {
         return latestAnswers(ticket).collectList().map(all -> {
-            List<Integer> scores = all.stream().map(Answer::score).filter(Objects::nonNull).toList();
-            int fixed = (int) scores.stream().filter(score -> score > low(ticket)).count();
+            List<Integer> scores =
+                    all.stream().map(Answer::score).filter(Objects::nonNull).toList();
+            int fixed =
+                    (int) scores.stream().filter(score -> score > low(ticket)).count();
             return new Tally(all.size(), fixed, scores.size() - fixed);
         });
     }
 
-    private record Answer(long id, ResidentId resident, @Nullable Integer score) {}
+    private record Answer(
+            long id, ResidentId resident, @Nullable Integer score) {}
 
     private record Rating(long survey, int score, Instant at) {}
 

@@ -38,7 +38,11 @@ class RegisterReaderTest {
 
     private Register read(List<Sheet> sheets) {
         return new RegisterReader(
-                        new DoorResolver(new PlaceLookup(DIRECTORY), Set.of()), "", choices, findings, new MemoryBudget())
+                        new DoorResolver(new PlaceLookup(DIRECTORY), Set.of()),
+                        "",
+                        choices,
+                        findings,
+                        new MemoryBudget())
                 .read(sheets);
     }
 
@@ -227,11 +231,14 @@ class RegisterReaderTest {
             姓名,车牌,车位 ‖ 张三,无,1月12日 ‖ 张三[][]
             """)
     void vehiclesGoToTheirOwner(String header, String row, String people) {
-        Register register = Register.fromText(read("房号," + header + "\n3-2-101," + row).toText());
+        Register register =
+                Register.fromText(read("房号," + header + "\n3-2-101," + row).toText());
 
         assertThat(register.households().values().stream()
                         .flatMap(List::stream)
-                        .map(each -> each.name() + each.vehicles().plates() + each.vehicles().bays())
+                        .map(each -> each.name()
+                                + each.vehicles().plates()
+                                + each.vehicles().bays())
                         .collect(Collectors.joining(" ")))
                 .isEqualTo(people);
     }
@@ -242,6 +249,8 @@ class RegisterReaderTest {
 
         assertThat(lines(read("坐落,当家人,电话,身份证号\n3-2-101,张三,13800000001,没带")))
                 .containsExactly("翠竹苑3号楼2单元101 张三[13800000001][]");
-        assertThat(choices.questions()).extracting(ColumnChoices.Question::header).containsExactly("坐落", "当家人");
+        assertThat(choices.questions())
+                .extracting(ColumnChoices.Question::header)
+                .containsExactly("坐落", "当家人");
     }
 }

@@ -24,10 +24,14 @@ class ImportedStaffIT extends TownStories {
     @Test
     void aLoginGoesToTheImportedColleague() throws Exception {
         imports("欧阳春");
-        assertThat(page("/inbox/staff?login=" + staffId("欧阳春")).select("#new-name").val()).isEqualTo("欧阳春");
+        assertThat(page("/inbox/staff?login=" + staffId("欧阳春"))
+                        .select("#new-name")
+                        .val())
+                .isEqualTo("欧阳春");
         addLogin("chun", "欧阳春");
 
-        assertThat(program.rows("select username from staff where name = '欧阳春'")).containsExactly(Map.of("username", "chun"));
+        assertThat(program.rows("select username from staff where name = '欧阳春'"))
+                .containsExactly(Map.of("username", "chun"));
     }
 
     @Test
@@ -44,7 +48,9 @@ class ImportedStaffIT extends TownStories {
         Document sheet = Jsoup.parse(post("/inbox/staff/invitations", ""));
 
         assertThat(sheet.select(".invitations").text()).doesNotContain("赵师傅");
-        assertThat(TestResident.of(program).says(sheet.select("section:contains(欧阳秋) strong").text())).contains("欧阳秋，欢迎您");
+        assertThat(TestResident.of(program)
+                        .says(sheet.select("section:contains(欧阳秋) strong").text()))
+                .contains("欧阳秋，欢迎您");
     }
 
     private static void imports(String name) {
@@ -54,10 +60,19 @@ class ImportedStaffIT extends TownStories {
     }
 
     private void addLogin(String username, String name) throws Exception {
-        post("/inbox/staff", "&role=handler&password=a-long-Passw0rd-7&username=" + username + "&name=" + URLEncoder.encode(name, StandardCharsets.UTF_8));
+        post(
+                "/inbox/staff",
+                "&role=handler&password=a-long-Passw0rd-7&username=" + username + "&name="
+                        + URLEncoder.encode(name, StandardCharsets.UTF_8));
     }
 
     private String post(String path, String fields) throws Exception {
-        return clerk.postForm(path, "_csrf=" + page("/inbox/staff").select("input[name=_csrf]").val() + fields).body();
+        return clerk.postForm(
+                        path,
+                        "_csrf="
+                                + page("/inbox/staff")
+                                        .select("input[name=_csrf]")
+                                        .val() + fields)
+                .body();
     }
 }

@@ -26,13 +26,17 @@ final class ExampleSampler {
                         turn -> turn.commands().stream().map(Label::name).toList()));
         Files.write(
                 Path.of("src/main/resources", TurnExamples.FILE),
-                byReading.values().stream().flatMap(ExampleSampler::draw).sorted().toList());
+                byReading.values().stream()
+                        .flatMap(ExampleSampler::draw)
+                        .sorted()
+                        .toList());
     }
 
     /** A hash decides, so that a few new turns change only a few lines. */
     private static Stream<String> draw(List<LabelledTurn> turns) {
         return turns.stream()
-                .map(turn -> new LabelledTurn("", "", turn.situation(), turn.message(), turn.commands(), List.of(), null))
+                .map(turn ->
+                        new LabelledTurn("", "", turn.situation(), turn.message(), turn.commands(), List.of(), null))
                 .map(LabelledTurn::toJson)
                 .distinct()
                 .sorted(Comparator.comparingInt(String::hashCode))

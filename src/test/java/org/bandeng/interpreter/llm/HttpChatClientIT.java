@@ -191,9 +191,7 @@ class HttpChatClientIT {
 
     @Test
     void onlyAnIdleLocalModelIsWarmedUp() {
-        new ModelWarmUp(client("provider=qwen"), clock)
-                .warmUp()
-                .block();
+        new ModelWarmUp(client("provider=qwen"), clock).warmUp().block();
         assertThat(MODEL.requests()).isEmpty();
 
         ModelWarmUp local = new ModelWarmUp(client("provider=ollama"), clock);

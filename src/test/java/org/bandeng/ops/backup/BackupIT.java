@@ -86,7 +86,8 @@ class BackupIT {
                         bought,
                         "--bandeng.community.import=" + places,
                         "--spring.flyway.locations=classpath:db/migration,classpath:db/next-release"))) {
-            assertThat(program.bean(PublishedDialogs.class).release().texts()).isEqualTo(DialogFileStore.texts(scripts));
+            assertThat(program.bean(PublishedDialogs.class).release().texts())
+                    .isEqualTo(DialogFileStore.texts(scripts));
             assertThat(program.value("select aliases[1] || ' ' || office from place where name = '幸福里'"))
                     .as("a start keeps what staff changed, and takes what changed in the file")
                     .isEqualTo("幸福家园 新物业");

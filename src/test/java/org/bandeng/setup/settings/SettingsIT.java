@@ -111,7 +111,8 @@ class SettingsIT extends TownStories {
         Document saved = save(send(form, Map.of(row + "titles", "", row + "people", "陈秀英")));
         assertThat(release().config(Routing.class).trades()).isEqualTo(Map.of("lighting", List.of("陈秀英")));
         TestResident.of(program).says("5号楼1单元楼道灯坏了");
-        assertThat(program.value("select assignee_id from ticket order by id desc limit 1")).hasToString(staffId("陈秀英"));
+        assertThat(program.value("select assignee_id from ticket order by id desc limit 1"))
+                .hasToString(staffId("陈秀英"));
         undo(saved);
         assertThat(release().config(Routing.class).trades()).isEmpty();
     }

@@ -68,7 +68,8 @@ class TradePolicyTest {
 
     @Test
     void anOfficesOwnRoleComesFirst() throws IOException {
-        assertThat(asked(OFFICE, rules().replace("role: 物业维修", "role: 客服"), "lighting", "")).isEqualTo("客服");
+        assertThat(asked(OFFICE, rules().replace("role: 物业维修", "role: 客服"), "lighting", ""))
+                .isEqualTo("客服");
     }
 
     @Test
@@ -92,7 +93,9 @@ class TradePolicyTest {
     void aTicketCountsWhileItIsOpened() {
         StaffId first = new StaffId(1);
 
-        assertThat(workload.whileOpening(first, Mono.fromCallable(() -> asked("电工 水电工", rules(), "lighting", ""))).block()).isEqualTo("水电工");
+        assertThat(workload.whileOpening(first, Mono.fromCallable(() -> asked("电工 水电工", rules(), "lighting", "")))
+                        .block())
+                .isEqualTo("水电工");
         assertThat(workload.of(first)).isZero();
     }
 
@@ -103,13 +106,20 @@ class TradePolicyTest {
     private String asked(String titles, String rules, String category, String words) {
         List<AreaRole> posts = new ArrayList<>();
         for (String title : titles.split(" ", -1)) {
-            StaffMember holder = new StaffMember(new StaffId(posts.size() + 1L), "login", title + "师傅", StaffMember.Role.HANDLER, null);
+            StaffMember holder = new StaffMember(
+                    new StaffId(posts.size() + 1L), "login", title + "师傅", StaffMember.Role.HANDLER, null);
             posts.add(new AreaRole(holder, title, null, null, 1, BusinessCalendar.alwaysOpen()));
         }
         Routing routing = RoutingFile.read("routing.yaml", rules, List.of(category), new ArrayList<>());
         RoleAssignments roles = new RoleAssignments(posts, workload);
-        return new AssignmentPolicy(new Deadlines(routing, BusinessCalendar.alwaysOpen(), ZoneOffset.UTC), SampleTown.DIRECTORY, roles, "居委会", Instant.EPOCH)
-                .byRule(new AssignmentPolicy.RoutingCriteria(category, SampleTown.placeId("3号楼"), category.equals("emergency"), false, words))
+        return new AssignmentPolicy(
+                        new Deadlines(routing, BusinessCalendar.alwaysOpen(), ZoneOffset.UTC),
+                        SampleTown.DIRECTORY,
+                        roles,
+                        "居委会",
+                        Instant.EPOCH)
+                .byRule(new AssignmentPolicy.RoutingCriteria(
+                        category, SampleTown.placeId("3号楼"), category.equals("emergency"), false, words))
                 .map(decision -> decision.assignment().assignee())
                 .map(id -> roles.of(id).get(0).role())
                 .orElse("");

@@ -25,7 +25,9 @@ class AssigneeAdvice {
 
     @ModelAttribute("assignees")
     Mono<Assignees> assignees() {
-        return areaRoles.assignments().map(roles -> new Assignees(roles, dialogs.release().calendar(), LocalDateTime.now(clock)));
+        return areaRoles
+                .assignments()
+                .map(roles -> new Assignees(roles, dialogs.release().calendar(), LocalDateTime.now(clock)));
     }
 
     public record Assignee(String titles, boolean onDuty, int jobs) {}
@@ -34,7 +36,10 @@ class AssigneeAdvice {
 
         public Assignee of(StaffMember member) {
             return new Assignee(
-                    roles.of(member.id()).stream().map(AreaRole::role).distinct().collect(Collectors.joining("、")),
+                    roles.of(member.id()).stream()
+                            .map(AreaRole::role)
+                            .distinct()
+                            .collect(Collectors.joining("、")),
                     roles.isOnDuty(member.id(), office, now),
                     roles.workload().of(member.id()));
         }

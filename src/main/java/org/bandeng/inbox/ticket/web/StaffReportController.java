@@ -78,7 +78,9 @@ class StaffReportController {
     @ResponseBody
     Mono<List<Caller>> callers(Form form) {
         return register.callers(form.value("name"), form.value("phone"), form.scope())
-                .map(all -> all.stream().map(each -> new Caller(each.name(), each.address())).toList());
+                .map(all -> all.stream()
+                        .map(each -> new Caller(each.name(), each.address()))
+                        .toList());
     }
 
     /** Opens a ticket. If validation fails, shows the form again with the entered values. */
@@ -103,7 +105,8 @@ class StaffReportController {
         if (form.has("compound") || form.has("unsure") || form.has("urgent")) {
             return compounds.contains(form.value("compound")) ? form.value("compound") + typed : typed;
         }
-        List<String> own = compoundsOf(fitting.stream().filter(place -> form.scope().contains(place.id())), directory);
+        List<String> own =
+                compoundsOf(fitting.stream().filter(place -> form.scope().contains(place.id())), directory);
         model.addAttribute("compounds", own);
         throw new ValidationException(own.isEmpty() ? "elsewhere" : "which-compound", "");
     }

@@ -144,7 +144,9 @@ class TicketController {
         model.addAttribute("ticket", visibility.mask(ticket))
                 .addAttribute("details", lists.details(List.of(ticket)).next())
                 .addAttribute("reporterName", phoneContacts.nameOf(ticket.resident()))
-                .addAttribute("reporterHome", residents.find(ticket.resident()).flatMap(reporter -> register.homeOf(reporter, visibility)))
+                .addAttribute(
+                        "reporterHome",
+                        residents.find(ticket.resident()).flatMap(reporter -> register.homeOf(reporter, visibility)))
                 .addAttribute("cars", carOwners.cars(ticket, visibility))
                 .addAttribute("bays", carOwners.bays(ticket, visibility))
                 .addAttribute("opened", times.show(ticket.openedAt()))

@@ -164,6 +164,10 @@ class SettingsController {
     /** {@code /inbox/rules} is an earlier address of the routing page. */
     private Mono<SettingsForm> named(String name) {
         String present = name.equals("rules") ? "routing" : name;
-        return forms.stream().filter(form -> form.name.equals(present)).findFirst().orElseThrow().current();
+        return forms.stream()
+                .filter(form -> form.name.equals(present))
+                .findFirst()
+                .orElseThrow()
+                .current();
     }
 }

@@ -63,9 +63,11 @@ class TableOwnersTest {
         assertThat(foreign.entrySet())
                 .map(Object::toString)
                 .containsExactlyInAnyOrder(
-                        // The message path has a budget of three statements.
-                        "InboundMessageWriter=[delivery, staff, ticket, ticket_follower]",
-                        "TurnRepository=[delivery]",
+                        // A turn reads with one statement, and checks and stores with another.
+                        "Arrival=[activity, delivery, staff, ticket, ticket_follower]",
+                        "InboundMessageWriter=[delivery]",
+                        "Outbox=[ticket_event]",
+                        "TicketStore=[resident]",
                         "KnownTickets=[delivery, message, staff]",
                         // It finds today's subject for a number of the first release.
                         "FormerReferenceRepository=[home_visit_task, ticket]",

@@ -23,7 +23,7 @@ public class PlaceCreator {
     private final TransactionalOperator transaction;
 
     /** Creates the missing places and runs the work in the same transaction. The work gets the places before and after. */
-    public <T> Mono<T> create(Collection<PlacePath> paths, BiFunction<PlaceLookup, PlaceLookup, Mono<T>> work) {
+    public <T> Mono<T> create(Collection<PlacePath> paths, BiFunction<KnownPlaces, KnownPlaces, Mono<T>> work) {
         return transaction
                 .transactional(store.lock().then(load()).flatMap(before -> addLevel(paths, 0, before)
                         .flatMap(next -> addLevel(paths, 1, next))
@@ -32,7 +32,7 @@ public class PlaceCreator {
                 .doOnSuccess(result -> places.invalidateCache());
     }
 
-    private Mono<PlaceLookup> addLevel(Collection<PlacePath> paths, int depth, PlaceLookup lookup) {
+    private Mono<KnownPlaces> addLevel(Collection<PlacePath> paths, int depth, KnownPlaces lookup) {
         List<PlaceId> parents = new ArrayList<>();
         List<String> names = new ArrayList<>();
         paths.stream()
@@ -50,7 +50,7 @@ public class PlaceCreator {
     }
 
     /** Returns the id 0 for a compound, and nothing if the enclosing place is retired. */
-    private static Optional<PlaceId> parentOf(PlacePath path, PlaceLookup lookup) {
+    private static Optional<PlaceId> parentOf(PlacePath path, KnownPlaces lookup) {
         int depth = path.names().size() - 1;
         return depth == 0
                 ? Optional.of(new PlaceId(0))
@@ -59,7 +59,7 @@ public class PlaceCreator {
                         .map(Place::id);
     }
 
-    private Mono<PlaceLookup> load() {
-        return places.loadUncached().map(PlaceLookup::new);
+    private Mono<KnownPlaces> load() {
+        return places.loadUncached().map(KnownPlaces::new);
     }
 }

@@ -2,6 +2,7 @@ package org.bandeng.directory.editor;
 
 import static org.bandeng.data.ValidationException.require;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -16,6 +17,7 @@ import org.bandeng.community.PlaceListener.Move;
 import org.bandeng.community.PlaceListener.Moves;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.data.ValidationException;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Flux;
@@ -44,16 +46,31 @@ public class PlaceEditor {
         return change(directory -> {
             Place place = active(id, directory);
             String name = place.kind().withWord(typed);
-            new PlaceLookup(directory)
-                    .namesakes(place.parent(), place.kind(), name).stream()
-                            .filter(other -> !other.equals(place))
-                            .findFirst()
-                            .ifPresent(other -> {
-                                throw new ValidationException(
-                                        directory.isRetired(other) ? "name-retired" : "name-taken", "name");
-                            });
+            namesakes(place.parent(), place.kind(), name, directory)
+                    .filter(other -> !other.equals(place))
+                    .findFirst()
+                    .ifPresent(other -> {
+                        throw new ValidationException(
+                                directory.isRetired(other) ? "name-retired" : "name-taken", "name");
+                    });
             return place.name().equals(name) ? Mono.empty() : store.rename(id, name);
         });
+    }
+
+    /** Returns the places directly in a place, retired ones last; the compounds for null. */
+    public static List<Place> children(@Nullable PlaceId parent, PlaceDirectory directory) {
+        return Stream.concat(directory.places().stream(), directory.former().retired().values().stream())
+                .filter(place -> Objects.equals(place.parent(), parent))
+                .toList();
+    }
+
+    /** Returns the places that have a name now, the exact spelling first. That one may be of another kind. */
+    private static Stream<Place> namesakes(
+            @Nullable PlaceId parent, Place.Kind kind, String name, PlaceDirectory directory) {
+        String key = kind.key(name);
+        return children(parent, directory).stream()
+                .filter(place -> place.kind() == kind ? key.equals(kind.key(place.name())) : name.equals(place.name()))
+                .sorted(Comparator.comparing(place -> !place.name().equals(name)));
     }
 
     /** Returns the places that a place can be merged into: those of its kind in the same enclosing place. */
@@ -69,17 +86,17 @@ public class PlaceEditor {
             Place from = active(source, directory);
             Place into = active(target, directory);
             require(mergeTargets(from, directory).contains(into), "invalid", "target");
-            return merge(from, into, new PlaceLookup(directory));
+            return merge(from, into, directory);
         });
     }
 
-    private Mono<Void> merge(Place source, Place target, PlaceLookup lookup) {
-        return Flux.fromIterable(lookup.children(source.id()))
-                .concatMap(child -> lookup.namesakes(target.id(), child.kind(), child.name()).stream()
+    private Mono<Void> merge(Place source, Place target, PlaceDirectory directory) {
+        return Flux.fromIterable(children(source.id(), directory))
+                .concatMap(child -> namesakes(target.id(), child.kind(), child.name(), directory)
                         .findFirst()
                         .map(twin -> {
                             require(twin.kind() == child.kind(), "merge-kinds", "target");
-                            return merge(child, twin, lookup);
+                            return merge(child, twin, directory);
                         })
                         .orElseGet(() -> store.moveInto(child.id(), target.id())))
                 .then(store.merge(source.id(), target.id()));

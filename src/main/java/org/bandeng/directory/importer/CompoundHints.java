@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.directory.Titles;
+import org.bandeng.directory.editor.KnownPlaces;
 
 /** Finds the name of a compound in a sheet's name, a title or a heading. */
 @RequiredArgsConstructor

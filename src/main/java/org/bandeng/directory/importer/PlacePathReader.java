@@ -20,10 +20,11 @@ import java.util.stream.Stream;
 import org.bandeng.community.Place;
 import org.bandeng.directory.NumberList;
 import org.bandeng.directory.WrittenAddress;
+import org.bandeng.directory.editor.KnownPlaces;
+import org.bandeng.directory.editor.KnownPlaces.Node;
 import org.bandeng.directory.importer.ColumnMapping.Dialect;
 import org.bandeng.directory.importer.DirectoryMistake.Kind;
 import org.bandeng.directory.importer.Findings.Options;
-import org.bandeng.directory.importer.KnownPlaces.Node;
 import org.bandeng.spreadsheet.Numbering;
 
 /** Reads which places one row names, and adds the new ones to the known places. */

@@ -23,10 +23,11 @@ import org.bandeng.community.Grid;
 import org.bandeng.community.PeopleFile;
 import org.bandeng.community.Trade;
 import org.bandeng.directory.AreaList;
+import org.bandeng.directory.editor.KnownPlaces;
+import org.bandeng.directory.editor.KnownPlaces.Node;
 import org.bandeng.directory.importer.ColumnMapping.Dialect;
 import org.bandeng.directory.importer.DirectoryMistake.Kind;
 import org.bandeng.directory.importer.Findings.Options;
-import org.bandeng.directory.importer.KnownPlaces.Node;
 import org.bandeng.spreadsheet.CellText;
 import org.jspecify.annotations.Nullable;
 

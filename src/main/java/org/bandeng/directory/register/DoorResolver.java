@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.household.FlatAddress;
-import org.bandeng.directory.editor.PlaceLookup;
+import org.bandeng.directory.editor.KnownPlaces;
 import org.bandeng.directory.editor.PlacePath;
 import org.bandeng.directory.register.Findings.Kind;
 import org.bandeng.spreadsheet.Numbering;
@@ -30,7 +30,7 @@ final class DoorResolver {
     /** A list or a range of buildings is no building. */
     private static final Pattern SEVERAL = Pattern.compile("[、,，;；/~至]|[0-9]-[0-9]");
 
-    private final PlaceLookup lookup;
+    private final KnownPlaces lookup;
     private final List<Place> compounds;
     private final Map<List<String>, PlacePath> resolved = new HashMap<>();
     private final Map<String, String> compoundsByAddress = new HashMap<>();
@@ -38,7 +38,7 @@ final class DoorResolver {
     private final Map<String, Boolean> hasUnits = new HashMap<>();
 
     /** @param doorsWithFlats those that have flats already */
-    DoorResolver(PlaceLookup lookup, Set<PlaceId> doorsWithFlats) {
+    DoorResolver(KnownPlaces lookup, Set<PlaceId> doorsWithFlats) {
         this.lookup = lookup;
         this.compounds = lookup.directory().ofKind(Place.Kind.COMPOUND);
         for (Place building : lookup.directory().ofKind(Place.Kind.BUILDING)) {

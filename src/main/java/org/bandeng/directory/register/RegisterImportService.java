@@ -26,8 +26,8 @@ import org.bandeng.community.household.Occupant;
 import org.bandeng.community.household.OccupantRepository;
 import org.bandeng.data.PreviewStore;
 import org.bandeng.data.ValidationException;
+import org.bandeng.directory.editor.KnownPlaces;
 import org.bandeng.directory.editor.PlaceCreator;
-import org.bandeng.directory.editor.PlaceLookup;
 import org.bandeng.directory.editor.PlacePath;
 import org.bandeng.spreadsheet.MemoryBudget;
 import org.bandeng.spreadsheet.Spreadsheets;
@@ -78,7 +78,7 @@ public class RegisterImportService {
      */
     public Mono<Preview> preview(byte[] file, String compound, ColumnChoices choices, StaffId staff) {
         return places.loadUncached()
-                .map(PlaceLookup::new)
+                .map(KnownPlaces::new)
                 .flatMap(lookup -> preview(file, compound, choices, lookup))
                 .delayUntil(preview -> preview.token.isEmpty()
                         ? Mono.empty()
@@ -86,7 +86,7 @@ public class RegisterImportService {
                                 key(staff, preview.token), occupants.seal(preview.register.toText()), PENDING_FOR));
     }
 
-    private Mono<Preview> preview(byte[] file, String compound, ColumnChoices choices, PlaceLookup lookup) {
+    private Mono<Preview> preview(byte[] file, String compound, ColumnChoices choices, KnownPlaces lookup) {
         Findings findings = new Findings();
         MemoryBudget budget = new MemoryBudget();
         return flats.countByDoor()
@@ -109,7 +109,7 @@ public class RegisterImportService {
                 .collectList();
     }
 
-    private static Preview preview(Register register, Findings findings, PlaceLookup lookup, List<Integer> stored) {
+    private static Preview preview(Register register, Findings findings, KnownPlaces lookup, List<Integer> stored) {
         return new Preview(
                 findings.mistakes().isEmpty() ? UUID.randomUUID().toString() : "",
                 register,
@@ -140,7 +140,7 @@ public class RegisterImportService {
                 .delayUntil(register -> previews.forget(key(staff, token)));
     }
 
-    private Mono<Void> save(Register register, PlaceLookup lookup, boolean fullList, boolean replace) {
+    private Mono<Void> save(Register register, KnownPlaces lookup, boolean fullList, boolean replace) {
         Map<FlatAddress, List<Occupant>> people = new LinkedHashMap<>();
         addresses(register, lookup)
                 .forEach((written, address) ->
@@ -190,7 +190,7 @@ public class RegisterImportService {
     }
 
     /** Leaves out the flats whose door does not exist. */
-    private static Map<Register.Address, FlatAddress> addresses(Register register, PlaceLookup lookup) {
+    private static Map<Register.Address, FlatAddress> addresses(Register register, KnownPlaces lookup) {
         Map<PlacePath, Optional<Place>> doors = new HashMap<>();
         Map<Register.Address, FlatAddress> addresses = new LinkedHashMap<>();
         for (Register.Address address : register.households().keySet()) {

@@ -15,7 +15,6 @@ import org.bandeng.community.household.FlatRepository;
 import org.bandeng.directory.editor.CompoundGenerator;
 import org.bandeng.directory.editor.CompoundLayout;
 import org.bandeng.directory.editor.PlaceEditor;
-import org.bandeng.directory.editor.PlaceLookup;
 import org.bandeng.ui.Form;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -88,8 +87,7 @@ class PlaceController {
                             outer.id(), key -> new ArrayList<>())
                     .add(place));
         }
-        return new PlaceLookup(directory)
-                .children(parent).stream()
+        return PlaceEditor.children(parent, directory).stream()
                         .map(place -> {
                             List<Place> inside = contents.getOrDefault(place.id(), List.of());
                             return new Row(

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
-import org.bandeng.directory.editor.PlaceLookup;
+import org.bandeng.directory.editor.KnownPlaces;
 import org.bandeng.directory.register.Findings.Kind;
 import org.bandeng.spreadsheet.MemoryBudget;
 import org.bandeng.spreadsheet.Sheet;
@@ -38,7 +38,7 @@ class RegisterReaderTest {
 
     private Register read(List<Sheet> sheets) {
         return new RegisterReader(
-                        new DoorResolver(new PlaceLookup(DIRECTORY), Set.of()),
+                        new DoorResolver(new KnownPlaces(DIRECTORY), Set.of()),
                         "",
                         choices,
                         findings,

@@ -1,4 +1,4 @@
-package org.bandeng.directory.importer;
+package org.bandeng.directory.editor;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -22,18 +23,19 @@ import org.jspecify.annotations.Nullable;
  * The stored places and grids, and those of the files read so far. It finds them however they are spelt, and by former names.
  * Retired places are found too, so that no file adds them again.
  */
-final class KnownPlaces {
+public final class KnownPlaces {
 
     private static final Pattern GRID_FILLER = Pattern.compile("[/第号]");
     private static final Pattern BUILDING_WORD = Pattern.compile("(?<=[0-9a-z])(?:#楼|号栋|[栋幢座#])");
 
+    private final PlaceDirectory directory;
     private final Node root = new Node(null, Place.Kind.COMPOUND, "", false);
     private final Map<String, Node> byFullName = new HashMap<>();
     private final Set<String> gridNames = new HashSet<>();
     private final Map<String, Set<String>> gridsByKey = new HashMap<>();
 
     /** A place, or the root above all compounds. */
-    static final class Node {
+    public static final class Node {
 
         private final @Nullable Node parent;
         private final Place.Kind kind;
@@ -47,6 +49,10 @@ final class KnownPlaces {
         /** Of a compound, all places in it, by their aliases and their names without the compound's. */
         private final Map<String, Node> inside = new HashMap<>();
 
+        /** The stored places in it, by {@link Place.Kind#key} of their names, former names and aliases. */
+        private final Map<String, Node> storedByKey = new HashMap<>();
+
+        private @Nullable Place stored;
         private String buildingWord = "";
         private List<String> formerNames = List.of();
 
@@ -58,16 +64,16 @@ final class KnownPlaces {
             keyInCompound = parent == null || parent.parent == null ? "" : parent.keyInCompound + keyOf(kind, name);
         }
 
-        String name() {
+        public String name() {
             return name;
         }
 
-        boolean isRetired() {
+        public boolean isRetired() {
             return retired;
         }
 
         /** Whether it or a place around it was renamed or merged. An older file may then have it under two names. */
-        boolean hasFormerNames() {
+        public boolean hasFormerNames() {
             return !formerNames.isEmpty() || (parent != null && parent.hasFormerNames());
         }
 
@@ -84,12 +90,12 @@ final class KnownPlaces {
             return keys;
         }
 
-        String fullName() {
+        public String fullName() {
             return parent == null ? "" : parent.fullName() + name;
         }
 
         /** Returns the names from the compound down. */
-        List<String> path() {
+        public List<String> path() {
             List<String> path = parent == null ? new ArrayList<>() : new ArrayList<>(parent.path());
             if (parent != null) {
                 path.add(name);
@@ -97,32 +103,33 @@ final class KnownPlaces {
             return path;
         }
 
-        Node compound() {
+        public Node compound() {
             return parent == null || parent.parent == null ? this : parent.compound();
         }
 
         /** Returns what this compound calls its buildings, such as 栋; empty while it has no numbered one. */
-        String buildingWord() {
+        public String buildingWord() {
             return buildingWord;
         }
 
-        Optional<Node> child(String exactName) {
+        public Optional<Node> child(String exactName) {
             return Optional.ofNullable(byName.getOrDefault(exactName, byFormerName.get(exactName)));
         }
 
         /** Finds a place directly in this one by any spelling. */
-        Optional<Node> child(Place.Kind kind, String written) {
+        public Optional<Node> child(Place.Kind kind, String written) {
             return Optional.ofNullable(byName.get(written))
                     .or(() -> Optional.ofNullable(byKey.get(kind + keyOf(kind, written))));
         }
 
         /** Finds a place in this compound, such as 3栋2单元 or 东大门. */
-        Optional<Node> find(String written) {
+        public Optional<Node> find(String written) {
             return Optional.ofNullable(inside.get(areaKey(written)));
         }
     }
 
-    KnownPlaces(PlaceDirectory stored) {
+    public KnownPlaces(PlaceDirectory stored) {
+        directory = stored;
         List<Place> places = new ArrayList<>(stored.places());
         places.addAll(stored.former().retired().values());
         List<Node> nodes = new ArrayList<>();
@@ -135,26 +142,53 @@ final class KnownPlaces {
             }
             addAliases(node, place.aliases());
             node.formerNames = stored.formerNamesOf(place);
+            node.stored = place;
+            addStoredName(node, place.name());
             nodes.add(node);
         }
-        nodes.forEach(KnownPlaces::addFormerNames);
+        for (Node node : nodes) {
+            addFormerNames(node);
+            node.formerNames.forEach(name -> addStoredName(node, name));
+            Objects.requireNonNull(node.stored).aliases().forEach(alias -> addStoredName(node, alias));
+        }
         stored.grids().forEach(grid -> addGrid(List.of(grid.fullName().split(Grid.SEPARATOR, -1))));
     }
 
-    Node root() {
+    private static void addStoredName(Node node, String name) {
+        Objects.requireNonNull(node.parent).storedByKey.putIfAbsent(node.kind + node.kind.key(name), node);
+    }
+
+    public PlaceDirectory directory() {
+        return directory;
+    }
+
+    /** Finds a stored place. Unlike {@link Node#child}, it takes a building's alias, and tells 东区3栋 from 东区3号楼. */
+    public Optional<Place> find(PlacePath path) {
+        Optional<Node> found = Optional.of(root);
+        for (int depth = 0; depth < path.names().size(); depth++) {
+            Place.Kind kind = PlacePath.KINDS.get(depth);
+            String name = path.names().get(depth);
+            found = found.flatMap(parent -> Optional.ofNullable(parent.byName.get(name))
+                    .filter(exact -> exact.kind == kind)
+                    .or(() -> Optional.ofNullable(parent.storedByKey.get(kind + kind.key(name)))));
+        }
+        return found.map(node -> node.stored);
+    }
+
+    public Node root() {
         return root;
     }
 
-    Collection<Node> compounds() {
+    public Collection<Node> compounds() {
         return root.byName.values();
     }
 
-    Optional<Node> compound(String written) {
+    public Optional<Node> compound(String written) {
         return root.child(Place.Kind.COMPOUND, written);
     }
 
     /** Finds a place such as 3栋 in each of the compounds that has one. */
-    static List<Node> findIn(Collection<Node> compounds, String written) {
+    public static List<Node> findIn(Collection<Node> compounds, String written) {
         String key = areaKey(written);
         return compounds.stream()
                 .flatMap(compound -> Stream.ofNullable(compound.inside.get(key)))
@@ -162,17 +196,17 @@ final class KnownPlaces {
     }
 
     /** Whether a place or a grid has exactly this full name. */
-    boolean has(String fullName) {
+    public boolean has(String fullName) {
         return byFullName.containsKey(fullName) || gridNames.contains(fullName);
     }
 
     /** Returns the place with exactly this full name. */
-    Optional<Node> place(String fullName) {
+    public Optional<Node> place(String fullName) {
         return Optional.ofNullable(byFullName.get(fullName));
     }
 
     /** Returns the place with exactly this name, and adds it if there is none. */
-    Node add(Node parent, Place.Kind kind, String name) {
+    public Node add(Node parent, Place.Kind kind, String name) {
         Node node = add(parent, kind, name, parent.retired);
         addFormerNames(node);
         return node;
@@ -212,7 +246,7 @@ final class KnownPlaces {
         return !keyOf(old.kind, old.name).equals(keyOf(next.kind, next.name)) || old.name.matches("[0-9]+#?");
     }
 
-    void addAliases(Node node, List<String> aliases) {
+    public void addAliases(Node node, List<String> aliases) {
         for (String alias : aliases) {
             if (node.parent == root) {
                 root.byKey.putIfAbsent(Place.Kind.COMPOUND + keyOf(Place.Kind.COMPOUND, alias), node);
@@ -223,7 +257,7 @@ final class KnownPlaces {
     }
 
     /** Adds a grid and those around it. */
-    void addGrid(List<String> names) {
+    public void addGrid(List<String> names) {
         for (int end = 1; end <= names.size(); end++) {
             String fullName = String.join(Grid.SEPARATOR, names.subList(0, end));
             for (int start = gridNames.add(fullName) ? 0 : end; start < end; start++) {
@@ -235,7 +269,7 @@ final class KnownPlaces {
     }
 
     /** Returns the full names of the grids that a text can mean. It may leave out the larger ones: 第1网格. */
-    List<String> grids(String written) {
+    public List<String> grids(String written) {
         return gridNames.contains(written)
                 ? List.of(written)
                 : List.copyOf(gridsByKey.getOrDefault(gridKey(written), Set.of()));
@@ -247,9 +281,8 @@ final class KnownPlaces {
 
     private static String keyOf(Place.Kind kind, String name) {
         return switch (kind) {
-            case COMPOUND -> Numbering.compoundKey(name);
+            case COMPOUND, UNIT -> kind.key(name);
             case BUILDING -> areaKey(Numbering.BUILDING.spell(name));
-            case UNIT -> Numbering.UNIT.key(name);
             case SPOT -> areaKey(name);
         };
     }

@@ -10,6 +10,7 @@ import org.bandeng.community.ResidentId;
 import org.bandeng.community.Scope;
 import org.bandeng.data.PersonalDataStore;
 import org.bandeng.data.Sql;
+import org.bandeng.data.SqlParameters;
 import org.bandeng.ticket.TicketNumber;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
@@ -59,22 +60,9 @@ public class ActivityRepository implements PersonalDataStore, ParticipationSourc
                 """
                 insert into activity (kind, title, description, place_id, venue, starts_at, ends_at, organizer_id, slots, capacities, monthly,
                     topic_id, noise_hours, contractor_id, supervisor_id)
-                values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10::int[], $11, $12, $13, $14, $15) returning *""",
-                draft.kind(),
-                draft.title(),
-                draft.description(),
-                draft.placeId(),
-                draft.venue(),
-                startsAt,
-                endsAt,
-                draft.organizerId(),
-                draft.slots(),
-                draft.capacities(),
-                draft.monthly(),
-                draft.topicId(),
-                draft.noiseHours(),
-                draft.contractorId(),
-                draft.supervisorId());
+                values (:kind, :title, :description, :place_id, :venue, :starts_at, :ends_at, :organizer_id, :slots, :capacities::int[], :monthly,
+                    :topic_id, :noise_hours, :contractor_id, :supervisor_id) returning *""",
+                SqlParameters.of(draft).with("starts_at", startsAt).with("ends_at", endsAt));
     }
 
     Mono<Activity> update(long id, Activity.Status status, Instant endsAt, String note) {

@@ -87,6 +87,18 @@ final class RowWriter {
                 () -> "No column can hold " + type);
     }
 
+    /** Adds each column as a parameter. All columns of a missing record are null. */
+    void addTo(SqlParameters parameters, @Nullable Object row) {
+        for (Column column : columns) {
+            Object value = row == null ? null : ReflectionUtils.invokeMethod(column.accessor, row);
+            if (column.nested == null) {
+                parameters.with(column.name, value);
+            } else {
+                column.nested.addTo(parameters, value);
+            }
+        }
+    }
+
     /** Writes one row. The unit tells the rows of one caller from those of others. */
     void write(int unit, Object row, JsonGenerator json) {
         json.writeStartObject().writeNumberProperty("unit", unit);

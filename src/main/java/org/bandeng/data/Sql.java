@@ -7,7 +7,6 @@ import io.r2dbc.spi.Parameters;
 import io.r2dbc.spi.RowMetadata;
 import java.lang.reflect.Method;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -129,9 +128,7 @@ public class Sql {
     private DatabaseClient.GenericExecuteSpec bind(String sql, @Nullable Object... parameters) {
         DatabaseClient.GenericExecuteSpec statement = database.sql(sql);
         if (parameters.length == 1 && parameters[0] instanceof SqlParameters named) {
-            Map<String, Object> values = new HashMap<>();
-            named.values.forEach((name, value) -> values.put(name, toColumn(value)));
-            return statement.bindValues(values);
+            return statement.bindValues(named.usedBy(sql));
         }
         return statement.bindValues(Stream.of(parameters).map(Sql::toColumn).toList());
     }

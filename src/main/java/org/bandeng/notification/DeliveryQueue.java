@@ -158,15 +158,12 @@ class DeliveryQueue {
         return sql.execute(
                 """
                 update delivery set status = :status, problem = nullif(:problem, ''), due_at = :due,
-                    template_id = nullif(:template, ''),
-                    template_since = case when :template = '' then null else template_since end,
+                    template_id = nullif(:template_id, ''),
+                    template_since = case when :template_id = '' then null else template_since end,
                     sent_at = case when :status = 'sent' then :now else sent_at end, claimed_until = null
                 where message_id = :id and attempts = :attempt
                     and (status = 'sending' or :status = 'sent' and status in ('pending', 'unconfirmed'))""",
-                new SqlParameters()
-                        .with("status", result.status())
-                        .with("problem", result.problem())
-                        .with("template", result.templateId())
+                SqlParameters.of(result)
                         .with("due", now.plus(result.after()))
                         .with("now", now)
                         .with("id", message.messageId())

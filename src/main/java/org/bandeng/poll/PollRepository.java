@@ -8,6 +8,7 @@ import org.bandeng.community.ParticipationSource;
 import org.bandeng.community.ResidentId;
 import org.bandeng.data.PersonalDataStore;
 import org.bandeng.data.Sql;
+import org.bandeng.data.SqlParameters;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
@@ -79,18 +80,8 @@ public class PollRepository implements PersonalDataStore, ParticipationSource {
                 Poll.class,
                 """
                 insert into poll (topic_id, place_id, question, options, multiple, audience, named, electorate, quorum, majority, closes_at)
-                values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11) on conflict do nothing returning *""",
-                topic,
-                poll.placeId(),
-                poll.question(),
-                poll.options(),
-                poll.multiple(),
-                poll.audience(),
-                poll.named(),
-                poll.electorate(),
-                poll.quorum(),
-                poll.majority(),
-                poll.closesAt());
+                values (:topic_id, :place_id, :question, :options, :multiple, :audience, :named, :electorate, :quorum, :majority, :closes_at)
+                on conflict do nothing returning *""", SqlParameters.of(poll).with("topic_id", topic));
     }
 
     /** Draws the poll's sample at random, among the candidates who were not asked too often in the last 30 days. */

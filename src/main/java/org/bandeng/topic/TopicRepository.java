@@ -13,6 +13,7 @@ import org.bandeng.community.ResidentId;
 import org.bandeng.community.Scope;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.Sql;
+import org.bandeng.data.SqlParameters;
 import org.bandeng.data.ValidationException;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketNumber;
@@ -83,14 +84,9 @@ public class TopicRepository implements PlaceListener {
                 Topic.class,
                 """
                 insert into topic (forum, closed, place_id, title, description, convenor_id, status, opened_at, updated_at)
-                values ($1, $2, $3, $4, $5, $6, case when $6::bigint is null then 'proposed' else 'open' end, $7, $7) returning *""",
-                draft.forum(),
-                draft.closed(),
-                draft.place(),
-                draft.title(),
-                draft.description(),
-                convenor,
-                clock.instant());
+                values (:forum, :closed, :place, :title, :description, :convenor,
+                    case when :convenor::bigint is null then 'proposed' else 'open' end, :now, :now) returning *""",
+                SqlParameters.of(draft).with("convenor", convenor).with("now", clock.instant()));
     }
 
     Mono<Topic> describe(long id, Topic.Draft draft, StaffId convenor) {

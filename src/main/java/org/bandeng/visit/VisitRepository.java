@@ -11,6 +11,7 @@ import org.bandeng.community.StaffRepository;
 import org.bandeng.crypto.Encryption;
 import org.bandeng.crypto.Secrets;
 import org.bandeng.data.Sql;
+import org.bandeng.data.SqlParameters;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
@@ -113,12 +114,8 @@ public class VisitRepository {
 
     Mono<Void> add(VisitEvent event) {
         return sql.execute(
-                "insert into visit_event (visit_id, status, finding, staff_id, at) values ($1, $2, $3, $4, $5)",
-                event.visitId(),
-                event.status(),
-                event.finding(),
-                event.staffId(),
-                event.at());
+                "insert into visit_event (visit_id, status, finding, staff_id, at) values (:visit_id, :status, :finding, :staff_id, :at)",
+                SqlParameters.of(event));
     }
 
     /** Returns the history of a visit, oldest first. */

@@ -139,9 +139,7 @@ class DuplicateFinder implements TicketListener {
                 ticket.place() == null ? null : directory.place(ticket.place()).orElse(null);
         boolean spreads = comparison.affectsCompound(
                 ticket.category(), vectors.of(ticket.words()).text());
-        SqlParameters parameters = new SqlParameters()
-                .with("id", ticket.id())
-                .with("category", ticket.category())
+        SqlParameters parameters = SqlParameters.of(ticket)
                 .with("since", ticket.openedAt().minus(COMPARISON_WINDOW))
                 .with("until", ticket.openedAt().plus(COMPARISON_WINDOW))
                 .with("limit", MAX_CANDIDATES);

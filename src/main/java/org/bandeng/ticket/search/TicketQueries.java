@@ -250,13 +250,7 @@ public class TicketQueries {
                             and case when urgent then date_trunc('day', opened_at, :zone) else opened_at end between :from and :until
                             and category = any(:categories)
                           and status <> 'withdrawn'%s order by opened_at desc, id desc offset :offset limit :limit""".formatted(status),
-                new SqlParameters()
-                        .with("from", query.from())
-                        .with("zone", clock.getZone().getId())
-                        .with("until", query.until())
-                        .with("categories", query.categories())
-                        .with("offset", query.offset())
-                        .with("limit", query.limit()));
+                SqlParameters.of(query).with("zone", clock.getZone().getId()));
     }
 
     /** Builds SQL conditions only for the criteria that are set, so each list can use its own index. Leaves the text out. */

@@ -9,7 +9,6 @@ import org.bandeng.community.Place;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.Sql;
-import org.bandeng.data.SqlParameters;
 import org.bandeng.nlu.LearnedExamples;
 import org.bandeng.nlu.privacy.PersonalData;
 import org.bandeng.publishing.LearnedExamplesSource;
@@ -58,14 +57,7 @@ public class StaffCorrectionRepository implements LearnedExamplesSource {
         return sql.execute(
                 """
                         insert into staff_correction (words, category, place_id, ticket_id, staff_id, learned_at)
-                        values (:words, nullif(:category, ''), nullif(:place, 0), :ticket, :staff, :now)""",
-                new SqlParameters()
-                        .with("words", words)
-                        .with("category", category == null ? "" : category)
-                        .with("place", place == null ? 0L : place.value())
-                        .with("ticket", ticket.id())
-                        .with("staff", staff)
-                        .with("now", clock.instant()));
+                        values ($1, nullif($2, ''), $3, $4, $5, $6)""", words, category, place, ticket.id(), staff, clock.instant());
     }
 
     /** Withdraws a correction. Returns false if it does not exist or is already withdrawn. */

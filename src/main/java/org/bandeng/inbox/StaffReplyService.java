@@ -8,7 +8,7 @@ import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.community.StaffId;
-import org.bandeng.conversation.history.Transcript;
+import org.bandeng.conversation.history.Attachments;
 import org.bandeng.data.ValidationException;
 import org.bandeng.media.MediaService;
 import org.bandeng.notification.Outbox;
@@ -34,7 +34,7 @@ public class StaffReplyService {
     private final Outbox outbox;
     private final ComplaintMarks complaints;
     private final MediaService media;
-    private final Transcript transcript;
+    private final Attachments attachments;
     private final ChangeFeed live;
     private final PublishedDialogs dialogs;
     private final TransactionalOperator transaction;
@@ -89,7 +89,7 @@ public class StaffReplyService {
             return ticketId == null
                     ? Mono.empty()
                     : media.storePicture(resident, picture)
-                            .flatMap(id -> transcript.addWorkPhoto(resident, ticketId, staff, id));
+                            .flatMap(id -> attachments.addWorkPhoto(resident, ticketId, staff, id));
         });
     }
 

@@ -1,18 +1,14 @@
 package org.bandeng.conversation.history;
 
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.Sql;
-import org.bandeng.data.SqlParameters;
 import org.bandeng.data.UnitOfWork;
-import org.bandeng.data.Write;
 import org.bandeng.interpreter.command.Confirmation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
@@ -23,14 +19,6 @@ import reactor.core.publisher.Mono;
 @Repository
 @RequiredArgsConstructor
 public class Transcript {
-
-    /** Pictures sent within this time before a ticket is opened are attached to it. */
-    private static final Duration PICTURES_BEFORE_TICKET = Duration.ofHours(1);
-
-    private static final Write<Attached> ATTACH = Write.change(Attached.class, """
-            update message set ticket_id = ticket from given
-            where resident_id = resident and ticket_id is null and direction = 'in'
-              and (id = given.message or media_id is not null and kind <> 'sealed' and created_at > media_since)""");
 
     private final Sql sql;
     private final Clock clock;
@@ -174,14 +162,6 @@ public class Transcript {
                 where id = $2 and resident_id = $1 and kind = 'voice' and direction = 'in'""", resident, messageId, words, staff).map(rows -> rows > 0);
     }
 
-    /** Parses the comma-separated media ids that a dialog has collected. */
-    public static List<Long> parseMediaIds(String pictures) {
-        return Stream.of(pictures.split(","))
-                .filter(id -> id.matches("[0-9]{1,18}"))
-                .map(Long::valueOf)
-                .toList();
-    }
-
     /** Returns up to ten messages that a resident waiting for staff has sent since the last staff message, latest first. */
     public Flux<String> unanswered(ResidentId resident) {
         return sql.query(String.class, """
@@ -192,47 +172,6 @@ public class Transcript {
                         order by m.id desc limit 10""", resident);
     }
 
-    /**
-     * A picture, voice or video of a ticket.
-     *
-     * @param id our id of it
-     * @param kind image, voice or video
-     * @param byResident whether the resident sent it
-     */
-    public record Attachment(long id, String kind, boolean byResident, Instant at) {}
-
-    /** Returns a ticket's pictures, voice messages and videos that have been downloaded. */
-    public Flux<Attachment> mediaOf(long ticket) {
-        return sql.query(Attachment.class, """
-                        select e.id, e.kind, m.direction = 'in' as by_resident, m.created_at as at from message m join media e on e.id = m.media_id
-                        where m.ticket_id = $1 and e.status = 'stored' order by m.id""", ticket);
-    }
-
-    /**
-     * The origin of a picture or video.
-     *
-     * @param resident whose conversation it is in
-     * @param author {@code resident} if they sent it, {@code staff} if it was sent to them from the inbox
-     */
-    public record PictureSource(ResidentId resident, String author, Instant at) {}
-
-    /** Returns the origins of a ticket's pictures and videos, including those that are still being downloaded. */
-    public Flux<PictureSource> pictureSources(long ticket) {
-        return sql.query(PictureSource.class, """
-                select m.resident_id, m.author, m.created_at as at from message m join media e on e.id = m.media_id
-                where m.ticket_id = $1 and e.kind in ('image', 'video') and e.status <> 'lost'""", ticket);
-    }
-
-    /** Returns the latest picture that somebody else sent for a ticket and the recipient has not been sent yet. */
-    public Mono<Long> latestUnseenPicture(ResidentId recipient, long ticket) {
-        return sql.queryFirst(Long.class, """
-                select e.id from message m join media e on e.id = m.media_id
-                where m.ticket_id = $1 and m.direction = 'in' and m.resident_id <> $2
-                  and e.kind = 'image' and e.status = 'stored'
-                  and not exists (select 1 from message shown where shown.resident_id = $2 and shown.media_id = e.id)
-                order by m.id desc limit 1""", ticket, recipient);
-    }
-
     /** Returns whether a resident's picture, voice or video belongs to a redacted message. */
     public Mono<Boolean> isConfidential(ResidentId resident, long media) {
         return sql.queryFirst(
@@ -240,28 +179,6 @@ public class Transcript {
                 "select exists (select 1 from message where resident_id = $1 and media_id = $2 and kind = 'sealed')",
                 resident,
                 media);
-    }
-
-    /** Stores a photo of the work with a ticket. It is not pushed, because WeChat's quota is kept for the result. */
-    public Mono<Void> addWorkPhoto(ResidentId reporter, long ticket, StaffId staff, long media) {
-        return sql.execute("""
-                insert into message (resident_id, direction, author, staff_id, kind, content, media_id, ticket_id, created_at)
-                values ($1, 'out', 'staff', $2, 'image', '', $3, $4, $5)""", reporter, staff, media, ticket, clock.instant());
-    }
-
-    /** Stores a message that a resident added on the ticket's page. */
-    public Mono<Void> addFromPage(ResidentId resident, long ticket, String kind, String text, @Nullable Long media) {
-        return sql.execute(
-                """
-                        insert into message (resident_id, direction, author, kind, content, media_id, ticket_id, created_at)
-                        values (:resident, 'in', 'resident', :kind, :text, :media, :ticket, :now)""",
-                new SqlParameters()
-                        .with("resident", resident)
-                        .with("kind", kind)
-                        .with("text", text)
-                        .with("media", media)
-                        .with("ticket", ticket)
-                        .with("now", clock.instant()));
     }
 
     /**
@@ -277,40 +194,6 @@ public class Transcript {
                 clock.instant());
     }
 
-    /** Attaches a message and the resident's recent media to a ticket. */
-    public Mono<Void> attach(ResidentId resident, long messageId, long ticket) {
-        return sql.write(
-                ATTACH,
-                new Attached(resident, messageId, ticket, clock.instant().minus(PICTURES_BEFORE_TICKET)));
-    }
-
-    private record Attached(ResidentId resident, long message, long ticket, Instant mediaSince) {}
-
-    /**
-     * Moves pictures from a resident's earlier tickets to the new one that they show. The report must be the next thing that the
-     * resident said, within minutes, and nearer in time than anything said about the earlier ticket. What answers staff stays.
-     *
-     * @param words the words that the report began with
-     * @return the number of moved pictures and videos
-     */
-    public Mono<Long> movePicturesToReport(ResidentId resident, List<Long> earlierTickets, String words, long ticket) {
-        return sql.update("""
-                with recent as (
-                    select * from (select * from message where resident_id = $1 order by resident_id desc, id desc limit 50) latest
-                    where author in ('resident', 'staff') and created_at > $5::timestamptz - interval '1 day'),
-                said as (select * from recent where kind in ('text', 'voice'))
-                update message set ticket_id = $4 where id in (
-                    select picture.id from recent picture
-                    cross join lateral (select * from said where id > picture.id order by id limit 1) report
-                    left join lateral (select * from said where id < picture.id order by id desc limit 1) previous on true
-                    where picture.author = 'resident' and picture.kind in ('image', 'video') and picture.ticket_id = any($2::bigint[])
-                        and picture.created_at > $5::timestamptz - interval '1 hour'
-                        and report.author = 'resident' and (report.ticket_id = $4 or report.ticket_id is null and strpos(report.content, $3) > 0)
-                        and report.created_at - picture.created_at <= interval '3 minutes'
-                        and (previous.id is null or previous.author = 'resident' and picture.created_at - previous.created_at
-                            > greatest(interval '2 minutes', report.created_at - picture.created_at)))""", resident, earlierTickets, words, ticket, clock.instant());
-    }
-
     /** Returns whether the resident's latest picture or video is a video. */
     public Mono<Boolean> sentVideoLast(ResidentId resident) {
         return sql.queryFirst(Boolean.class, """
@@ -318,68 +201,15 @@ public class Transcript {
                 order by resident_id desc, id desc limit 1""", resident).defaultIfEmpty(false);
     }
 
-    /**
-     * Attaches a resident's pictures to a ticket, unless they belong to another ticket.
-     *
-     * @param media our ids of the pictures
-     * @return the number of attached pictures
-     */
-    public Mono<Long> attachMedia(ResidentId resident, List<Long> media, long ticket) {
-        return media.isEmpty() ? Mono.just(0L) : sql.update("""
-                                update message set ticket_id = $1
-                                where resident_id = $2 and direction = 'in' and media_id = any($3)
-                                  and (ticket_id is null or ticket_id = $1)""", ticket, resident, media.toArray(Long[]::new));
-    }
-
     /** Returns the time of the oldest stored message; empty if there is none. */
     public Mono<Instant> oldestMessageTime() {
         return sql.queryFirst(Instant.class, "select created_at from message order by id limit 1");
-    }
-
-    /** A message whose retention period is over. */
-    public record OldMessage(
-            long id, ResidentId resident, @Nullable Long ticket, Instant createdAt) {}
-
-    /** Locks the next messages after an id that are older than a time, in the caller's transaction. Skips locked messages. */
-    public Flux<OldMessage> lockOlderThan(Instant time, long afterId, int limit) {
-        return sql.query(OldMessage.class, """
-                select id, resident_id, ticket_id, created_at from message where created_at < $1 and id > $2
-                order by id limit $3 for update skip locked""", time, afterId, limit);
-    }
-
-    /** Returns the media that no other message refers to. */
-    public Flux<Long> mediaOnlyOf(List<Long> messages) {
-        return sql.query(Long.class, """
-                select distinct media_id from message m where id = any($1::bigint[]) and media_id is not null
-                  and not exists (select 1 from message kept where kept.media_id = m.media_id and kept.id <> all($1::bigint[]))""", messages);
     }
 
     /** Returns the time of the latest inbound message or event; empty if there is none. */
     public Mono<Instant> lastInboundAt() {
         return sql.queryFirst(
                 Instant.class, "select created_at from message where direction = 'in' order by id desc limit 1");
-    }
-
-    /**
-     * What became of a notice.
-     *
-     * @param status as in {@link Line#delivery}
-     */
-    public record NoticeDelivery(String status, String problem, Instant at) {}
-
-    /** Returns what became of the latest notice of that name to any of the residents; empty if there was none. */
-    public Mono<NoticeDelivery> lastDelivery(String notice, List<ResidentId> residents) {
-        return sql.queryFirst(NoticeDelivery.class, """
-                select d.status, coalesce(d.problem, '') as problem, m.created_at as at from message m join delivery d on d.message_id = m.id
-                where m.resident_id = any($2::bigint[]) and m.notice = $1 order by m.id desc limit 1""", notice, residents);
-    }
-
-    /** Returns the recipient and name of each assignee notification about a ticket. */
-    public Flux<StaffNotification> notificationsToStaff(long ticket) {
-        return sql.query(
-                StaffNotification.class,
-                "select resident_id, notice from message where ticket_id = $1 and direction = 'out' and notice like 'work-%'",
-                ticket);
     }
 
     /**
@@ -415,20 +245,9 @@ public class Transcript {
                             and direction = 'in' and created_at >= $3)""", resident, messageId, since);
     }
 
-    /** Returns whether a notice about a ticket was sent, or waits to be sent, as its whole text and not as a template. */
-    public Mono<Boolean> hasTextOf(ResidentId recipient, long ticket, String notice) {
-        return sql.queryFirst(Boolean.class, """
-                select exists (select 1 from message m join delivery d on d.message_id = m.id
-                    where m.ticket_id = $1 and m.resident_id = $2 and m.notice = $3
-                      and d.status <> 'failed' and coalesce(d.channel, 'service') in ('service', 'passive', 'wecom'))""", ticket, recipient, notice);
-    }
-
     /** Returns whether staff have written to the resident since the given time. */
     public Mono<Boolean> staffWroteSince(ResidentId resident, Instant since) {
         return UnitOfWork.withoutFlush(sql.queryFirst(Boolean.class, """
                 select exists (select 1 from message where resident_id = $1 and author = 'staff' and created_at >= $2)""", resident, since));
     }
-
-    /** A notification that a member of the staff got in WeChat. */
-    public record StaffNotification(ResidentId resident, String notice) {}
 }

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import lombok.extern.slf4j.Slf4j;
-import org.bandeng.conversation.history.Transcript;
-import org.bandeng.conversation.history.Transcript.OldMessage;
+import org.bandeng.conversation.history.ExpiredMessages;
+import org.bandeng.conversation.history.ExpiredMessages.OldMessage;
 import org.bandeng.data.PersonalDataStore;
 import org.bandeng.media.MediaService;
 import org.bandeng.ticket.Ticket;
@@ -32,7 +32,7 @@ public class RetentionJob {
     /** Messages per transaction. Other transactions can use the tables between batches. */
     private static final int BATCH = 500;
 
-    private final Transcript transcript;
+    private final ExpiredMessages expiredMessages;
     private final TicketRepository tickets;
     private final MediaService media;
     private final TransactionalOperator transaction;
@@ -41,14 +41,14 @@ public class RetentionJob {
     private final List<PersonalDataStore> stores;
 
     RetentionJob(
-            Transcript transcript,
+            ExpiredMessages expiredMessages,
             TicketRepository tickets,
             MediaService media,
             TransactionalOperator transaction,
             Clock clock,
             @Value("${bandeng.retention.conversations}") Duration conversations,
             List<PersonalDataStore> stores) {
-        this.transcript = transcript;
+        this.expiredMessages = expiredMessages;
         this.tickets = tickets;
         this.media = media;
         this.transaction = transaction;
@@ -84,7 +84,7 @@ public class RetentionJob {
 
     /** Returns empty if no old message follows the id. */
     private Mono<Batch> deleteBatch(Instant cutoff, long afterId) {
-        return transaction.transactional(transcript
+        return transaction.transactional(expiredMessages
                 .lockOlderThan(cutoff, afterId, BATCH)
                 .collectList()
                 .filter(old -> !old.isEmpty())
@@ -115,7 +115,7 @@ public class RetentionJob {
     }
 
     private Mono<Void> deleteMessages(List<Long> ids) {
-        return transcript
+        return expiredMessages
                 .mediaOnlyOf(ids)
                 .collectList()
                 .delayUntil(unused ->

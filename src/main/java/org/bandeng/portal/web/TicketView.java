@@ -1,7 +1,7 @@
 package org.bandeng.portal.web;
 
 import java.util.List;
-import org.bandeng.conversation.history.Transcript.Attachment;
+import org.bandeng.conversation.history.Attachments.Attachment;
 import org.bandeng.ticket.Ticket;
 import org.jspecify.annotations.Nullable;
 

@@ -13,7 +13,7 @@ import java.util.Objects;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffRepository;
-import org.bandeng.conversation.history.Transcript;
+import org.bandeng.conversation.history.Attachments;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.Ticket;
@@ -37,7 +37,7 @@ class TicketViews {
 
     private final TicketRepository tickets;
     private final SurveyService surveys;
-    private final Transcript transcript;
+    private final Attachments attachments;
     private final StaffRepository staff;
     private final PublishedDialogs dialogs;
     private final TicketFormatter ticketFormatter;
@@ -46,7 +46,7 @@ class TicketViews {
 
     Mono<TicketView> of(Ticket ticket) {
         return staff.names()
-                .flatMap(names -> tickets.history(ticket).collectList().flatMap(history -> transcript
+                .flatMap(names -> tickets.history(ticket).collectList().flatMap(history -> attachments
                         .mediaOf(ticket.id().value())
                         .collectList()
                         .zipWith(
@@ -57,7 +57,7 @@ class TicketViews {
     private TicketView toView(
             Ticket ticket,
             List<TicketEvent> history,
-            List<Transcript.Attachment> media,
+            List<Attachments.Attachment> media,
             List<Survey> asked,
             Map<StaffId, String> names) {
         List<TicketView.Step> steps = new ArrayList<>(history.stream()

@@ -8,7 +8,7 @@ import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.TurnResult;
 import org.bandeng.conversation.handler.CommandHandler;
 import org.bandeng.conversation.handler.CommandHandlers;
-import org.bandeng.conversation.history.Transcript;
+import org.bandeng.conversation.history.Attachments;
 import org.bandeng.interpreter.command.FollowUpCommand.Schedule;
 import org.bandeng.notification.Notice;
 import org.bandeng.notification.NotificationService;
@@ -42,7 +42,7 @@ class AppointmentHandlers implements CommandHandlers {
     private final AppointmentReplies replies;
     private final TicketRepository tickets;
     private final TicketService ticketService;
-    private final Transcript transcript;
+    private final Attachments attachments;
     private final NotificationService notifications;
     private final DialogRunner dialogs;
     private final Clock clock;
@@ -57,7 +57,7 @@ class AppointmentHandlers implements CommandHandlers {
                 .flatMap(tickets::byNumber)
                 .flatMap(ticket -> replies.actorOf(context.sender(), ticket)
                         .delayUntil(actor -> actor.staff() == null
-                                ? transcript.attach(
+                                ? attachments.attach(
                                         context.sender(),
                                         context.messageId(),
                                         ticket.id().value())

@@ -12,7 +12,7 @@ import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.MessageContext;
-import org.bandeng.conversation.history.Transcript;
+import org.bandeng.conversation.history.Attachments;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.DialogAction;
@@ -48,7 +48,7 @@ class AssigneeCommands {
     private final StaffRepository staff;
     private final TicketRepository tickets;
     private final TicketService ticketService;
-    private final Transcript transcript;
+    private final Attachments attachments;
     private final TicketFormatter formatter;
     private final TicketViewers viewers;
     private final Clock clock;
@@ -160,8 +160,8 @@ class AssigneeCommands {
     }
 
     private Mono<Long> attachPhotos(DialogAction.Work work, Ticket ticket, MessageContext context) {
-        List<Long> media = Transcript.parseMediaIds(work.pictures());
-        return transcript.attachMedia(
+        List<Long> media = Attachments.parseMediaIds(work.pictures());
+        return attachments.attachMedia(
                 context.resident().id(), media, ticket.id().value());
     }
 

@@ -21,7 +21,7 @@ import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.Arrival;
 import org.bandeng.conversation.DialogActionExecutor;
 import org.bandeng.conversation.MessageContext;
-import org.bandeng.conversation.history.Transcript;
+import org.bandeng.conversation.history.Attachments;
 import org.bandeng.conversation.inbound.InboundMessage;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Candidate;
@@ -65,7 +65,7 @@ class TicketActionExecutor implements DialogActionExecutor {
     private final SimilarTickets similarTickets;
     private final SurveyService surveys;
     private final ResidentRepository residents;
-    private final Transcript transcript;
+    private final Attachments attachments;
     private final EmergencyAlerts alerts;
     private final StaffRepository staff;
     private final AssigneeCommands assigneeCommands;
@@ -320,7 +320,7 @@ class TicketActionExecutor implements DialogActionExecutor {
                 .map(earlier -> earlier.id().value())
                 .collectList()
                 .filter(earlier -> !earlier.isEmpty())
-                .flatMap(earlier -> transcript.movePicturesToReport(
+                .flatMap(earlier -> attachments.movePicturesToReport(
                         opened.resident(), earlier, opened.words(), opened.id().value()))
                 .filter(moved -> moved > 0);
     }
@@ -339,7 +339,7 @@ class TicketActionExecutor implements DialogActionExecutor {
     }
 
     private Mono<Void> attach(Ticket ticket, MessageContext context) {
-        return transcript.attach(
+        return attachments.attach(
                 context.resident().id(), context.messageId(), ticket.id().value());
     }
 

@@ -2,7 +2,7 @@ package org.bandeng.ticket.chat;
 
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffRepository;
-import org.bandeng.conversation.history.Transcript;
+import org.bandeng.conversation.history.Attachments;
 import org.bandeng.ticket.ResolutionPhotos;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
@@ -15,7 +15,7 @@ import reactor.core.publisher.Mono;
 @RequiredArgsConstructor
 class TicketPictures implements ResolutionPhotos {
 
-    private final Transcript transcript;
+    private final Attachments attachments;
     private final TicketRepository tickets;
     private final StaffRepository staff;
 
@@ -25,7 +25,7 @@ class TicketPictures implements ResolutionPhotos {
         return tickets.history(ticket)
                 .filter(event -> event.action() == TicketAction.ACCEPT)
                 .takeLast(1)
-                .concatMap(accepted -> transcript
+                .concatMap(accepted -> attachments
                         .pictureSources(ticket.id().value())
                         .filter(picture -> !picture.at().isBefore(accepted.at())))
                 .collectList()
@@ -34,7 +34,7 @@ class TicketPictures implements ResolutionPhotos {
                 .hasElements();
     }
 
-    private Mono<Boolean> isFromStaff(Transcript.PictureSource picture) {
+    private Mono<Boolean> isFromStaff(Attachments.PictureSource picture) {
         return picture.author().equals("resident")
                 ? staff.all().any(member -> picture.resident().equals(member.weChat()))
                 : Mono.just(picture.author().equals("staff"));

@@ -5,7 +5,7 @@ import org.bandeng.chinese.Excerpt;
 import org.bandeng.community.ChangeFeed;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.ResidentRepository;
-import org.bandeng.conversation.history.Transcript;
+import org.bandeng.conversation.history.Attachments;
 import org.bandeng.dialog.CorrectionParser;
 import org.bandeng.nlu.privacy.ParkingReader;
 import org.bandeng.ticket.TicketAction;
@@ -26,7 +26,7 @@ public class WebComments {
     public static final int MAX_LENGTH = 500;
 
     private final ResidentRepository residents;
-    private final Transcript transcript;
+    private final Attachments attachments;
     private final TicketRepository tickets;
     private final TicketCorrections corrections;
     private final ChangeFeed live;
@@ -47,9 +47,9 @@ public class WebComments {
     public Mono<Void> add(ResidentId resident, TicketId ticket, String text, @Nullable Long picture) {
         Mono<Void> words = text.isBlank()
                 ? Mono.empty()
-                : transcript.addFromPage(resident, ticket.value(), "text", text.strip(), null);
+                : attachments.addFromPage(resident, ticket.value(), "text", text.strip(), null);
         Mono<Void> image =
-                picture == null ? Mono.empty() : transcript.addFromPage(resident, ticket.value(), "image", "", picture);
+                picture == null ? Mono.empty() : attachments.addFromPage(resident, ticket.value(), "image", "", picture);
         return transaction
                 .transactional(residents
                         .lock(resident)

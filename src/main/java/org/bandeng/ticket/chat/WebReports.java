@@ -13,7 +13,7 @@ import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentRepository;
-import org.bandeng.conversation.history.Transcript;
+import org.bandeng.conversation.history.Attachments;
 import org.bandeng.dialog.NeighbourComplaint;
 import org.bandeng.dialog.Script;
 import org.bandeng.interpreter.HomeAddress;
@@ -42,7 +42,7 @@ public class WebReports {
     private final PublishedDialogs dialogs;
     private final PlaceRepository places;
     private final ResidentRepository residents;
-    private final Transcript transcript;
+    private final Attachments attachments;
     private final TicketService ticketService;
     private final TicketRepository tickets;
     private final ChangeFeed live;
@@ -106,7 +106,7 @@ public class WebReports {
     }
 
     private Mono<Void> addToTranscript(Resident resident, Ticket ticket, String words, @Nullable Long picture) {
-        return transcript
+        return attachments
                 .addFromPage(resident.id(), ticket.id().value(), "text", words, null)
                 .then(attachPicture(resident, ticket, picture));
     }
@@ -114,7 +114,7 @@ public class WebReports {
     private Mono<Void> attachPicture(Resident resident, Ticket ticket, @Nullable Long picture) {
         return picture == null
                 ? Mono.empty()
-                : transcript.addFromPage(resident.id(), ticket.id().value(), "image", "", picture);
+                : attachments.addFromPage(resident.id(), ticket.id().value(), "image", "", picture);
     }
 
     private NewTicket newTicket(Resident resident, String words, String where, PlaceDirectory directory) {

@@ -12,8 +12,9 @@ import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
-import org.bandeng.conversation.history.Transcript;
+import org.bandeng.conversation.history.Attachments;
 import org.bandeng.notification.MessageQuota;
+import org.bandeng.notification.NoticeHistory;
 import org.bandeng.notification.Outbox;
 import org.bandeng.notification.OutboxRelay;
 import org.bandeng.notification.OutgoingMessage;
@@ -47,7 +48,8 @@ class AssigneeNotifications {
     private final StaffRepository staff;
 
     private final PhoneContacts contacts;
-    private final Transcript transcript;
+    private final NoticeHistory noticeHistory;
+    private final Attachments attachments;
     private final TicketViewers viewers;
     private final AssigneePushes pushes;
 
@@ -125,7 +127,7 @@ class AssigneeNotifications {
                 .flatMap(staff::find)
                 .filterWhen(member -> Mono.justOrEmpty(member.recipient())
                         .flatMap(resident ->
-                                transcript.hasTextOf(resident, ticket.id().value(), OFFERED))
+                                noticeHistory.hasTextOf(resident, ticket.id().value(), OFFERED))
                         .map(offered -> !offered))
                 .filterWhen(member -> contacts.contact(ticket.resident())
                         .map(contact -> ticket.urgent() || !contact.phone().isEmpty()))
@@ -203,7 +205,7 @@ class AssigneeNotifications {
                 // A message in 企业微信 links to all photos.
                 .filter(member -> member.weCom() == null)
                 .flatMap(member -> Mono.justOrEmpty(member.weChat()))
-                .flatMap(resident -> transcript
+                .flatMap(resident -> attachments
                         .latestUnseenPicture(resident, ticket.id().value())
                         .flatMap(picture -> outbox.put(OutgoingMessage.pictureOfEvent(
                                         resident,

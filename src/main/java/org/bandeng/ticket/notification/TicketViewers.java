@@ -6,7 +6,7 @@ import org.bandeng.community.ScopeRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
-import org.bandeng.conversation.history.Transcript;
+import org.bandeng.notification.NoticeHistory;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.Confidentiality;
@@ -28,7 +28,7 @@ public class TicketViewers {
     private final ScopeRepository scopes;
     private final TicketRepository tickets;
     private final PlaceRepository places;
-    private final Transcript transcript;
+    private final NoticeHistory noticeHistory;
     private final PublishedDialogs dialogs;
 
     /** Returns the inbox users who can see the ticket and the stewards it was ever assigned to. */
@@ -97,7 +97,7 @@ public class TicketViewers {
     private Mono<Boolean> wasAlerted(StaffMember member, Ticket ticket) {
         return !ticket.urgent()
                 ? Mono.just(false)
-                : transcript
+                : noticeHistory
                         .notificationsToStaff(ticket.id().value())
                         .any(sent -> (sent.resident().equals(member.weChat())
                                         || sent.resident().equals(member.weCom()))

@@ -13,7 +13,7 @@ import org.bandeng.community.StaffContacts;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
-import org.bandeng.conversation.history.Transcript;
+import org.bandeng.conversation.history.Attachments;
 import org.bandeng.inbox.AccessService;
 import org.bandeng.inbox.CorrectionOptions;
 import org.bandeng.inbox.ReadMarkRepository;
@@ -72,7 +72,7 @@ class TicketController {
     private final ConversationController conversation;
     private final ReadMarkRepository readMarks;
     private final UndoController undo;
-    private final Transcript transcript;
+    private final Attachments attachments;
     private final StaffContacts staffContacts;
     private final SurveyService surveys;
     private final StaffRepository staff;
@@ -160,7 +160,7 @@ class TicketController {
                         .map(TicketAction::code)
                         .orElse("")))
                 .addAttribute("rated", ratings(ticket, visibility))
-                .addAttribute("media", transcript.mediaOf(ticket.id().value()))
+                .addAttribute("media", attachments.mediaOf(ticket.id().value()))
                 .addAttribute(
                         "same",
                         issues.othersInSameIssue(ticket)

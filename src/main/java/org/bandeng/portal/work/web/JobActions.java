@@ -13,7 +13,7 @@ import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.Markup;
 import org.bandeng.community.ChangeFeed;
 import org.bandeng.community.StaffMember;
-import org.bandeng.conversation.history.Transcript;
+import org.bandeng.conversation.history.Attachments;
 import org.bandeng.data.Coded;
 import org.bandeng.data.ValidationException;
 import org.bandeng.dialog.AnswerPatterns;
@@ -52,7 +52,7 @@ class JobActions {
     private final TicketRepository tickets;
     private final AppointmentService appointments;
     private final PictureUploadService pictures;
-    private final Transcript transcript;
+    private final Attachments attachments;
     private final PublishedDialogs dialogs;
     private final ChangeFeed live;
     private final Clock clock;
@@ -151,7 +151,7 @@ class JobActions {
                 .concatMap(photo -> pictures.store(ticket.resident(), photo))
                 .concatMap(kept -> Mono.justOrEmpty(kept.id())
                         .switchIfEmpty(ValidationException.error("no-picture"))
-                        .flatMap(id -> transcript.addWorkPhoto(
+                        .flatMap(id -> attachments.addWorkPhoto(
                                 ticket.resident(), ticket.id().value(), request.member.id(), id)))
                 .then();
     }

@@ -2,7 +2,7 @@ package org.bandeng.portal.work.web;
 
 import java.util.List;
 import org.bandeng.community.PhoneContacts;
-import org.bandeng.conversation.history.Transcript;
+import org.bandeng.conversation.history.Attachments;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
 
@@ -21,7 +21,7 @@ record JobView(
         PhoneContacts.ContactDetails reporter,
         boolean inChat,
         boolean needsPhoto,
-        List<Transcript.Attachment> media,
+        List<Attachments.Attachment> media,
         List<Remark> remarks,
         String clashes) {
 

@@ -14,7 +14,7 @@ import org.bandeng.community.ResidentRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
-import org.bandeng.conversation.history.Transcript;
+import org.bandeng.conversation.history.Attachments;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.ChangeReason;
@@ -52,7 +52,7 @@ class JobViews {
     private final TicketRepository tickets;
     private final TicketViewers viewers;
     private final TicketFormatter formatter;
-    private final Transcript transcript;
+    private final Attachments attachments;
     private final ResidentRepository residents;
     private final PhoneContacts contacts;
     private final StaffRepository staff;
@@ -103,12 +103,12 @@ class JobViews {
     }
 
     /** Phones cannot play WeChat's voice format. A picture that was pushed to staff is in the transcript twice. */
-    private Flux<Transcript.Attachment> mediaOf(Ticket ticket, TicketVisibility visibility) {
+    private Flux<Attachments.Attachment> mediaOf(Ticket ticket, TicketVisibility visibility) {
         return visibility.mayWorkOn(ticket)
-                ? transcript
+                ? attachments
                         .mediaOf(ticket.id().value())
                         .filter(each -> !each.kind().equals("voice"))
-                        .distinct(Transcript.Attachment::id)
+                        .distinct(Attachments.Attachment::id)
                 : Flux.empty();
     }
 

@@ -17,7 +17,7 @@ import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.command.ChatCommand;
 import org.bandeng.conversation.command.ChatCommand.Arguments;
 import org.bandeng.conversation.command.ChatFeature;
-import org.bandeng.conversation.history.Transcript;
+import org.bandeng.conversation.history.Attachments;
 import org.bandeng.notification.ChatQuestion;
 import org.bandeng.notification.Notice;
 import org.bandeng.ticket.Ticket;
@@ -41,7 +41,7 @@ class VolunteerCommands implements ChatFeature {
     private final VolunteerService service;
     private final VolunteerRepository volunteers;
     private final TicketRepository tickets;
-    private final Transcript transcript;
+    private final Attachments attachments;
 
     @Override
     public List<ChatCommand> commands() {
@@ -128,7 +128,7 @@ class VolunteerCommands implements ChatFeature {
         }
         ChatQuestion more = ChatQuestion.of(TEXT, VolunteerService.TASK, arguments.number());
         if (photo != null && arguments.words().isEmpty()) {
-            return transcript
+            return attachments
                     .attachMedia(context.sender(), List.of(photo), ticket.id().value())
                     .thenReturn(
                             own.status() == DONE
@@ -145,7 +145,7 @@ class VolunteerCommands implements ChatFeature {
                                 arguments.option() == 1 ? "volunteer-note-done" : "volunteer-note-problem",
                                 arguments.comment(),
                                 minutes(arguments.comment()))
-                        .then(transcript.mediaOf(ticket.id().value()).hasElements())
+                        .then(attachments.mediaOf(ticket.id().value()).hasElements())
                         .map(shown -> arguments.option() == 2 || own.needsPhoto() && !shown
                                 ? Notice.of("volunteer-photo-wanted").asking(more)
                                 : Notice.of("volunteer-noted"));

@@ -17,7 +17,7 @@ import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.community.settings.StoredSettings;
-import org.bandeng.conversation.history.Transcript;
+import org.bandeng.conversation.history.Attachments;
 import org.bandeng.media.MediaService;
 import org.bandeng.notification.staff.WorkLinks;
 import org.bandeng.support.Clerk;
@@ -133,7 +133,7 @@ abstract class PhoneStories {
         long photo = program.bean(MediaService.class)
                 .storePicture(ticket.resident(), FakeWeChat.JPEG)
                 .block();
-        program.bean(Transcript.class)
+        program.bean(Attachments.class)
                 .addFromPage(ticket.resident(), ticket.id().value(), "image", "", photo)
                 .block();
         return photo;

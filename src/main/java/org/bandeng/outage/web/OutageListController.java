@@ -19,6 +19,7 @@ import org.bandeng.outage.OutageRepository;
 import org.bandeng.outage.OutageService;
 import org.bandeng.outage.OutageSuggestions;
 import org.bandeng.ui.Form;
+import org.bandeng.ui.PlaceChoice;
 import org.bandeng.ui.Times;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -78,7 +79,7 @@ class OutageListController {
             return Mono.just("activity/outage-parts :: no-places");
         }
         return places.directory().map(directory -> {
-            List<PlaceId> ticked = new OutageForm(filled, directory, times, null).places();
+            List<PlaceId> ticked = new PlaceChoice(filled, directory, null).places();
             Scope area = Outage.areaOf(ticked, directory, form.scope());
             model.addAttribute("followers", audience.in(ticked, directory).map(Set::size))
                     .addAttribute("households", households.within(area))

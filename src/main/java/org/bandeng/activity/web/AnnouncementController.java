@@ -1,4 +1,4 @@
-package org.bandeng.outage.web;
+package org.bandeng.activity.web;
 
 import java.time.Duration;
 import java.util.List;
@@ -10,7 +10,7 @@ import org.bandeng.community.PlaceRepository;
 import org.bandeng.data.ValidationException;
 import org.bandeng.notification.AccountChannels;
 import org.bandeng.ui.Form;
-import org.bandeng.ui.Times;
+import org.bandeng.ui.PlaceChoice;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -30,11 +30,10 @@ class AnnouncementController {
     private final Announcements announcements;
     private final PlaceRepository places;
     private final AccountChannels account;
-    private final Times times;
 
     @GetMapping
     String page(Form form, Model model) {
-        model.addAttribute("f", places.directory().map(directory -> new OutageForm(form, directory, times, null)))
+        model.addAttribute("where", places.directory().map(directory -> new PlaceChoice(form, directory, null)))
                 .addAttribute("latest", announcements.latest(form.user().id(), form.scope()))
                 .addAttribute("lifetimes", DAYS)
                 .addAttribute("onlyReplies", account.onlyReplies());
@@ -61,8 +60,8 @@ class AnnouncementController {
     }
 
     /** Leaves out a place within another ticked one, whose residents would be told twice. */
-    private List<Place> outermostTicked(Form form, PlaceDirectory directory) {
-        List<Place> ticked = new OutageForm(form, directory, times, null)
+    private static List<Place> outermostTicked(Form form, PlaceDirectory directory) {
+        List<Place> ticked = new PlaceChoice(form, directory, null)
                 .places().stream()
                         .distinct()
                         .map(id -> directory

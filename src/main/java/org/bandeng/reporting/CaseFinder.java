@@ -12,7 +12,7 @@ import org.bandeng.account.StaffUser;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
-import org.bandeng.conversation.history.Transcript;
+import org.bandeng.conversation.history.Attachments;
 import org.bandeng.inbox.AccessService;
 import org.bandeng.media.MediaService;
 import org.bandeng.nlu.privacy.PersonalData;
@@ -40,7 +40,7 @@ class CaseFinder {
     private static final Duration PHOTO_AFTER_RESOLUTION = Duration.ofMinutes(10);
 
     private final TicketRepository tickets;
-    private final Transcript transcript;
+    private final Attachments attachments;
     private final MediaService media;
     private final StaffRepository staff;
     private final AccessService access;
@@ -69,11 +69,11 @@ class CaseFinder {
     private Mono<Case> caseOf(TicketTimes candidate, Set<ResidentId> colleagues, StaffUser user) {
         return tickets.byNumber(candidate.number())
                 .filter(ticket -> ticket.outcome() != Resolution.EXPLAINED && !ticket.urgent() && !isAboutAFlat(ticket))
-                .flatMap(ticket -> transcript
+                .flatMap(ticket -> attachments
                         .mediaOf(ticket.id().value())
                         .filter(each -> each.kind().equals("image"))
                         // A photo that the bot passed on is in two messages. The first tells who took it.
-                        .distinct(Transcript.Attachment::id)
+                        .distinct(Attachments.Attachment::id)
                         .collectList())
                 .filter(photos -> photos.size() > 1)
                 .flatMapIterable(photos -> photos)

@@ -8,6 +8,7 @@ import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.history.Transcript;
 import org.bandeng.data.Settings;
+import org.bandeng.notification.NoticeHistory;
 import org.bandeng.notification.NoticeTemplates;
 import org.bandeng.ui.Times;
 import org.bandeng.wechat.AccountMenu;
@@ -47,6 +48,7 @@ public class AccountSteps {
     private final PlaceRepository places;
     private final StaffRepository staff;
     private final Transcript transcript;
+    private final NoticeHistory noticeHistory;
     private final Times times;
 
     /** Returns the steps up to a working account. */
@@ -79,11 +81,11 @@ public class AccountSteps {
     }
 
     /** Returns what became of the last test message to a colleague; empty if there was none. */
-    public Mono<Transcript.NoticeDelivery> lastTest() {
+    public Mono<NoticeHistory.NoticeDelivery> lastTest() {
         return staff.findOfficeStaffWithWeChat()
                 .mapNotNull(StaffMember::weChat)
                 .collectList()
-                .flatMap(linked -> transcript.lastDelivery(TEST_MESSAGE, linked));
+                .flatMap(linked -> noticeHistory.lastDelivery(TEST_MESSAGE, linked));
     }
 
     /** Nobody is asked to set up what their kind of account cannot have. */

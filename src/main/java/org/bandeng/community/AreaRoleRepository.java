@@ -2,6 +2,7 @@ package org.bandeng.community;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import org.bandeng.community.DirectoryCache.Part;
 import org.bandeng.data.Sql;
 import org.jspecify.annotations.Nullable;
@@ -18,11 +19,21 @@ public class AreaRoleRepository {
     private final DirectoryCache cache;
     private final Mono<RoleAssignments> current;
 
-    AreaRoleRepository(Sql sql, StaffContacts contacts, DirectoryCache cache, Workload workload) {
+    AreaRoleRepository(Sql sql, StaffContacts contacts, DirectoryCache cache, Workload workload, ScopeRepository scopes) {
         this.sql = sql;
         this.contacts = contacts;
         this.cache = cache;
-        this.current = cache.cached(Part.STAFF, () -> load().map(posts -> new RoleAssignments(posts, workload)));
+        this.current = cache.cached(Part.STAFF, () -> load().zipWhen(
+                        posts -> scopesOf(posts, scopes), (posts, seen) -> new RoleAssignments(posts, workload, seen)));
+    }
+
+    private static Mono<Map<StaffId, Scope>> scopesOf(List<AreaRole> posts, ScopeRepository scopes) {
+        return Flux.fromIterable(posts)
+                .filter(post -> post.place() != null && !post.holder().username().isEmpty())
+                .map(post -> post.holder().id())
+                .distinct()
+                .concatMap(holder -> scopes.of(holder).map(scope -> Map.entry(holder, scope)))
+                .collectMap(Map.Entry::getKey, Map.Entry::getValue);
     }
 
     /** Returns the area roles of all active staff. */

@@ -35,12 +35,22 @@ public final class RoleAssignments {
     private final Map<String, List<AreaRole>> byName;
     private final Map<StaffId, List<AreaRole>> byHolder;
     private final Workload workload;
+    private final Map<StaffId, Scope> scopes;
 
-    public RoleAssignments(Collection<AreaRole> posts) {
-        this(posts, new Workload());
+    /** Where a guard or a cleaner is asked. */
+    public enum Reach {
+        OWN_AREA,
+        /** Also in the rest of their compound, after whoever covers it, and as far as their account's scope goes. */
+        COMPOUND
     }
 
-    public RoleAssignments(Collection<AreaRole> posts, Workload workload) {
+    public RoleAssignments(Collection<AreaRole> posts) {
+        this(posts, new Workload(), Map.of());
+    }
+
+    /** Creates a snapshot. A holder who is missing from the scopes is not restricted. */
+    public RoleAssignments(Collection<AreaRole> posts, Workload workload, Map<StaffId, Scope> scopes) {
+        this.scopes = Map.copyOf(scopes);
         this.workload = workload;
         posts.forEach(areaRole -> byRole.computeIfAbsent(areaRole.role(), role -> new ArrayList<>())
                 .add(areaRole));
@@ -71,9 +81,11 @@ public final class RoleAssignments {
                 .toList();
     }
 
-    /** Whether anybody has a title at a place, on duty or not. */
-    public boolean isHeldAt(String title, @Nullable Place place, PlaceDirectory directory) {
-        return roles(title).anyMatch(post -> distance(post, place, directory).isPresent());
+    /** Whether anybody who can be notified has a title at a place, on duty or not. */
+    public boolean isHeldAt(String title, Reach reach, @Nullable Place place, PlaceDirectory directory) {
+        return roles(title)
+                .filter(post -> post.holder().isReachable())
+                .anyMatch(post -> distance(post, reach, place, directory).isPresent());
     }
 
     /**
@@ -84,19 +96,19 @@ public final class RoleAssignments {
      */
     public List<StaffMember> onDutyFor(
             String role, @Nullable Place place, PlaceDirectory directory, LocalDateTime now) {
-        return onDutyFor(List.of(role), place, directory, now);
+        return onDutyFor(List.of(role), Reach.OWN_AREA, place, directory, now);
     }
 
     /** Does the same for several titles or names, which count as equals. */
     public List<StaffMember> onDutyFor(
-            List<String> titles, @Nullable Place place, PlaceDirectory directory, LocalDateTime now) {
+            List<String> titles, Reach reach, @Nullable Place place, PlaceDirectory directory, LocalDateTime now) {
         // The counts must not change during the sort.
         Map<StaffId, Integer> jobs = new HashMap<>();
         return titles.stream()
                 .flatMap(this::roles)
                 .filter(areaRole ->
                         areaRole.holder().isReachable() && areaRole.duty().isOpen(now))
-                .map(areaRole -> distance(areaRole, place, directory).map(size -> Map.entry(size, areaRole)))
+                .map(areaRole -> distance(areaRole, reach, place, directory).map(size -> Map.entry(size, areaRole)))
                 .flatMap(Optional::stream)
                 .sorted(Comparator.comparing(Map.Entry<Integer, AreaRole>::getKey)
                         .thenComparing(each -> each.getValue().rank())
@@ -167,13 +179,16 @@ public final class RoleAssignments {
         return byRole.getOrDefault(role, byName.getOrDefault(role, List.of())).stream();
     }
 
-    /** The guard of a gate and the cleaner of some buildings also serve the rest of their compound, after whoever covers it. */
-    private Optional<Integer> distance(AreaRole post, @Nullable Place place, PlaceDirectory directory) {
-        boolean helpsOut = titlesOf(Trade.GUARD).contains(post.role())
-                || titlesOf(Trade.CLEANER).contains(post.role());
+    private Optional<Integer> distance(AreaRole post, Reach reach, @Nullable Place place, PlaceDirectory directory) {
+        boolean helpsOut = reach == Reach.COMPOUND
+                && (titlesOf(Trade.GUARD).contains(post.role())
+                        || titlesOf(Trade.CLEANER).contains(post.role()));
+        Scope scope = scopes.getOrDefault(post.holder().id(), Scope.EVERYWHERE);
         return areaSize(post, place, directory).or(() -> Optional.ofNullable(helpsOut ? post.place() : null)
                 .flatMap(directory::place)
-                .filter(own -> place != null && directory.isWithin(place, directory.compoundOf(own)))
+                .filter(own -> place != null
+                        && scope.contains(place.id())
+                        && directory.isWithin(place, directory.compoundOf(own)))
                 .map(own -> SIZES.size() + 1));
     }
 

@@ -54,7 +54,8 @@ public record NewQuestion(String wording, String label, String kind, List<String
                 .orElseThrow();
         ScalarNode summary = (ScalarNode)
                 ScriptEdits.children(opening.step, "summary").findFirst().orElseThrow();
-        String longer = "%s %s：{%s}".formatted(summary.getValue().strip(), label, slot);
+        // Routing skips what stands behind the bar.
+        String longer = "%s｜%s：{%s}".formatted(summary.getValue().strip(), label, slot);
         int start = text.offsetByCodePoints(0, opening.step.getStartMark().getIndex());
         return new StringBuilder(ScriptEdits.replace(text, summary, StoryWriter.scalar(longer)))
                 .insert(

@@ -8,6 +8,9 @@ import static org.bandeng.support.SampleTown.steward;
 
 import java.time.LocalDateTime;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.bandeng.community.RoleAssignments.Reach;
 import org.bandeng.support.SampleTown;
 import org.junit.jupiter.api.Test;
 
@@ -23,8 +26,19 @@ class RoleAssignmentsTest {
         RoleAssignments roles = new RoleAssignments(
                 List.of(new AreaRole(WANG, "保洁员", placeId("2单元"), null, 1, ALWAYS), role(ZHAO, "2单元", 1)));
 
-        assertThat(roles.isHeldAt("保洁员", place("幸福里"), DIRECTORY)).isTrue();
-        assertThat(roles.isHeldAt("红管家", place("幸福里"), DIRECTORY)).isFalse();
+        assertThat(roles.isHeldAt("保洁员", Reach.COMPOUND, place("幸福里"), DIRECTORY)).isTrue();
+        assertThat(roles.isHeldAt("红管家", Reach.COMPOUND, place("幸福里"), DIRECTORY)).isFalse();
+    }
+
+    @Test
+    void nobodyHelpsOutBeyondTheirScope() {
+        RoleAssignments roles = new RoleAssignments(
+                List.of(new AreaRole(WANG, "保安", placeId("2单元"), null, 1, ALWAYS)),
+                new Workload(),
+                Map.of(WANG.id(), Scope.of(Set.of(placeId("2单元"), placeId("3号楼")))));
+
+        assertThat(roles.isHeldAt("保安", Reach.COMPOUND, place("3号楼"), DIRECTORY)).isTrue();
+        assertThat(roles.isHeldAt("保安", Reach.COMPOUND, place("幸福里"), DIRECTORY)).isFalse();
     }
 
     @Test

@@ -68,7 +68,7 @@ class ScriptFormsTest {
                             .get("summary")))
                     .first()
                     .asString()
-                    .endsWith("另问：" + shown);
+                    .endsWith("｜另问：" + shown);
             assertThat(turns)
                     .flatMap(Story.Turn::bot)
                     .filteredOn(said -> said.contains(wording))

@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.bandeng.community.AreaRole;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
+import org.bandeng.community.RoleAssignments.Reach;
 import org.bandeng.community.RoleAssignments;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
@@ -27,9 +29,16 @@ import org.jspecify.annotations.Nullable;
 public record AssignmentPolicy(
         Deadlines deadlines, PlaceDirectory directory, RoleAssignments roles, String communityOffice, Instant now) {
 
-    /** The ticket attributes that routing depends on. */
+    /** The ticket attributes that routing depends on. A matter for today is also urgent while somebody on duty is sought. */
     public record RoutingCriteria(
             String category, @Nullable PlaceId place, boolean urgent, boolean today, String summary) {
+
+        /** The editor puts an added question behind this bar. Its words are the office's, and tell nothing about the trade. */
+        private static final Pattern ADDED_QUESTION = Pattern.compile("｜[^｜：]*+：[^｜；]*+");
+
+        public RoutingCriteria {
+            summary = ADDED_QUESTION.matcher(summary).replaceAll("");
+        }
 
         /** Creates the criteria of an emergency or an ordinary ticket. */
         public RoutingCriteria(String category, @Nullable PlaceId place, boolean urgent) {
@@ -71,7 +80,7 @@ public record AssignmentPolicy(
 
     /** A matter for today must not lie with a closed office, so it goes to whoever would get an emergency there. */
     private Optional<RoutingDecision> personOnDuty(RoutingCriteria criteria) {
-        return byOwnRule(new RoutingCriteria(criteria.category(), criteria.place(), true, false, criteria.summary()))
+        return byOwnRule(new RoutingCriteria(criteria.category(), criteria.place(), true, true, criteria.summary()))
                 .map(RoutingDecision::assignment)
                 .filter(assignment -> assignment.assignee() != null)
                 .map(assignment -> deadlines.assigned(assignment, routing().today(), true, now))
@@ -203,8 +212,9 @@ public record AssignmentPolicy(
     /** Returns the assignment at a level, or empty if it has neither an available assignee nor an office. */
     private Optional<Assignment> atLevel(Level level, RoutingCriteria criteria, Set<StaffId> asked) {
         Place place = place(criteria);
-        StaffId assignee = titles(level, criteria).stream()
-                .flatMap(equals -> roles.onDutyFor(equals, place, directory, local()).stream())
+        Reach reach = TradePolicy.isPackaged(level, role(level, criteria)) ? Reach.COMPOUND : Reach.OWN_AREA;
+        StaffId assignee = titles(level, criteria, reach).stream()
+                .flatMap(equals -> roles.onDutyFor(equals, reach, place, directory, local()).stream())
                 .map(StaffMember::id)
                 .filter(each -> !asked.contains(each))
                 .findFirst()
@@ -221,19 +231,20 @@ public record AssignmentPolicy(
     }
 
     /** Returns the groups of titles and names that are asked at a level, in their order. */
-    private List<List<String>> titles(Level level, RoutingCriteria criteria) {
+    private List<List<String>> titles(Level level, RoutingCriteria criteria, Reach reach) {
         Place place = place(criteria);
-        TradePolicy trades = new TradePolicy(routing(), roles, title -> roles.isHeldAt(title, place, directory));
+        TradePolicy trades = new TradePolicy(routing(), roles, title -> roles.isHeldAt(title, reach, place, directory));
         Optional<Routing.Route> rule = route(criteria).filter(route -> route.level() == level);
         String role = rule.map(Routing.Route::role).orElse("");
         // The compound's own role is that of the repairers, who answer no questions.
         boolean enquiry =
                 level == Level.COMPOUND && rule.isPresent() && role.isEmpty() && EnquiryRoutes.appliesTo(criteria);
-        RequestKind kind = criteria.kind();
+        RequestKind kind = criteria.urgent() && !criteria.today()
+                ? criteria.kind().asEmergency(criteria.summary())
+                : criteria.kind();
         List<List<String>> titles = rule.filter(route -> !route.makesException())
                 .filter(route -> !enquiry || kind.id().equals(EnquiryRoutes.CATEGORY))
-                .map(route -> routing().trades().get(kind.id()))
-                .map(chosen -> List.of(chosen))
+                .flatMap(route -> trades.chosenFor(kind))
                 .orElseGet(() -> enquiry ? trades.forEnquiry() : trades.usual(kind, level, role));
         return criteria.urgent() && level == Level.COMPOUND ? trades.withResponders(titles) : titles;
     }

@@ -14,7 +14,6 @@ import static org.bandeng.community.Trade.PARKING;
 import static org.bandeng.community.Trade.PLUMBER;
 import static org.bandeng.community.Trade.REPAIRER;
 import static org.bandeng.community.Trade.SOCIAL_WORKER;
-import static org.bandeng.community.Trade.STEWARD;
 
 import java.util.List;
 import java.util.Map;
@@ -34,6 +33,16 @@ import org.jspecify.annotations.Nullable;
 public record RequestKind(String id, @Nullable Pattern words, Level level, List<Trade> trades) {
 
     private static final String POWER = "[停没断漏来供用有无通]电|跳闸|电[表路线闸压箱缆]|配电|插座|空开|空气开关|短路|线路|保险丝";
+
+    /** Any emergency can happen in or beside a lift. The mechanic comes first only if the lift itself is the danger. */
+    private static final String LIFT_FAULT = "(?:困(?!难)|[关卡锁夹][在到进]|[掉坠]).{0,16}电梯"
+            + "|电梯.{0,16}(?:困(?!难)|关[人住在了着]|[卡夹坠]|下[滑掉]|冲顶|失控|故障|坏|不动|停[了在电住]|[出打开]不)";
+
+    /** A fire or a casualty needs whoever is nearest, whatever has caused it. */
+    private static final Pattern RESCUE = Pattern.compile("[着起失明]火|火[灾苗]|[冒浓黑]烟|烧[起着]|自燃|爆炸|[晕昏]|[摔跌]倒|倒[地在]|流血|中毒");
+
+    private static final RequestKind OTHER_EMERGENCY =
+            whole("emergency", GUARD, FIRE_WARDEN, REPAIRER, ELECTRICIAN, PLUMBER);
 
     private static final List<RequestKind> USUAL = List.of(
             whole("lighting", ELECTRICIAN, REPAIRER),
@@ -60,12 +69,12 @@ public record RequestKind(String id, @Nullable Pattern words, Level level, List<
             whole("noise", GUARD),
             whole("pets", GUARD),
             new RequestKind("neighbour-dispute", null, Level.BUILDING, List.of(MEDIATOR)),
-            new RequestKind("illegal-building", null, Level.COMMUNITY, List.of(INSPECTOR, GRID_WORKER, GUARD, STEWARD)),
+            new RequestKind("illegal-building", null, Level.COMMUNITY, List.of(INSPECTOR, GRID_WORKER)),
             new RequestKind(EnquiryRoutes.CATEGORY, null, Level.COMMUNITY, List.of(SOCIAL_WORKER)),
-            part("emergency/lift", "电梯", LIFT_MECHANIC, REPAIRER),
-            part("emergency/power", POWER, ELECTRICIAN, REPAIRER),
-            part("emergency/pipes", "水管|爆管|[漏跑]水|[燃煤暖然]气", PLUMBER, REPAIRER),
-            whole("emergency", GUARD, REPAIRER, ELECTRICIAN, PLUMBER));
+            part("emergency/lift", LIFT_FAULT, LIFT_MECHANIC, REPAIRER, GUARD, ELECTRICIAN, PLUMBER),
+            part("emergency/power", POWER, ELECTRICIAN, REPAIRER, GUARD, PLUMBER),
+            part("emergency/pipes", "水管|爆管|[漏跑]水|[燃煤暖然]气", PLUMBER, REPAIRER, GUARD, ELECTRICIAN),
+            OTHER_EMERGENCY);
 
     private static final Map<String, List<RequestKind>> BY_CATEGORY =
             USUAL.stream().collect(Collectors.groupingBy(kind -> categoryOf(kind.id)));
@@ -89,6 +98,19 @@ public record RequestKind(String id, @Nullable Pattern words, Level level, List<
                         kind.words == null || kind.words.matcher(summary).find())
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /** Returns the row for an emergency in this kind. The ordinary row may name people who cannot help in one. */
+    RequestKind asEmergency(String summary) {
+        RequestKind told = of(OTHER_EMERGENCY.id, summary);
+        boolean trapped = told.trades.contains(LIFT_MECHANIC) && summary.contains("困");
+        if (!trapped && RESCUE.matcher(summary).find()) {
+            return OTHER_EMERGENCY;
+        }
+        return in(OTHER_EMERGENCY.id).stream()
+                .filter(row -> told.words == null && trades.indexOf(row.trades.get(0)) == 0)
+                .findFirst()
+                .orElse(told);
     }
 
     static String categoryOf(String id) {

@@ -14,8 +14,10 @@ import static org.bandeng.community.Trade.STEWARD;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bandeng.community.RoleAssignments;
 import org.bandeng.community.Trade;
@@ -35,6 +37,14 @@ public record TradePolicy(Routing routing, RoleAssignments roles, Predicate<Stri
     private static final List<Trade> ORGANIZERS = List.of(STEWARD, RECEPTION, MANAGER, GRID_WORKER, SOCIAL_WORKER);
 
     private static final List<Trade> RESPONDERS = List.of(REPAIRER, ELECTRICIAN, PLUMBER, GUARD, FIRE_WARDEN, MANAGER);
+
+    /** A report to the community may be about the property company or its customers, so its people get none unasked. */
+    private static final Pattern OF_PROPERTY_COMPANY = Pattern.compile("物业|物管|管家|客服|装修|装管");
+
+    /** Whether the role at a level is the packaged one, which leaves the choice to the usual trades. */
+    static boolean isPackaged(Level level, String role) {
+        return role.equals(PACKAGED.getOrDefault(level, ""));
+    }
 
     /** Creates the policy for the community as a whole. */
     public static TradePolicy anywhere(Routing routing, RoleAssignments roles) {
@@ -56,7 +66,7 @@ public record TradePolicy(Routing routing, RoleAssignments roles, Predicate<Stri
     List<List<String>> usual(RequestKind kind, Level level, String roleOfRule) {
         String role = roleOfRule.isEmpty() ? routing.settingsOf(level).role() : roleOfRule;
         List<List<String>> named = held.test(role) ? List.of(List.of(role)) : List.of();
-        boolean packaged = role.equals(PACKAGED.getOrDefault(level, ""));
+        boolean packaged = isPackaged(level, role);
         if (!named.isEmpty() && !(packaged && roleOfRule.isEmpty())) {
             return named;
         }
@@ -67,8 +77,24 @@ public record TradePolicy(Routing routing, RoleAssignments roles, Predicate<Stri
         return switch (level) {
             case BUILDING -> join(join(named, skilled), titlesOf(List.of(STEWARD, GRID_WORKER)));
             case COMPOUND -> skilled.isEmpty() ? substitutes(named) : skilled;
-            case COMMUNITY, STREET -> skilled;
+            case COMMUNITY, STREET -> withoutPropertyCompany(skilled);
         };
+    }
+
+    private static List<List<String>> withoutPropertyCompany(List<List<String>> groups) {
+        return groups.stream()
+                .map(group -> group.stream()
+                        .filter(OF_PROPERTY_COMPANY.asPredicate().negate())
+                        .toList())
+                .filter(group -> !group.isEmpty())
+                .toList();
+    }
+
+    /** Returns the office's choice in the grid; empty if it made none, or if none of the chosen serves the place. */
+    Optional<List<List<String>>> chosenFor(RequestKind kind) {
+        return Optional.ofNullable(routing.trades().get(kind.id()))
+                .filter(chosen -> chosen.isEmpty() || chosen.stream().anyMatch(held))
+                .map(chosen -> List.of(chosen));
     }
 
     private List<List<String>> substitutes(List<List<String>> named) {

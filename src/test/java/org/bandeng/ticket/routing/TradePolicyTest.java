@@ -8,9 +8,14 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.bandeng.community.AreaRole;
 import org.bandeng.community.BusinessCalendar;
+import org.bandeng.community.PlaceId;
 import org.bandeng.community.RoleAssignments;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
@@ -26,12 +31,16 @@ class TradePolicyTest {
     private static final String OFFICE = "项目经理 工程主管 电工 水暖工 综合维修 电梯维保 环境主管 保洁员 绿化 秩序员 楼栋管家 客服 会计";
 
     private final Workload workload = new Workload();
+    private final Set<String> unlinked = new HashSet<>();
+    private final Map<String, PlaceId> areas = new HashMap<>();
 
     @ParameterizedTest
     @CsvSource(textBlock = """
             lighting, 楼道灯不亮, 电工
             water-power-gas-heating, 家里跳闸了, 电工
             water-power-gas-heating, 电梯口的水管漏水, 水暖工
+            water-power-gas-heating, 水管漏水｜是否停电：没停电｜多久：两天, 水暖工
+            water-power-gas-heating, 3号楼 问题：跳闸｜多久：两天, 电工
             road-drainage, 下水道堵了, 水暖工
             road-drainage, 地砖翘了, 综合维修
             elevator, 电梯有异响, 电梯维保
@@ -60,6 +69,8 @@ class TradePolicyTest {
             电工 保安, noise, 保安
             书记 网格长 网格员, lighting, 网格员
             网格员 调解委员, neighbour-dispute, 调解委员
+            保安 管家 装修管理员 物业网格员, illegal-building, ''
+            保安 网格员, illegal-building, 网格员
             红管家 物业维修, sanitation, 物业维修
             """)
     void aMissingTradeHasASubstitute(String titles, String category, String title) throws IOException {
@@ -79,6 +90,55 @@ class TradePolicyTest {
         assertThat(asked(OFFICE, rules, "lighting", "")).isEqualTo("会计");
         assertThat(asked(OFFICE, rules, "other", "")).isEqualTo("客服");
         assertThat(asked(OFFICE, rules, "greening", "")).isEmpty();
+    }
+
+    @Test
+    void anUnreachableTradeCountsAsMissing() throws IOException {
+        unlinked.add("保洁");
+
+        assertThat(asked("物业维修 保洁", rules(), "sanitation", "")).isEqualTo("物业维修");
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            emergency, 电梯里电动车着火, 秩序员
+            emergency, 电梯口有人晕倒, 秩序员
+            emergency, 电梯里有人拿刀, 秩序员
+            emergency, 停电了老人摔倒起不来, 秩序员
+            emergency, 困在电梯里有人晕倒了, 电梯维保
+            emergency, 水管爆了, 水暖工
+            elevator, 门打不开, 电梯维保
+            elevator, 轿厢冒烟, 秩序员
+            sanitation, 垃圾桶着火, 秩序员
+            greening, 树砸到人了, 秩序员
+            greening, 树压断了电线, 电工
+            pets, 狗在咬人, 秩序员
+            """)
+    void anEmergencyGoesToAResponder(String category, String words, String title) throws IOException {
+        assertThat(asked(OFFICE, rules() + "trades: { pets: [客服] }", category, words, true))
+                .isEqualTo(title);
+    }
+
+    @Test
+    void aGuardRespondsBeforeTheFrontDesk() throws IOException {
+        assertThat(asked("客服 保安", rules(), "emergency", "电梯困人")).isEqualTo("保安");
+    }
+
+    @Test
+    void anOfficesOwnRoleKeepsToItsArea() throws IOException {
+        areas.put("保安", SampleTown.placeId("2单元"));
+
+        assertThat(asked("保安", rules(), "parking", "")).isEqualTo("保安");
+        assertThat(asked("保安", rules().replace("role: 物业维修", "role: 保安"), "parking", ""))
+                .isEmpty();
+    }
+
+    @Test
+    void aChoiceWithoutAHolderFallsBack() throws IOException {
+        areas.put("客服", SampleTown.placeId("2单元"));
+
+        assertThat(asked(OFFICE, rules() + "trades: { lighting: [客服, 已离职] }", "lighting", ""))
+                .isEqualTo("电工");
     }
 
     @Test
@@ -104,14 +164,18 @@ class TradePolicyTest {
     }
 
     private String asked(String titles, String rules, String category, String words) {
+        return asked(titles, rules, category, words, category.equals("emergency"));
+    }
+
+    private String asked(String titles, String rules, String category, String words, boolean urgent) {
         List<AreaRole> posts = new ArrayList<>();
         for (String title : titles.split(" ", -1)) {
             StaffMember holder = new StaffMember(
-                    new StaffId(posts.size() + 1L), "login", title + "师傅", StaffMember.Role.HANDLER, null);
-            posts.add(new AreaRole(holder, title, null, null, 1, BusinessCalendar.alwaysOpen()));
+                    new StaffId(posts.size() + 1L), unlinked.contains(title) ? "" : "login", title + "师傅", StaffMember.Role.HANDLER, null);
+            posts.add(new AreaRole(holder, title, areas.get(title), null, 1, BusinessCalendar.alwaysOpen()));
         }
         Routing routing = RoutingFile.read("routing.yaml", rules, List.of(category), new ArrayList<>());
-        RoleAssignments roles = new RoleAssignments(posts, workload);
+        RoleAssignments roles = new RoleAssignments(posts, workload, Map.of());
         return new AssignmentPolicy(
                         new Deadlines(routing, BusinessCalendar.alwaysOpen(), ZoneOffset.UTC),
                         SampleTown.DIRECTORY,
@@ -119,7 +183,7 @@ class TradePolicyTest {
                         "居委会",
                         Instant.EPOCH)
                 .byRule(new AssignmentPolicy.RoutingCriteria(
-                        category, SampleTown.placeId("3号楼"), category.equals("emergency"), false, words))
+                        category, SampleTown.placeId("3号楼"), urgent, false, words))
                 .map(decision -> decision.assignment().assignee())
                 .map(id -> roles.of(id).get(0).role())
                 .orElse("");

@@ -22,7 +22,8 @@ public class TicketRelations {
     private final PriorityService priorities;
 
     /**
-     * Merges a duplicate into another ticket. The duplicate's reporters become followers of the target.
+     * Merges a duplicate into another ticket. The duplicate's reporters become followers of the target, which also gets
+     * its plate, bay and charger.
      *
      * @param version the version of the duplicate that the caller saw
      * @return the target, or empty if either ticket is unknown; fails like {@link TicketService#change(TicketNumber, int,
@@ -44,7 +45,10 @@ public class TicketRelations {
                                     ? ticketService.apply(ticket.withMergedInto(other.id()), merge)
                                     : ValidationException.error("personal-alarm"))
                     .flatMap(merged -> store.copyFollowers(merged, other, ticketService.now())
-                            .then(ticketService.change(into, TicketCommand.of(TicketAction.LINK, who, "← " + number))));
+                            .then(ticketService.lockAndLoad(into))
+                            .flatMap(target -> ticketService.execute(
+                                    target.withParking(target.parking().plus(merged.parking())),
+                                    TicketCommand.of(TicketAction.LINK, who, "← " + number))));
         });
     }
 

@@ -11,10 +11,12 @@ import org.bandeng.community.Scope;
 import org.bandeng.community.StaffMember;
 import org.bandeng.portal.SignedLinkService;
 import org.bandeng.support.Clerk;
+import org.bandeng.support.Staff;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketDataStore;
 import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.TicketRelations;
 import org.bandeng.ticket.TicketVisibility;
 import org.junit.jupiter.api.Test;
 import org.springframework.transaction.reactive.TransactionalOperator;
@@ -68,6 +70,18 @@ class ParkingDetailsIT extends TownStories {
 
         assertThat(ticket(number).parking().plate()).isEqualTo("青A90471");
         assertThat(clerk.get("/inbox/tickets.csv?q=a90471").body()).contains(number.toString());
+    }
+
+    @Test
+    void aMergeKeepsTheDuplicatesNumbers() {
+        TicketNumber target = resident.reports("7号楼楼下有辆车乱停");
+        TicketNumber duplicate = TestResident.of(program).reports("9号楼楼下我的车位F区12号被陕B60233占了");
+
+        program.bean(TicketRelations.class)
+                .merge(duplicate, ticket(duplicate).version(), target, Staff.wangFang(program).id())
+                .block();
+
+        assertThat(ticket(target).parking()).isEqualTo(new ParkingDetails("陕B60233", "F区12号", ""));
     }
 
     @Test

@@ -1,5 +1,5 @@
 # 客服消息发不出去时（居民超过 48 小时没说话），用哪些模板消息、订阅通知告诉居民。
-# template：公众平台“模板消息”或“订阅通知”里的模板 ID；sandbox- 开头的只在沙盒里有效，接真公众号时换成自己的。
+# template：公众平台“模板消息”或“订阅通知”里的模板 ID；sandbox- 开头的只在试用模式里有效，接真公众号时换成自己的。
 # channel：template（模板消息）或 subscribe（订阅通知，居民在“接收通知”页面上同意；一次性的同意一次发一条，长期的一直有效）。
 # for：能告诉居民的事，notices.yaml 里的名字。fields：照抄公众平台上的字段名，右边写内容。
 # 模板消息只发本人的事、施工停水和险情，乱发会被封。活动、投票、开会的邀请不走模板消息：订阅了的发订阅通知，别的等居民下次来说话再发。
@@ -72,7 +72,7 @@ voice:
 
 # 请车主挪车。可以和 urgent 用同一个模板。
 move-car:
-  template: sandbox-urgent
+  template: sandbox-move-car
   channel: template
   for: [move-car]
   fields:

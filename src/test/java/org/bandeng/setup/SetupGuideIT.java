@@ -253,7 +253,11 @@ class SetupGuideIT {
         Document fields =
                 Jsoup.parse(admin.submit(page("/inbox/setup/templates"), work + "/fields", Map.of("id", "OURS"))
                         .body());
+        assertThat(page("/inbox").select("#missing-templates").text()).contains("派单（给同事）");
         admin.fillIn(fields, work, "text-phrase5=请处理");
+        assertThat(page("/inbox").select("#missing-templates").text())
+                .contains("请车主挪车")
+                .doesNotContain("派单（给同事）");
         assertThat(page("/inbox/setup/templates").select("#group-work").text()).contains("现在用的是“工单派单通知”");
 
         TestResident steward = TestResident.of(program);

@@ -8,6 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.bandeng.data.ValidationException;
+import org.bandeng.notification.Channel;
+import org.bandeng.notification.DeliveryRoute;
+import org.bandeng.notification.NoticeTemplates;
 import org.bandeng.publishing.ShippedDialogs;
 import org.bandeng.setup.TemplateGroup.Filling;
 import org.bandeng.wechat.TemplateField.Kind;
@@ -97,6 +100,17 @@ class TemplateGroupTest {
         assertThatThrownBy(() -> group("work").writeInto(SHIPPED, "OURS", List.of(new Filling(key, source, text))))
                 .isInstanceOfSatisfying(ValidationException.class, refused -> assertThat(refused.code())
                         .isEqualTo(code));
+    }
+
+    @Test
+    void theUrgentTemplateNeedsNoneForCars() {
+        NoticeTemplates beforeTheUpdate =
+                notice -> notice.equals("move-car") ? List.of() : List.of(new DeliveryRoute(Channel.TEMPLATE, "OURS"));
+
+        assertThat(TemplateGroup.shipped())
+                .filteredOn(group -> group.lacksRouteIn(beforeTheUpdate))
+                .extracting(TemplateGroup::name)
+                .containsExactly("move-car");
     }
 
     @Test

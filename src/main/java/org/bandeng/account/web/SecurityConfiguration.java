@@ -87,6 +87,7 @@ class SecurityConfiguration {
     /** Pages that need the dispatcher role, such as phone reports and bot training. */
     private static final String[] DISPATCHERS = {
         "/inbox/report",
+        "/inbox/report-caller",
         "/inbox/corrections/**",
         "/inbox/residents/*/messages/*/correction/**",
         "/inbox/answers/**",

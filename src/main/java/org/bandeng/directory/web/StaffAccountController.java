@@ -68,6 +68,11 @@ class StaffAccountController {
                             || person.equals(String.valueOf(member.id().value())));
         }
 
+        /** A linked WeChat would get the account's rights at once, so a name alone must not choose its owner. */
+        boolean isAmbiguousAmong(List<StaffMember> meant) {
+            return meant.size() > 1 || (person == null && meant.stream().anyMatch(each -> each.recipient() != null));
+        }
+
         boolean isComplete() {
             return username != null
                     && username.matches("[A-Za-z0-9._-]{2,32}")
@@ -140,7 +145,7 @@ class StaffAccountController {
         return accounts.findActive()
                 .filter(form::isFor)
                 .collectList()
-                .flatMap(meant -> meant.size() > 1
+                .flatMap(meant -> form.isAmbiguousAmong(meant)
                         ? refuse("namesakes", form, exchange, model)
                         : save(form, rights, meant)
                                 .thenReturn(redirectWithMessage(meant.isEmpty() ? "added" : "login-added")));

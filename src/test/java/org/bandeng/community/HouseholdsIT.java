@@ -8,7 +8,9 @@ import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Instant;
+import java.time.YearMonth;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -321,6 +323,7 @@ class HouseholdsIT {
                 .doesNotContain("沈二");
         assertThat(handler.get(flat("翠竹苑7号楼2单元", "101")).statusCode()).isEqualTo(404);
         assertThat(handler.post(own + "/save-occupant", form).statusCode()).isEqualTo(403);
+        assertThat(handler.post("/inbox/report-caller", form).statusCode()).isEqualTo(403);
         assertThat(handler.get("/inbox/households").statusCode()).isEqualTo(403);
         assertThat(loggedIn(StaffMember.Role.VIEWER, "翠竹苑").get(own).statusCode())
                 .isEqualTo(403);
@@ -394,6 +397,54 @@ class HouseholdsIT {
         program.rows(
                 "update delivery set status = 'held' where message_id = (select max(id) from message where notice = 'move-car') returning 1");
         push(reporter, "还没有联系上");
+    }
+
+    @Test
+    void anOwnersAnswersReachOnlyStaff() throws Exception {
+        TestResident owner = carOwner("映月苑", "宁A70321");
+        TestResident reporter = TestResident.of(program);
+        String ticket = "/inbox/tickets/" + reporter.reports("映月苑2栋楼下有辆车乱停 宁A70321");
+        asksToMove(ticket);
+        push(owner, "尾号 321");
+        asksToMove(ticket, "called=true");
+
+        assertThat(List.of("马上来", "不是我的车", "来不了", "不好意思，10分钟后到", "我在外地 让我儿子去挪", "挪好了", "已经挪走了"))
+                .allSatisfy(answer -> {
+                    assertThat(owner.says(answer)).contains("谢谢您回话").doesNotContain("？");
+                    assertThat(page(ticket).text()).contains("尾号 321 的车主回话：" + answer);
+                });
+
+        reporter.says("查进度");
+        assertThat(program.rows("select content from message where content like '%车主回话%'"))
+                .isEmpty();
+        assertThat(owner.says("车开走了，映月苑1栋1单元楼道灯坏了")).contains("谢谢您回话", "编号");
+    }
+
+    @Test
+    void anAskedOwnerCanStillReport() throws Exception {
+        assertThat(askedOwner("枕流苑", "宁A70322").says("枕流苑1栋楼下我的车被别的车堵住了挪不了"))
+                .contains("编号")
+                .doesNotContain("谢谢您回话");
+
+        assertThat(askedOwner("问津苑", "宁A70324").says("你们几点上班")).doesNotContain("谢谢您回话");
+
+        TestResident owner = askedOwner("漱石苑", "宁A70323");
+        assertThat(owner.says("来不了，我家着火了")).contains("119");
+        assertThat(owner.says("马上来")).doesNotContain("谢谢您回话");
+    }
+
+    @Test
+    void theMonthlyReportSkipsAnEmptyMonth() throws Exception {
+        generate("望月台", "buildings=1", "units=1");
+        TicketNumber number = TestResident.of(program).reports("望月台1号楼1单元楼道灯坏了");
+        YearMonth month = YearMonth.now(program.bean(Clock.class));
+        assertThat(page("/inbox/figures/month").select("[href*=.docx]").attr("href")).contains("of=" + month);
+
+        program.rows("update ticket set opened_at = '%s' where number = %s returning 1"
+                .formatted(month.minusMonths(1).atDay(15), number));
+
+        assertThat(page("/inbox/figures/month").select("[href*=.docx]").attr("href"))
+                .contains("of=" + month.minusMonths(1));
     }
 
     @Test
@@ -497,6 +548,13 @@ class HouseholdsIT {
         program.bean(PhoneContacts.class)
                 .update(resident(owner).id(), "", "13900007031")
                 .block();
+        return owner;
+    }
+
+    private TestResident askedOwner(String compound, String plate) throws Exception {
+        TestResident owner = carOwner(compound, plate);
+        asksToMove("/inbox/tickets/" + TestResident.of(program).reports(compound + "2栋楼下有辆车乱停 " + plate));
+        push(owner, "尾号");
         return owner;
     }
 

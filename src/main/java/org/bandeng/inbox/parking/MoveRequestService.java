@@ -44,12 +44,12 @@ public class MoveRequestService implements JobHandler {
     private static final String DELETE = "move-car-delete";
 
     /** It is a job of its own, so that pages load the ticket after the check has committed. */
-    private static final String REFRESH = "move-car-refresh";
+    static final String REFRESH = "move-car-refresh";
 
     /** Somebody is waiting to drive off, so after this time a call is better than another attempt. */
     private static final Duration DELIVERY_LIMIT = Duration.ofMinutes(2);
 
-    private static final Duration KEPT = Duration.ofDays(1);
+    static final Duration KEPT = Duration.ofDays(1);
 
     private final MoveRequestRepository requests;
     private final ResidentRepository residents;
@@ -93,8 +93,9 @@ public class MoveRequestService implements JobHandler {
     private Notice notice(MoveRequest request) {
         return Notice.of(NOTICE)
                 .with("number", request.id())
-                .with("text", request.plate().substring(request.plate().length() - 3))
+                .with("text", request.endOfPlate())
                 .with("time", formatter.timestamp(request.at()))
+                .asking(CarOwnerCommands.question(request))
                 .expiringAt(request.at().plus(DELIVERY_LIMIT));
     }
 

@@ -71,7 +71,8 @@ public class Receipts {
                 with dropped as (delete from delivery d using message m
                     where d.status in ('pending', 'held') and m.id = d.message_id and ($2 or m.resident_id = any($3::bigint[]))
                         and m.notice in ('%s') and m.facts ->> 'number' = $1 returning m.id)
-                update message set kind = 'sealed' where id in (select id from dropped)""".formatted(String.join("', '", notices)),
+                update message set kind = 'sealed', question = null, question_until = null
+                where id in (select id from dropped)""".formatted(String.join("', '", notices)),
                 String.valueOf(number),
                 residents == null,
                 residents == null ? List.of() : residents);

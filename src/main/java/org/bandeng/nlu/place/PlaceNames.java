@@ -8,8 +8,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.chinese.FuzzyPinyin;
 import org.bandeng.chinese.TextPattern;
@@ -67,8 +69,10 @@ final class PlaceNames {
     private final Garages garages;
     private final List<Name> searched = new ArrayList<>();
 
-    /** The positions of the searched names that have a character. No other name can match, however it sounds. */
-    private final Map<Character, BitSet> byCharacter = new HashMap<>();
+    /** The positions of the searched names, by each syllable of their first character. */
+    private final Map<String, List<Integer>> byFirstSound = new HashMap<>();
+
+    private final Set<Place.Kind> kindsWithYards;
 
     private record Name(String text, List<Place> places, boolean base) {}
 
@@ -92,6 +96,11 @@ final class PlaceNames {
             }
         }
         inside.forEach(this::indexUnits);
+        kindsWithYards = inside.values().stream()
+                .flatMap(List::stream)
+                .filter(place -> allNames(place).anyMatch(name -> name.contains("号院")))
+                .map(Place::kind)
+                .collect(Collectors.toSet());
         names.values().stream()
                 .filter(places -> places.stream().allMatch(place -> place.kind() == Place.Kind.BUILDING))
                 .distinct()
@@ -101,10 +110,11 @@ final class PlaceNames {
     }
 
     private void addSearched(Name name) {
-        for (int i = 0; i < name.text().length(); i++) {
-            byCharacter
-                    .computeIfAbsent(name.text().charAt(i), key -> new BitSet())
-                    .set(searched.size());
+        if (name.text().isEmpty()) {
+            return;
+        }
+        for (String sound : FuzzyPinyin.of(name.text().charAt(0))) {
+            byFirstSound.computeIfAbsent(sound, key -> new ArrayList<>()).add(searched.size());
         }
         searched.add(name);
     }
@@ -221,11 +231,7 @@ final class PlaceNames {
 
     /** Whether places of this kind have names such as 14号院. */
     boolean hasYards(Place.Kind kind) {
-        return inside.values().stream()
-                .flatMap(List::stream)
-                .filter(place -> place.kind() == kind)
-                .flatMap(this::allNames)
-                .anyMatch(name -> name.contains("号院"));
+        return kindsWithYards.contains(kind);
     }
 
     boolean hasPhases() {
@@ -248,13 +254,7 @@ final class PlaceNames {
     /** Finds all place names, in text order. Of overlapping names, the longest wins. */
     List<NameMatch> findAll(String text) {
         List<NameMatch> found = new ArrayList<>();
-        BitSet possible = new BitSet();
-        for (int i = 0; i < text.length(); i++) {
-            BitSet sharing = byCharacter.get(text.charAt(i));
-            if (sharing != null) {
-                possible.or(sharing);
-            }
-        }
+        BitSet possible = occurringIn(text);
         for (int i = possible.nextSetBit(0); i >= 0; i = possible.nextSetBit(i + 1)) {
             Name name = searched.get(i);
             find(text, name.text(), name.places(), name.base(), found);
@@ -268,6 +268,22 @@ final class PlaceNames {
         }
         apart.sort(Comparator.comparingInt(NameMatch::from));
         return apart;
+    }
+
+    /** Returns the positions of the searched names that the text has, by letter or by sound. */
+    private BitSet occurringIn(String text) {
+        BitSet occurring = new BitSet();
+        for (int at = 0; at < text.length(); at++) {
+            for (String sound : FuzzyPinyin.of(text.charAt(at))) {
+                for (int position : byFirstSound.getOrDefault(sound, List.of())) {
+                    String name = searched.get(position).text();
+                    if (at + name.length() <= text.length() && matchesAt(text, at, name)) {
+                        occurring.set(position);
+                    }
+                }
+            }
+        }
+        return occurring;
     }
 
     private static void find(String text, String name, Collection<Place> places, boolean base, List<NameMatch> found) {

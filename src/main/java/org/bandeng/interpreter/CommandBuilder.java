@@ -58,15 +58,28 @@ public final class CommandBuilder {
 
     /** Returns empty if a label has no command here, such as a correction of the place that names none. */
     public Optional<Interpretation> build(List<Label> labels, double probability) {
-        List<Command> commands = new ArrayList<>();
+        List<List<Command>> parts = new ArrayList<>();
         for (Label label : new ScheduleBuilder(situation, message).joined(labels)) {
-            List<Command> built = build(label, labels);
-            if (built.isEmpty()) {
+            List<Command> part = new DeferredCommands(() -> build(label, labels));
+            if (!alwaysHasCommand(label) && part.isEmpty()) {
                 return Optional.empty();
             }
-            commands.addAll(built);
+            parts.add(part);
         }
-        return Optional.of(new Interpretation(withReportsTogether(withOneNote(commands)), probability, labels));
+        List<Command> commands = new DeferredCommands(() -> withReportsTogether(
+                withOneNote(parts.stream().flatMap(List::stream).toList())));
+        return Optional.of(new Interpretation(commands, probability, labels));
+    }
+
+    /** These labels search the categories or the FAQ, which is slow, and have a command whatever is found. */
+    private static boolean alwaysHasCommand(Label label) {
+        return label.target().isEmpty()
+                && switch (label.verb()) {
+                    case START -> List.of("", "today", "outage", "chat").contains(label.kind());
+                    case ASK -> List.of("", "more", "outage").contains(label.kind());
+                    case COMPLAIN, SHOW_STATUS, UNCLEAR -> label.kind().isEmpty();
+                    default -> false;
+                };
     }
 
     /** Builds what staff say that the whole message means. Unlike a guess, a report stays a report, and an alarm is possible. */

@@ -7,6 +7,7 @@ import org.bandeng.interpreter.command.Label;
 /**
  * One reading of a message.
  *
+ * @param commands may be built only when they are read, so a rule checks its cheaper conditions first
  * @param probability from 0 to 1
  * @param labels what a model has chosen; empty if the message is a tap or an exact command, and so no guess
  */
@@ -16,7 +17,7 @@ public record Interpretation(List<Command> commands, double probability, List<La
     static final double AMBIGUOUS = 0.5;
 
     public Interpretation {
-        commands = List.copyOf(commands);
+        commands = commands instanceof DeferredCommands ? commands : List.copyOf(commands);
         labels = List.copyOf(labels);
     }
 

@@ -7,13 +7,17 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.bandeng.conversation.Plan;
+import org.bandeng.interpreter.CommandBuilder;
 import org.bandeng.interpreter.ExactCommands;
 import org.bandeng.interpreter.ForcedReadings;
 import org.bandeng.interpreter.Interpretation;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.MessageReader;
 import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.command.Label;
+import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.learned.LearnedInterpreter;
 import org.bandeng.interpreter.learned.TurnSituation;
 import org.bandeng.interpreter.policy.TodayRules;
@@ -25,6 +29,7 @@ import org.bandeng.nlu.time.TimeReader;
 import org.bandeng.publishing.DialogRelease;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.MockedStatic;
 import org.mockito.invocation.InvocationOnMock;
 
@@ -33,12 +38,13 @@ class TextAnalysesTest {
 
     private static final DialogRelease RELEASE = ForcedReadings.RELEASE;
 
-    /** For places and embeddings, it is a static method that each analysis calls once. */
+    /** For places, categories and embeddings, it is a static method that each analysis calls once. */
     private static final Map<Class<?>, String> ANALYSERS = Map.of(
             PersonalData.class, "find",
             DangerSigns.class, "in",
             TimeReader.class, "read",
             ListMarks.class, "blankOut",
+            PlainText.class, "of",
             SentenceEmbedding.class, "of");
 
     private static final TurnSituation AFTER_REPORT = new TurnSituation(
@@ -74,6 +80,27 @@ class TextAnalysesTest {
                 .contains("find[" + text + "]", "in[" + text + "]", "blankOut[" + text + "]");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"3号楼2单元楼道灯坏了，好几天了，麻烦看一下", "东门的井盖松了，昨天就这样，邻居也说了"})
+    void onlyTheChosenReadingIsClassified(String text) {
+        Situation situation =
+                TurnSituation.NONE.toSituation(RELEASE.scripts(), RELEASE.notices(), ForcedReadings.READER);
+        plan(situation, text);
+        Message message = ForcedReadings.READER.read(text, "", RELEASE.scripts(), situation.dialog());
+        CommandBuilder builder = new CommandBuilder(situation, message);
+        Label report = new Label(Verb.START, "", "", text);
+        List<Label> split = Stream.of(text.split("，")).map(report::withWords).toList();
+
+        List<String> calls = callsDuring(() -> Plan.of(
+                situation,
+                message,
+                List.of(
+                        builder.build(List.of(report), 0.7).orElseThrow(),
+                        builder.build(split, 0.3).orElseThrow())));
+
+        assertThat(calls).filteredOn(call -> call.startsWith("classify")).containsExactly("classify[" + text + "]");
+    }
+
     private static void plan(Situation situation, String text) {
         MessageReader reader = ForcedReadings.READER.forOneTurn();
         Message message = reader.read(text, "", RELEASE.scripts(), situation.dialog());
@@ -88,8 +115,9 @@ class TextAnalysesTest {
         List<MockedStatic<?>> watched = new ArrayList<>();
         try {
             ANALYSERS.forEach((type, method) -> watched.add(mockStatic(type, (InvocationOnMock call) -> {
-                if (call.getMethod().getName().equals(method) && (type != ListMarks.class || isReadingPlace())) {
-                    calls.add(method + Arrays.deepToString(call.getArguments()));
+                if (call.getMethod().getName().equals(method) && isAnalysis(type)) {
+                    calls.add(
+                            (type == PlainText.class ? "classify" : method) + Arrays.deepToString(call.getArguments()));
                 }
                 return call.callRealMethod();
             })));
@@ -98,6 +126,20 @@ class TextAnalysesTest {
             watched.forEach(MockedStatic::close);
         }
         return calls;
+    }
+
+    private static boolean isAnalysis(Class<?> type) {
+        return type == PlainText.class ? isScoringCategories() : type != ListMarks.class || isReadingPlace();
+    }
+
+    /** The classifiers of passages use the same code for other labels. */
+    private static boolean isScoringCategories() {
+        List<String> callers = StackWalker.getInstance()
+                .walk(frames -> frames.map(frame -> frame.getClassName() + "." + frame.getMethodName())
+                        .filter(name -> name.startsWith("org.bandeng") && !name.contains("TextAnalysesTest"))
+                        .toList());
+        return callers.indexOf(Categorizer.class.getName() + ".classify") == 1
+                && !callers.contains(PassageClassifier.class.getName() + ".classify");
     }
 
     private static boolean isReadingPlace() {

@@ -59,10 +59,11 @@ public final class CorrectedTurns {
 
     /** Returns the readings with the corrected one first, or unchanged if no correction fits. */
     public List<Interpretation> reweigh(Situation situation, Message message, List<Interpretation> readings) {
-        if (examples.isEmpty() || isAboutEmergency(situation, readings)) {
+        if (examples.isEmpty()) {
             return readings;
         }
         return nearest(situation, message)
+                .filter(example -> !isAboutEmergency(situation, readings))
                 .filter(example -> example.isAlarm() || !mayBeDanger(message))
                 .flatMap(example -> example.read(situation, message).stream())
                 .findFirst()

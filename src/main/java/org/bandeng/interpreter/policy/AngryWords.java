@@ -22,7 +22,7 @@ record AngryWords(Situation situation, Message message, ProblemReader problems) 
     private static final int LONGEST_GRUMBLE = 24;
 
     List<Command> applyTo(List<Command> commands) {
-        if (commands.size() == 1 && opensComplaint(commands.get(0)) && isGrumble()) {
+        if (commands.size() == 1 && isGrumble(commands.get(0))) {
             return List.of(new GeneralCommand.Complain(message.words()));
         }
         Optional<Command> report = reportAfterGrumble(commands);
@@ -83,13 +83,14 @@ record AngryWords(Situation situation, Message message, ProblemReader problems) 
                         .anyMatch(script -> script.head().inPassing());
     }
 
-    private boolean isGrumble() {
+    private boolean isGrumble(Command command) {
         String text = message.text();
         return text.length() <= LONGEST_GRUMBLE
                 && !message.words().analysis().place().named()
                 && !problems.has("service", text)
                 && situation.dialogQuestion().isEmpty()
                 && !situation.sender().withStaff()
+                && opensComplaint(command)
                 && problems.concreteIn(text).isEmpty();
     }
 }

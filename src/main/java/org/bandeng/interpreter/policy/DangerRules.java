@@ -59,6 +59,9 @@ record DangerRules(Situation situation, Message message, Readings readings) {
 
     /** A weak sign in what is clearly an answer or a follow-up gets a question instead. A rescuer's news is no second alarm. */
     private boolean isAlarm() {
+        if (message.alarm().isEmpty()) {
+            return false;
+        }
         boolean calm = readings.probabilityOf(
                         FollowUpCommand.class,
                         DialogCommand.Answer.class,
@@ -71,9 +74,7 @@ record DangerRules(Situation situation, Message message, Readings readings) {
                                 command -> command instanceof GeneralCommand.Work work && isEmergency(work.ticket()))
                         >= CommandPolicy.SURE
                 && !message.words().analysis().place().named();
-        return !message.alarm().isEmpty()
-                && !rescues
-                && (message.alarmProbability() >= CommandPolicy.CLEAR_ALARM || !calm);
+        return !rescues && (message.alarmProbability() >= CommandPolicy.CLEAR_ALARM || !calm);
     }
 
     private boolean isEmergency(String number) {
@@ -91,6 +92,12 @@ record DangerRules(Situation situation, Message message, Readings readings) {
     Optional<Confirmation> question(Decision ordinary) {
         Optional<DangerSigns.Sign> sign =
                 message.analyses().dangerSign(message.text()).filter(any -> !isEnquiryAfterHearsay());
+        // A language model can cause this question, but no alarm.
+        boolean suspected =
+                readings.labelled(label -> label.verb() == Verb.RAISE_ALARM).total() >= CommandPolicy.TO_ASK;
+        if (sign.isEmpty() && message.alarm().isEmpty() && !suspected) {
+            return Optional.empty();
+        }
         boolean settled =
                 (situation.emergency() != null && !situation.emergency().calledOff())
                         || ordinary.commands().stream()
@@ -99,10 +106,7 @@ record DangerRules(Situation situation, Message message, Readings readings) {
                         || readings.probabilityOf(command ->
                                         command instanceof GeneralCommand.Work work && isEmergency(work.ticket()))
                                 >= CommandPolicy.TO_CHANGE;
-        // A language model can cause this question, but no alarm.
-        boolean suspected =
-                readings.labelled(label -> label.verb() == Verb.RAISE_ALARM).total() >= CommandPolicy.TO_ASK;
-        return settled || (sign.isEmpty() && message.alarm().isEmpty() && !suspected)
+        return settled
                 ? Optional.empty()
                 : Optional.of(
                         new Confirmation(Confirmation.Kind.DANGER, List.of(), message.text(), 0, numberToCall(sign)));

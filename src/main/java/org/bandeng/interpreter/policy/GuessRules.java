@@ -181,8 +181,7 @@ record GuessRules(Situation situation, Message message, Readings readings) {
     }
 
     private Command ifProbableByType(Command command) {
-        double probability = readings.probabilityOf(command.getClass());
-        if (command instanceof FollowUpCommand.Rate rate && probability >= CommandPolicy.TO_ASK) {
+        if (command instanceof FollowUpCommand.Rate rate && reaches(rate, CommandPolicy.TO_ASK)) {
             return rate.stated() || isSurelyGood()
                     ? rate
                     : new FollowUpCommand.Rate(rate.ticket(), 0, false, rate.remark(), rate.words());
@@ -192,7 +191,7 @@ record GuessRules(Situation situation, Message message, Readings readings) {
                 && readings.labelled(Label::isReport).total() <= 1 - CommandPolicy.SURE) {
             return new FollowUpCommand.Comment(comment.ticket(), "detail", comment.words());
         }
-        if (command instanceof EmergencyCommand.NoDanger calm && probability < CommandPolicy.SURE) {
+        if (command instanceof EmergencyCommand.NoDanger calm && !reaches(calm, CommandPolicy.SURE)) {
             return ifProbable(new EmergencyCommand.AllClear(calm.ticket(), calm.words()));
         }
         if (command instanceof EmergencyCommand.AllClear) {
@@ -201,7 +200,12 @@ record GuessRules(Situation situation, Message message, Readings readings) {
                     ? command
                     : safe();
         }
-        return probability >= needed(command) ? command : insteadOf(command);
+        return reaches(command, needed(command)) ? command : insteadOf(command);
+    }
+
+    /** The sum builds the commands of every reading, so it is left out where any probability will do. */
+    private boolean reaches(Command command, double needed) {
+        return needed == 0 || readings.probabilityOf(command.getClass()) >= needed;
     }
 
     /** A low rating reopens the ticket, so it needs its number. */

@@ -19,6 +19,7 @@ import org.bandeng.interpreter.ScriptChoice;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.command.Verb;
 import org.bandeng.notification.ChatQuestion;
 
 /** The offer of a ticket that follows an answer about an outage. It keeps the utility and the place, so nothing is guessed again. */
@@ -58,16 +59,22 @@ public record OutageOffer(Situation situation, Message message) {
     /** Returns the readings with a report in place of each answer that takes the offer. */
     Readings withReports(Readings readings) {
         return new Readings(readings.all().stream()
-                .map(reading -> new Interpretation(
-                        reading.commands().stream()
-                                .map(command -> answerIn(command)
-                                        .filter(answer -> !answer.value().isEmpty())
-                                        .map(this::report)
-                                        .orElse(command))
-                                .toList(),
-                        reading.probability(),
-                        reading.labels()))
+                .map(reading -> mayAnswer(reading) ? withReport(reading) : reading)
                 .toList());
+    }
+
+    private static boolean mayAnswer(Interpretation reading) {
+        return reading.isExact() || reading.labels().stream().anyMatch(label -> label.verb() == Verb.ANSWER);
+    }
+
+    private Interpretation withReport(Interpretation reading) {
+        List<Command> commands = reading.commands().stream()
+                .map(command -> answerIn(command)
+                        .filter(answer -> !answer.value().isEmpty())
+                        .map(this::report)
+                        .orElse(command))
+                .toList();
+        return new Interpretation(commands, reading.probability(), reading.labels());
     }
 
     private static Optional<GeneralCommand.AnswerFeature> answerIn(Command command) {

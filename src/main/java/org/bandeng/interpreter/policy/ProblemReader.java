@@ -86,8 +86,12 @@ public record ProblemReader(Situation situation, Message message) {
 
     /** Returns the problem that the words name as a whole, if its category is clear. */
     Optional<Problem> problemIn(String words) {
+        // Words without a problem are the slowest to classify, because their characters point to no category.
+        if (!namesProblem(words)) {
+            return Optional.empty();
+        }
         return categoryOf(words)
-                .filter(script -> script.opensTicket() && namesProblem(words))
+                .filter(Script::opensTicket)
                 .map(script -> new Problem(words, bySubject(words, script)));
     }
 

@@ -2,6 +2,7 @@ package org.bandeng.interpreter.llm;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -113,6 +114,8 @@ final class LlmInterpreter implements ModelInterpreter {
                                         answer.readings().size() > 1 ? share : Math.max(share, agreement(labels, own)))
                                 .stream())
                 .toList();
+        // Commands are built when they are read. A fault must show here, where the learned readings can stand in.
+        chosen.forEach(reading -> reading.commands().forEach(Objects::requireNonNull));
         if (chosen.isEmpty() || !new Decision.Execute(chosen.get(0).commands()).mayDecline()) {
             return chosen;
         }

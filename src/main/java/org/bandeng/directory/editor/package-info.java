@@ -1,4 +1,4 @@
-/** Generates, renames, merges and retires places. */
+/** Finds, generates, renames, merges and retires places. */
 @NamedInterface("editor")
 @NullMarked
 package org.bandeng.directory.editor;

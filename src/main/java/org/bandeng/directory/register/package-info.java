@@ -1,4 +1,4 @@
-/** Imports the office's household register from a spreadsheet. Only addresses, names, telephone numbers and tags leave the reader. */
+/** Imports the office's household register from a spreadsheet. Only addresses, names, telephone numbers, tags, plates and bays leave the reader. */
 @NullMarked
 package org.bandeng.directory.register;
 

@@ -19,7 +19,8 @@ public class AreaRoleRepository {
     private final DirectoryCache cache;
     private final Mono<RoleAssignments> current;
 
-    AreaRoleRepository(Sql sql, StaffContacts contacts, DirectoryCache cache, Workload workload, ScopeRepository scopes) {
+    AreaRoleRepository(
+            Sql sql, StaffContacts contacts, DirectoryCache cache, Workload workload, ScopeRepository scopes) {
         this.sql = sql;
         this.contacts = contacts;
         this.cache = cache;
@@ -29,7 +30,8 @@ public class AreaRoleRepository {
 
     private static Mono<Map<StaffId, Scope>> scopesOf(List<AreaRole> posts, ScopeRepository scopes) {
         return Flux.fromIterable(posts)
-                .filter(post -> post.place() != null && !post.holder().username().isEmpty())
+                .filter(post ->
+                        post.place() != null && !post.holder().username().isEmpty())
                 .map(post -> post.holder().id())
                 .distinct()
                 .concatMap(holder -> scopes.of(holder).map(scope -> Map.entry(holder, scope)))

@@ -76,9 +76,7 @@ public class PollRepository implements PersonalDataStore, ParticipationSource {
     }
 
     Mono<Poll> insert(long topic, Poll poll) {
-        return sql.queryFirst(
-                Poll.class,
-                """
+        return sql.queryFirst(Poll.class, """
                 insert into poll (topic_id, place_id, question, options, multiple, audience, named, electorate, quorum, majority, closes_at)
                 values (:topic_id, :place_id, :question, :options, :multiple, :audience, :named, :electorate, :quorum, :majority, :closes_at)
                 on conflict do nothing returning *""", SqlParameters.of(poll).with("topic_id", topic));

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param before the places that the form changes; null for a new choice
  */
-public record PlaceChoice(Form form, PlaceDirectory directory, @Nullable List<PlaceId> before) {
+public record PlaceChoice(
+        Form form, PlaceDirectory directory, @Nullable List<PlaceId> before) {
 
     /** The value of the box for the whole community. */
     private static final long EVERYWHERE = 0;
@@ -54,9 +55,7 @@ public record PlaceChoice(Form form, PlaceDirectory directory, @Nullable List<Pl
 
     /** A suggestion's link ticks its building. */
     public boolean isTicked(Place place) {
-        return before == null
-                ? form.numbers("places").contains(place.id().value())
-                : before.contains(place.id());
+        return before == null ? form.numbers("places").contains(place.id().value()) : before.contains(place.id());
     }
 
     public boolean isAnyTicked(List<Place> places) {

@@ -438,7 +438,8 @@ class HouseholdsIT {
         generate("望月台", "buildings=1", "units=1");
         TicketNumber number = TestResident.of(program).reports("望月台1号楼1单元楼道灯坏了");
         YearMonth month = YearMonth.now(program.bean(Clock.class));
-        assertThat(page("/inbox/figures/month").select("[href*=.docx]").attr("href")).contains("of=" + month);
+        assertThat(page("/inbox/figures/month").select("[href*=.docx]").attr("href"))
+                .contains("of=" + month);
 
         program.rows("update ticket set opened_at = '%s' where number = %s returning 1"
                 .formatted(month.minusMonths(1).atDay(15), number));

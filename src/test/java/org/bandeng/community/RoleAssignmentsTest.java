@@ -26,8 +26,10 @@ class RoleAssignmentsTest {
         RoleAssignments roles = new RoleAssignments(
                 List.of(new AreaRole(WANG, "保洁员", placeId("2单元"), null, 1, ALWAYS), role(ZHAO, "2单元", 1)));
 
-        assertThat(roles.isHeldAt("保洁员", Reach.COMPOUND, place("幸福里"), DIRECTORY)).isTrue();
-        assertThat(roles.isHeldAt("红管家", Reach.COMPOUND, place("幸福里"), DIRECTORY)).isFalse();
+        assertThat(roles.isHeldAt("保洁员", Reach.COMPOUND, place("幸福里"), DIRECTORY))
+                .isTrue();
+        assertThat(roles.isHeldAt("红管家", Reach.COMPOUND, place("幸福里"), DIRECTORY))
+                .isFalse();
     }
 
     @Test
@@ -37,8 +39,10 @@ class RoleAssignmentsTest {
                 new Workload(),
                 Map.of(WANG.id(), Scope.of(Set.of(placeId("2单元"), placeId("3号楼")))));
 
-        assertThat(roles.isHeldAt("保安", Reach.COMPOUND, place("3号楼"), DIRECTORY)).isTrue();
-        assertThat(roles.isHeldAt("保安", Reach.COMPOUND, place("幸福里"), DIRECTORY)).isFalse();
+        assertThat(roles.isHeldAt("保安", Reach.COMPOUND, place("3号楼"), DIRECTORY))
+                .isTrue();
+        assertThat(roles.isHeldAt("保安", Reach.COMPOUND, place("幸福里"), DIRECTORY))
+                .isFalse();
     }
 
     @Test

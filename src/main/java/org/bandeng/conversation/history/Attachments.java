@@ -89,8 +89,7 @@ public class Attachments {
 
     /** Stores a message that a resident added on the ticket's page. */
     public Mono<Void> addFromPage(ResidentId resident, long ticket, String kind, String text, @Nullable Long media) {
-        return sql.execute(
-                """
+        return sql.execute("""
                         insert into message (resident_id, direction, author, kind, content, media_id, ticket_id, created_at)
                         values ($1, 'in', 'resident', $2, $3, $4, $5, $6)""", resident, kind, text, media, ticket, clock.instant());
     }

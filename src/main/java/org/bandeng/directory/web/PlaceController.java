@@ -88,18 +88,18 @@ class PlaceController {
                     .add(place));
         }
         return PlaceEditor.children(parent, directory).stream()
-                        .map(place -> {
-                            List<Place> inside = contents.getOrDefault(place.id(), List.of());
-                            return new Row(
-                                    place,
-                                    directory.isRetired(place),
-                                    count(inside, Place.Kind.BUILDING, place),
-                                    count(inside, Place.Kind.UNIT, place),
-                                    inside.stream()
-                                            .mapToLong(each -> flats.getOrDefault(each.id(), 0L))
-                                            .sum());
-                        })
-                        .toList();
+                .map(place -> {
+                    List<Place> inside = contents.getOrDefault(place.id(), List.of());
+                    return new Row(
+                            place,
+                            directory.isRetired(place),
+                            count(inside, Place.Kind.BUILDING, place),
+                            count(inside, Place.Kind.UNIT, place),
+                            inside.stream()
+                                    .mapToLong(each -> flats.getOrDefault(each.id(), 0L))
+                                    .sum());
+                })
+                .toList();
     }
 
     private static long count(List<Place> inside, Place.Kind kind, Place outer) {

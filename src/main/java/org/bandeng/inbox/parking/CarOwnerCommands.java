@@ -62,7 +62,8 @@ class CarOwnerCommands implements ChatFeature {
     private Mono<Boolean> wasAskedLately(ResidentId sender, long request) {
         Instant since = clock.instant().minus(MoveRequestService.KEPT);
         return receipts.of(List.of(MoveRequestService.NOTICE), List.of(request))
-                .any(receipt -> receipt.resident().equals(sender) && receipt.at().isAfter(since));
+                .any(receipt ->
+                        receipt.resident().equals(sender) && receipt.at().isAfter(since));
     }
 
     /** In an emergency, 马上来 is a call for help. */
@@ -73,13 +74,15 @@ class CarOwnerCommands implements ChatFeature {
 
     private Mono<Notice> note(TicketId id, String endOfPlate, String words) {
         Notice text = Notice.of("move-car-answered").with("name", endOfPlate).with("text", words);
-        TicketCommand note = TicketCommand.of(TicketAction.NOTE, Actor.SYSTEM, texts.render(text).text());
+        TicketCommand note = TicketCommand.of(
+                TicketAction.NOTE, Actor.SYSTEM, texts.render(text).text());
         return tickets.find(id)
                 .expand(ticket -> Mono.justOrEmpty(ticket.mergedInto()).flatMap(tickets::find))
                 .filter(ticket -> ticket.allows(TicketAction.NOTE))
                 .next()
                 .flatMap(ticket -> ticketService.change(ticket.number(), note.inPrivate()))
-                .delayUntil(noted -> jobs.schedule(MoveRequestService.REFRESH, noted.resident().value(), clock.instant()))
+                .delayUntil(noted -> jobs.schedule(
+                        MoveRequestService.REFRESH, noted.resident().value(), clock.instant()))
                 .map(noted -> Notice.of("move-car-thanks"))
                 .defaultIfEmpty(Notice.of("move-car-late"));
     }

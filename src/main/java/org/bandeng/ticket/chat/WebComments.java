@@ -48,8 +48,9 @@ public class WebComments {
         Mono<Void> words = text.isBlank()
                 ? Mono.empty()
                 : attachments.addFromPage(resident, ticket.value(), "text", text.strip(), null);
-        Mono<Void> image =
-                picture == null ? Mono.empty() : attachments.addFromPage(resident, ticket.value(), "image", "", picture);
+        Mono<Void> image = picture == null
+                ? Mono.empty()
+                : attachments.addFromPage(resident, ticket.value(), "image", "", picture);
         return transaction
                 .transactional(residents
                         .lock(resident)

@@ -54,8 +54,7 @@ public class StaffCorrectionRepository implements LearnedExamplesSource {
         if (words.isEmpty()) {
             return Mono.empty();
         }
-        return sql.execute(
-                """
+        return sql.execute("""
                         insert into staff_correction (words, category, place_id, ticket_id, staff_id, learned_at)
                         values ($1, nullif($2, ''), $3, $4, $5, $6)""", words, category, place, ticket.id(), staff, clock.instant());
     }

@@ -38,13 +38,18 @@ class ImportedStaffIT extends TownStories {
     void aLinkedNamesakeMustBeChosen() throws Exception {
         imports("欧阳冬");
         Document sheet = Jsoup.parse(post("/inbox/staff/invitations", ""));
-        TestResident.of(program).says(sheet.select("section:contains(欧阳冬) strong").text());
+        TestResident.of(program)
+                .says(sheet.select("section:contains(欧阳冬) strong").text());
 
         addLogin("dong", "欧阳冬");
-        assertThat(program.rows("select role from staff where name = '欧阳冬'")).containsExactly(Map.of("role", "steward"));
+        assertThat(program.rows("select role from staff where name = '欧阳冬'"))
+                .containsExactly(Map.of("role", "steward"));
 
         clerk.fillIn(
-                page("/inbox/staff?login=" + staffId("欧阳冬")), "/inbox/staff", "username=dong", "password=a-long-Passw0rd-7");
+                page("/inbox/staff?login=" + staffId("欧阳冬")),
+                "/inbox/staff",
+                "username=dong",
+                "password=a-long-Passw0rd-7");
         assertThat(program.rows("select username from staff where name = '欧阳冬'"))
                 .containsExactly(Map.of("username", "dong"));
     }

@@ -78,7 +78,11 @@ class ParkingDetailsIT extends TownStories {
         TicketNumber duplicate = TestResident.of(program).reports("9号楼楼下我的车位F区12号被陕B60233占了");
 
         program.bean(TicketRelations.class)
-                .merge(duplicate, ticket(duplicate).version(), target, Staff.wangFang(program).id())
+                .merge(
+                        duplicate,
+                        ticket(duplicate).version(),
+                        target,
+                        Staff.wangFang(program).id())
                 .block();
 
         assertThat(ticket(target).parking()).isEqualTo(new ParkingDetails("陕B60233", "F区12号", ""));

@@ -171,7 +171,11 @@ class TradePolicyTest {
         List<AreaRole> posts = new ArrayList<>();
         for (String title : titles.split(" ", -1)) {
             StaffMember holder = new StaffMember(
-                    new StaffId(posts.size() + 1L), unlinked.contains(title) ? "" : "login", title + "师傅", StaffMember.Role.HANDLER, null);
+                    new StaffId(posts.size() + 1L),
+                    unlinked.contains(title) ? "" : "login",
+                    title + "师傅",
+                    StaffMember.Role.HANDLER,
+                    null);
             posts.add(new AreaRole(holder, title, areas.get(title), null, 1, BusinessCalendar.alwaysOpen()));
         }
         Routing routing = RoutingFile.read("routing.yaml", rules, List.of(category), new ArrayList<>());
@@ -182,8 +186,7 @@ class TradePolicyTest {
                         roles,
                         "居委会",
                         Instant.EPOCH)
-                .byRule(new AssignmentPolicy.RoutingCriteria(
-                        category, SampleTown.placeId("3号楼"), urgent, false, words))
+                .byRule(new AssignmentPolicy.RoutingCriteria(category, SampleTown.placeId("3号楼"), urgent, false, words))
                 .map(decision -> decision.assignment().assignee())
                 .map(id -> roles.of(id).get(0).role())
                 .orElse("");

@@ -65,11 +65,11 @@ work-details: |-
   {ticket.place}
   {summary}
 work-contact: 联系电话：{phone} {name}
-work-tap-accept: 接单
-work-tap-decline: 退回
-work-tap-hand-over: 转给别人
-work-tap-resolve: 办好了
-work-tap-explain: 办不了
+caption-accept: 接单
+caption-decline: 退回
+caption-hand-over: 转给别人
+caption-resolve: 办好了
+caption-explain: 办不了
 work-taken: 编号 {ticket.number}（{ticket.title}，{ticket.place}）已转给{ticket.office}，您不用办了。
 work-taken-urgent: 编号 {ticket.number}（{ticket.title}，{ticket.place}）{staff.name}已经接单，您不用办了。
 work-passed-on: 编号 {ticket.number}（{ticket.title}，{ticket.place}）不在您手上了，转给了{ticket.office}，正在等人接单。

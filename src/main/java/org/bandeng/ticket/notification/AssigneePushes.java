@@ -176,7 +176,7 @@ class AssigneePushes {
         for (String action : actions(push)) {
             choices.put(
                     "work:" + action + ":" + push.ticket.number(),
-                    dialogs.notices().render("work-tap-" + action, Map.of()));
+                    dialogs.notices().render("caption-" + action, Map.of()));
         }
         return choices;
     }

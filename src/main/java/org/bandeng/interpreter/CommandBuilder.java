@@ -66,8 +66,7 @@ public final class CommandBuilder {
             }
             parts.add(part);
         }
-        List<Command> commands = new DeferredCommands(() -> withReportsTogether(
-                withOneNote(parts.stream().flatMap(List::stream).toList())));
+        List<Command> commands = new DeferredCommands(() -> new CommandJoiner(situation, message, reports).join(parts.stream().flatMap(List::stream).toList()));
         return Optional.of(new Interpretation(commands, probability, labels));
     }
 
@@ -371,38 +370,5 @@ public final class CommandBuilder {
 
     private String opening() {
         return situation.dialogQuestion().map(OpenQuestion.OfDialog::opening).orElse("");
-    }
-
-    /** A number with a remark is one note on the ticket, and needs one reply: 到了打这个电话，我姓赵. */
-    private List<Command> withOneNote(List<Command> commands) {
-        if (commands.size() != 2) {
-            return commands;
-        }
-        for (int i = 0; i < 2; i++) {
-            if (commands.get(i) instanceof GeneralCommand.SetContact contact
-                    && commands.get(1 - i) instanceof FollowUpCommand.Comment comment
-                    && !comment.reply().equals("anonymous")
-                    && comment.ticket().number().equals(contact.ticket())) {
-                return List.of(new GeneralCommand.SetContact(
-                        contact.name(), contact.phone(), contact.ticket(), message.words()));
-            }
-        }
-        return commands;
-    }
-
-    private List<Command> withReportsTogether(List<Command> commands) {
-        List<DialogCommand.Start> starts = commands.stream()
-                .filter(DialogCommand.Start.class::isInstance)
-                .map(DialogCommand.Start.class::cast)
-                .toList();
-        // 我住3号楼501，门禁坏了 names the place of the report too.
-        boolean namesHome = commands.stream()
-                .anyMatch(command -> command instanceof GeneralCommand.SetHome
-                        || (command instanceof DialogCommand.Answer && !situation.isTakingReport()));
-        boolean sharePlace = starts.size() > (namesHome ? 0 : 1);
-        Stream<Command> others = commands.stream().filter(command -> !sharePlace || !starts.contains(command));
-        return Stream.concat(others, sharePlace ? Stream.of(reports.together(starts)) : Stream.empty())
-                .distinct()
-                .toList();
     }
 }

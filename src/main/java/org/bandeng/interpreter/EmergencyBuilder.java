@@ -79,7 +79,7 @@ public record EmergencyBuilder(Situation situation, Message message) {
                 words.analysis().withPlace(words.analysis().place().outdoors()));
     }
 
-    /** @param kind the label's kind: empty, {@code hurry}, {@code called} or {@code question} */
+    /** Builds the update for a label's kind: empty, {@code hurry}, {@code called} or {@code question}. */
     public EmergencyCommand.UpdateEmergency update(Situation.Emergency open, String kind, boolean called) {
         String danger = presentDanger(open);
         boolean other = !danger.equals(open.kind());

@@ -21,7 +21,7 @@ public final class EmbeddingIndex {
     private final float[] units;
     private final long[] hashes;
 
-    /** @param position where the embedding stood in the indexed list */
+    /** An embedding, by its position in the indexed list. */
     public record Match(int position, float similarity) {}
 
     /** @param encoder is called item by item, so that the embeddings are never in memory twice */

@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.community.LinkCodes;
@@ -357,19 +358,15 @@ class AccountKindsIT {
 
     /** Waits for a message. Where nothing is pushed, the person asks for it, as the bot has told them to. */
     private static Phone.Line gets(Phone phone, String words) {
-        return await(words)
-                .atMost(PATIENCE)
-                .until(
-                        () -> {
+        Callable<Optional<Phone.Line>> found = () -> {
                             if (program.bean(AccountRights.class).onlyReplies()) {
                                 says(phone, "消息");
                             }
                             return phone.lines().stream()
                                     .filter(line -> line.text().contains(words))
                                     .findFirst();
-                        },
-                        Optional::isPresent)
-                .orElseThrow();
+                        };
+        return await(words).atMost(PATIENCE).until(found, Optional::isPresent).orElseThrow();
     }
 
     private static InboundMessage text(Phone phone, String words) {

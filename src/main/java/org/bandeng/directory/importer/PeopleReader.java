@@ -11,8 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -28,7 +26,6 @@ import org.bandeng.directory.importer.DirectoryMistake.Kind;
 import org.bandeng.directory.importer.Findings.Options;
 import org.bandeng.directory.importer.PersonNames.Person;
 import org.bandeng.spreadsheet.CellText;
-import org.bandeng.spreadsheet.Numbering;
 import org.bandeng.spreadsheet.Spreadsheets;
 import org.bandeng.spreadsheet.Table.Column;
 
@@ -40,16 +37,6 @@ final class PeopleReader {
 
     private static final int MAX_ROLE_LENGTH = 100;
     private static final Set<String> NO_ROLE = Set.of("负责人", "责任人", "包联人");
-    private static final Pattern RANK = Pattern.compile("第?([1-9][0-9]?)(?:\\.0+)?(?:顺位|位)?");
-    private static final Pattern FIRST = Pattern.compile("主|主责|主班|首选|优先|先|a[角岗]?");
-    private static final Pattern SECOND = Pattern.compile("备|副|备用|备班|备选|替补|顶替|候补|后|b[角岗]?");
-
-    /** In 8:00-12:00 2:00-6:00, the second span probably means the afternoon. */
-    private static final Pattern AFTERNOON = Pattern.compile("1[12]:[0-9]{2}[ 、][1-5]:[0-9]{2}-");
-
-    /** The two columns 上班时间 and 下班时间. */
-    private static final Pattern START_AND_END =
-            Pattern.compile("([0-9]{1,2}[:：][0-9:]{2,5})\\n([0-9]{1,2}[:：][0-9:]{2,5})$");
 
     private final KnownPlaces known;
     private final Set<String> formerStaff;
@@ -60,7 +47,7 @@ final class PeopleReader {
     private final Map<List<String>, PeopleFile.Row> stored = new HashMap<>();
     private final Map<List<String>, PeopleFile.Row> posts = new LinkedHashMap<>();
     private final Map<List<String>, PeopleFile.Row> postsInTable = new HashMap<>();
-    private final Map<String, Optional<String>> hoursByText = new HashMap<>();
+    private final DutyReader duties = new DutyReader();
     private final Map<String, List<String>> rolesByTitle = new HashMap<>();
     private final Map<String, String> namesInTable = new HashMap<>();
     private final Map<String, String> phonesInTable = new HashMap<>();
@@ -304,8 +291,8 @@ final class PeopleReader {
     }
 
     private void add(DirectoryRow row, List<Person> people, List<String> held, List<String> areas) {
-        int rank = rank(row);
-        String duty = duty(row);
+        int rank = DutyReader.rank(row);
+        String duty = duties.duty(row);
         for (Person person : people) {
             if (formerStaff.contains(person.code())) {
                 row.notice("", Notice.FORMER_STAFF, person.name());
@@ -368,36 +355,5 @@ final class PeopleReader {
 
     private static List<String> keyOf(PeopleFile.Row post) {
         return List.of(post.code(), post.role(), post.scope());
-    }
-
-    private static int rank(DirectoryRow row) {
-        String written = row.cell(Field.RANK);
-        String plain = Numbering.normalize(written);
-        Matcher number = RANK.matcher(plain);
-        boolean second = SECOND.matcher(plain).matches();
-        if (number.matches()) {
-            return Integer.parseInt(number.group(1));
-        }
-        if (second || FIRST.matcher(plain).matches()) {
-            row.readAs(Field.RANK, written, second ? "2" : "1");
-        } else if (!written.isEmpty()) {
-            row.mistake(Field.RANK, Kind.RANK, DirectoryTable.excerpt(written));
-        }
-        return second ? 2 : 1;
-    }
-
-    private String duty(DirectoryRow row) {
-        String written = row.is(Dialect.OFFICE) ? row.continuedCell(Field.DUTY) : row.cell(Field.DUTY);
-        Optional<String> hours = hoursByText.computeIfAbsent(
-                written, text -> DutyHours.read(START_AND_END.matcher(text).replaceFirst("$1-$2")));
-        if (hours.isEmpty()) {
-            row.mistake(Field.DUTY, Kind.DUTY, DirectoryTable.excerpt(written));
-        } else if (AFTERNOON.matcher(hours.get()).find()) {
-            row.notice(row.table().headerOf(Field.DUTY), Notice.AFTERNOON, DirectoryTable.excerpt(written));
-        }
-        hours.filter(read -> !read.equals(written))
-                .ifPresent(
-                        read -> row.readAs(Field.DUTY, written, read.isEmpty() ? "7×24" : DutyHours.inChinese(read)));
-        return hours.orElse("");
     }
 }

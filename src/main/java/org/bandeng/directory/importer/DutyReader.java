@@ -1,0 +1,59 @@
+package org.bandeng.directory.importer;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.bandeng.directory.DutyHours;
+import org.bandeng.directory.importer.ColumnMapping.Dialect;
+import org.bandeng.directory.importer.DirectoryMistake.Kind;
+import org.bandeng.spreadsheet.Numbering;
+
+/** Reads from a row of the staff sheet when a person works, and in which order they are asked. */
+final class DutyReader {
+
+    private static final Pattern RANK = Pattern.compile("第?([1-9][0-9]?)(?:\\.0+)?(?:顺位|位)?");
+    private static final Pattern FIRST = Pattern.compile("主|主责|主班|首选|优先|先|a[角岗]?");
+    private static final Pattern SECOND = Pattern.compile("备|副|备用|备班|备选|替补|顶替|候补|后|b[角岗]?");
+
+    /** In 8:00-12:00 2:00-6:00, the second span probably means the afternoon. */
+    private static final Pattern AFTERNOON = Pattern.compile("1[12]:[0-9]{2}[ 、][1-5]:[0-9]{2}-");
+
+    /** The two columns 上班时间 and 下班时间. */
+    private static final Pattern START_AND_END =
+            Pattern.compile("([0-9]{1,2}[:：][0-9:]{2,5})\\n([0-9]{1,2}[:：][0-9:]{2,5})$");
+
+    private final Map<String, Optional<String>> hoursByText = new HashMap<>();
+
+    static int rank(DirectoryRow row) {
+        String written = row.cell(Field.RANK);
+        String plain = Numbering.normalize(written);
+        Matcher number = RANK.matcher(plain);
+        boolean second = SECOND.matcher(plain).matches();
+        if (number.matches()) {
+            return Integer.parseInt(number.group(1));
+        }
+        if (second || FIRST.matcher(plain).matches()) {
+            row.readAs(Field.RANK, written, second ? "2" : "1");
+        } else if (!written.isEmpty()) {
+            row.mistake(Field.RANK, Kind.RANK, DirectoryTable.excerpt(written));
+        }
+        return second ? 2 : 1;
+    }
+
+    String duty(DirectoryRow row) {
+        String written = row.is(Dialect.OFFICE) ? row.continuedCell(Field.DUTY) : row.cell(Field.DUTY);
+        Optional<String> hours = hoursByText.computeIfAbsent(
+                written, text -> DutyHours.read(START_AND_END.matcher(text).replaceFirst("$1-$2")));
+        if (hours.isEmpty()) {
+            row.mistake(Field.DUTY, Kind.DUTY, DirectoryTable.excerpt(written));
+        } else if (AFTERNOON.matcher(hours.get()).find()) {
+            row.notice(row.table().headerOf(Field.DUTY), Notice.AFTERNOON, DirectoryTable.excerpt(written));
+        }
+        hours.filter(read -> !read.equals(written))
+                .ifPresent(
+                        read -> row.readAs(Field.DUTY, written, read.isEmpty() ? "7×24" : DutyHours.inChinese(read)));
+        return hours.orElse("");
+    }
+}

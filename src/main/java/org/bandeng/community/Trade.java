@@ -21,7 +21,8 @@ public enum Trade {
     GRID_WORKER("网格 包片 片长"),
     MEDIATOR("调解 调委 民调 综治 矛盾 纠纷"),
     INSPECTOR("城管 城建 执法 违建 装修 装管"),
-    RECEPTION("客服 前台 接待 客户 收费"),
+    RECEPTION("客服 前台 接待 客户"),
+    CASHIER("收费 收银 催费"),
     /** This and the following count only for a title that names none of the above. */
     REPAIRER("维修 修理 工程 技工 技术 技师 维保 机修 检修 修缮 房修 综修 万能工 杂工 设备 设施 土建 木工 瓦工 泥工 泥水 漆工 焊工 门窗 开锁 防水"),
     SOCIAL_WORKER("社工 社区工作 社会工作 民政 社保 医保 劳动保障 便民"),
@@ -56,7 +57,14 @@ public enum Trade {
             trades.add(REPAIRER);
         }
         if (CLERK.matcher(plain).find()) {
-            trades.retainAll(Set.of(RECEPTION));
+            trades.retainAll(Set.of(RECEPTION, CASHIER));
+        }
+        // A 电梯安全员 sees to the safety of lifts only, and a 车场收费员 takes only parking fees.
+        if (trades.contains(LIFT_MECHANIC) && !plain.contains("消")) {
+            trades.remove(FIRE_WARDEN);
+        }
+        if (trades.contains(PARKING)) {
+            trades.remove(CASHIER);
         }
         return trades;
     }

@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import org.bandeng.community.BusinessCalendar;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
+import org.bandeng.community.Trade;
 import org.bandeng.nlu.question.EverydayQuestions;
 import org.bandeng.ticket.Level;
 import org.bandeng.ticket.routing.AssignmentPolicy.RoutingCriteria;
@@ -54,8 +55,9 @@ public final class EnquiryRoutes {
     }
 
     private static boolean isForProperty(RoutingCriteria criteria) {
-        return appliesTo(criteria)
-                && (disputesFee(criteria) || EverydayQuestions.isPropertyBusiness(criteria.summary()));
+        return criteria.kind().trades().contains(Trade.CASHIER)
+                || (appliesTo(criteria)
+                        && (disputesFee(criteria) || EverydayQuestions.isPropertyBusiness(criteria.summary())));
     }
 
     /** A question needs no place if one property office has all compounds. */

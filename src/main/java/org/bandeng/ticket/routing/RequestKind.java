@@ -1,5 +1,6 @@
 package org.bandeng.ticket.routing;
 
+import static org.bandeng.community.Trade.CASHIER;
 import static org.bandeng.community.Trade.CLEANER;
 import static org.bandeng.community.Trade.ELECTRICIAN;
 import static org.bandeng.community.Trade.ELECTRONICS;
@@ -9,9 +10,11 @@ import static org.bandeng.community.Trade.GRID_WORKER;
 import static org.bandeng.community.Trade.GUARD;
 import static org.bandeng.community.Trade.INSPECTOR;
 import static org.bandeng.community.Trade.LIFT_MECHANIC;
+import static org.bandeng.community.Trade.MANAGER;
 import static org.bandeng.community.Trade.MEDIATOR;
 import static org.bandeng.community.Trade.PARKING;
 import static org.bandeng.community.Trade.PLUMBER;
+import static org.bandeng.community.Trade.RECEPTION;
 import static org.bandeng.community.Trade.REPAIRER;
 import static org.bandeng.community.Trade.SOCIAL_WORKER;
 
@@ -37,6 +40,11 @@ public record RequestKind(String id, @Nullable Pattern words, Level level, List<
     /** Any emergency can happen in or beside a lift. The mechanic comes first only if the lift itself is the danger. */
     private static final String LIFT_FAULT = "(?:困(?!难)|[关卡锁夹][在到进]|[掉坠]).{0,16}电梯"
             + "|电梯.{0,16}(?:困(?!难)|关[人住在了着]|[卡夹坠]|下[滑掉]|冲顶|失控|故障|坏|不动|停[了在电住]|[出打开]不)";
+
+    /** A complaint that names the manager stays with the community. */
+    private static final String ABOUT_STAFF = "(?s)^(?!.*(?:经理|主任)).*(?:保安|门卫|门岗|保洁|管家|客服|前台|师傅|维修工|收费员|人员|员工)";
+
+    private static final String BILLING = "多[扣收算交缴]|[扣收算交缴]错|重复[扣收交缴]|[扣收交缴]了两|账单|发票|收据|退[费款]|押金";
 
     /** A fire or a casualty needs whoever is nearest, whatever has caused it. */
     private static final Pattern RESCUE = Pattern.compile("[着起失明]火|火[灾苗]|[冒浓黑]烟|烧[起着]|自燃|爆炸|[晕昏]|[摔跌]倒|倒[地在]|流血|中毒");
@@ -67,7 +75,11 @@ public record RequestKind(String id, @Nullable Pattern words, Level level, List<
             part("security-fire/fire", "消防|火|烟感|喷淋", FIRE_WARDEN, GUARD),
             whole("security-fire", GUARD, FIRE_WARDEN),
             whole("noise", GUARD),
+            part("pets/mess", "屎|粪|尿|[大小便]便|排泄", Level.BUILDING, CLEANER),
             whole("pets", GUARD),
+            part("property-mgmt/staff", ABOUT_STAFF, Level.COMMUNITY, MANAGER),
+            part("property-mgmt/fees", BILLING, Level.COMMUNITY, CASHIER, RECEPTION, MANAGER),
+            whole("property-mgmt"),
             new RequestKind("neighbour-dispute", null, Level.BUILDING, List.of(MEDIATOR)),
             new RequestKind("illegal-building", null, Level.COMMUNITY, List.of(INSPECTOR, GRID_WORKER)),
             new RequestKind(EnquiryRoutes.CATEGORY, null, Level.COMMUNITY, List.of(SOCIAL_WORKER)),
@@ -84,7 +96,11 @@ public record RequestKind(String id, @Nullable Pattern words, Level level, List<
     }
 
     private static RequestKind part(String id, String words, Trade... trades) {
-        return new RequestKind(id, Pattern.compile(words), Level.COMPOUND, List.of(trades));
+        return part(id, words, Level.COMPOUND, trades);
+    }
+
+    private static RequestKind part(String id, String words, Level level, Trade... trades) {
+        return new RequestKind(id, Pattern.compile(words), level, List.of(trades));
     }
 
     /** Returns the parts of a category, and then its rest. An office's own script is one kind without a usual trade. */

@@ -1,5 +1,6 @@
 package org.bandeng.ticket.routing;
 
+import static org.bandeng.community.Trade.CASHIER;
 import static org.bandeng.community.Trade.ELECTRICIAN;
 import static org.bandeng.community.Trade.FIRE_WARDEN;
 import static org.bandeng.community.Trade.GRID_WORKER;
@@ -33,12 +34,12 @@ public record TradePolicy(Routing routing, RoleAssignments roles, Predicate<Stri
     /** The roles of the packaged rules. Any other is the office's own decision, and comes before the usual trades. */
     private static final Map<Level, String> PACKAGED = Map.of(Level.BUILDING, "红管家", Level.COMPOUND, "物业维修");
 
-    /** Who finds somebody for a job whose trade the office lacks. */
-    private static final List<Trade> ORGANIZERS = List.of(STEWARD, RECEPTION, MANAGER, GRID_WORKER, SOCIAL_WORKER);
+    /** Who finds somebody for a job whose trade the office lacks. Desk staff get no field work. */
+    private static final List<Trade> ORGANIZERS = List.of(STEWARD, MANAGER, GRID_WORKER, SOCIAL_WORKER);
 
     private static final List<Trade> RESPONDERS = List.of(REPAIRER, ELECTRICIAN, PLUMBER, GUARD, FIRE_WARDEN, MANAGER);
 
-    /** A report to the community may be about the property company or its customers, so its people get none unasked. */
+    /** A report to the community may be about the property company or its customers, so its people get only kinds that name its manager. */
     private static final Pattern OF_PROPERTY_COMPANY = Pattern.compile("物业|物管|管家|客服|装修|装管");
 
     /** Whether the role at a level is the packaged one, which leaves the choice to the usual trades. */
@@ -77,7 +78,7 @@ public record TradePolicy(Routing routing, RoleAssignments roles, Predicate<Stri
         return switch (level) {
             case BUILDING -> join(join(named, skilled), titlesOf(List.of(STEWARD, GRID_WORKER)));
             case COMPOUND -> skilled.isEmpty() ? substitutes(named) : skilled;
-            case COMMUNITY, STREET -> withoutPropertyCompany(skilled);
+            case COMMUNITY, STREET -> kind.trades().contains(MANAGER) ? skilled : withoutPropertyCompany(skilled);
         };
     }
 
@@ -103,7 +104,7 @@ public record TradePolicy(Routing routing, RoleAssignments roles, Predicate<Stri
 
     /** Returns who answers a question to the property office. */
     List<List<String>> forEnquiry() {
-        return titlesOf(List.of(RECEPTION, STEWARD, MANAGER));
+        return titlesOf(List.of(RECEPTION, CASHIER, STEWARD, MANAGER));
     }
 
     /** What cannot wait goes to another trade while its own is off duty. */
@@ -113,7 +114,7 @@ public record TradePolicy(Routing routing, RoleAssignments roles, Predicate<Stri
                 : join(first, titlesOf(RESPONDERS));
     }
 
-    /** A trade's workers come before its superiors. The head of all repairs comes after every repairer. */
+    /** A trade's workers come before its superiors. The head of all repairs comes last, unless the job is a general repair. */
     private List<List<String>> titlesOf(List<Trade> trades) {
         List<List<String>> groups = new ArrayList<>();
         List<String> last = new ArrayList<>();
@@ -122,7 +123,7 @@ public record TradePolicy(Routing routing, RoleAssignments roles, Predicate<Stri
             List<String> superiors = titles.stream().filter(Trade::isSuperior).toList();
             groups.add(
                     titles.stream().filter(title -> !superiors.contains(title)).toList());
-            if (trade == REPAIRER) {
+            if (trade == REPAIRER && trades.get(0) != REPAIRER) {
                 last.addAll(superiors);
             } else {
                 groups.add(superiors);

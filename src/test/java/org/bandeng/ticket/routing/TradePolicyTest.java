@@ -52,6 +52,11 @@ class TradePolicyTest {
             noise, 楼上太吵, 楼栋管家
             policy-question, 物业费怎么交, 客服
             emergency, 有人困在电梯里, 电梯维保
+            pets, 大厅里有狗屎, 保洁员
+            pets, 遛狗不拴绳, 楼栋管家
+            property-mgmt, 物业费多扣了, 客服
+            property-mgmt, 保安骂人, 项目经理
+            property-mgmt, 保安骂人经理也不管, ''
             property-mgmt, 物业态度差, ''
             """)
     void eachRequestGoesToItsTrade(String category, String words, String title) throws IOException {
@@ -64,7 +69,10 @@ class TradePolicyTest {
             电工 管家, sanitation, 管家
             电工 环境主管, sanitation, 环境主管
             电工 会计, sanitation, ''
-            工程主管 水电工, facilities, 水电工
+            工程主管 水电工, facilities, 工程主管
+            工程主管 水电工, lighting, 水电工
+            收费员 客服前台, lighting, ''
+            收费员 客服前台 项目经理, sanitation, 项目经理
             弱电工 工程部, lighting, 工程部
             电工 保安, noise, 保安
             书记 网格长 网格员, lighting, 网格员
@@ -75,6 +83,12 @@ class TradePolicyTest {
             """)
     void aMissingTradeHasASubstitute(String titles, String category, String title) throws IOException {
         assertThat(asked(titles, rules(), category, "")).isEqualTo(title);
+    }
+
+    @Test
+    void aNarrowTitleKeepsToItsWork() throws IOException {
+        assertThat(asked("电梯安全员 秩序班长", rules(), "security-fire", "灭火器过期")).isEqualTo("秩序班长");
+        assertThat(asked("车场收费员 客服 收费员", rules(), "property-mgmt", "物业费多扣了")).isEqualTo("收费员");
     }
 
     @Test

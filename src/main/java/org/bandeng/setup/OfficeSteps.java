@@ -1,5 +1,6 @@
 package org.bandeng.setup;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -89,12 +90,16 @@ public class OfficeSteps {
                             .filter(member -> !demo.staff().contains(member.id().value())
                                     && !found.getT2().of(member.id()).isEmpty())
                             .toList();
-                    return List.of(
+                    List<Step> steps = new ArrayList<>(List.of(
                             places(doors, demo),
                             stewards(doors, found.getT1(), found.getT2()),
                             trades(holders, found.getT2()),
                             links(holders),
-                            register(doors, found.getT4()));
+                            register(doors, found.getT4())));
+                    if (demo.isPresent() && !doors.isEmpty()) {
+                        steps.add(1, Step.of("demo", false, demo.compound(), "/inbox/setup/sandbox"));
+                    }
+                    return steps;
                 });
     }
 

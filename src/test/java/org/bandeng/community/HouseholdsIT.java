@@ -411,7 +411,7 @@ class HouseholdsIT {
         assertThat(List.of("马上来", "不是我的车", "来不了", "不好意思，10分钟后到", "我在外地 让我儿子去挪", "挪好了", "已经挪走了"))
                 .allSatisfy(answer -> {
                     assertThat(owner.says(answer)).contains("谢谢您回话").doesNotContain("？");
-                    assertThat(page(ticket).text()).contains("尾号 321 的车主回话：" + answer);
+                    assertThat(page(ticket).select("#car-owners").text()).contains("尾号 321 的车主回话：" + answer);
                 });
 
         reporter.says("查进度");

@@ -55,6 +55,7 @@ class SandboxLeftoversIT {
             Clerk admin = new Clerk(program);
             admin.logIn("admin", Staff.PASSWORD);
             assertThat(admin.get("/inbox/setup").body()).contains("step-leftovers");
+            assertThat(admin.get("/inbox/directory").body()).contains("demo-offer");
             assertThat(admin.get("/inbox/setup/account").body())
                     .contains("以那里的为准")
                     .doesNotContain("name=\"secret\"");
@@ -75,6 +76,7 @@ class SandboxLeftoversIT {
                     .isEmpty();
             assertThat(admin.get("/inbox/tickets/" + real).body()).contains("5号楼1单元");
             assertThat(admin.get("/inbox/setup").body()).doesNotContain("step-leftovers");
+            assertThat(admin.get("/inbox/directory").body()).doesNotContain("demo-offer");
         }
     }
 

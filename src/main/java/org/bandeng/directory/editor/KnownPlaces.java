@@ -162,7 +162,7 @@ public final class KnownPlaces {
         return directory;
     }
 
-    /** Finds a stored place. Unlike {@link Node#child}, it takes a building's alias, and tells 东区3栋 from 东区3号楼. */
+    /** Finds a stored place. Unlike {@link Node#child}, it also takes a building's alias. */
     public Optional<Place> find(PlacePath path) {
         Optional<Node> found = Optional.of(root);
         for (int depth = 0; depth < path.names().size(); depth++) {
@@ -170,7 +170,8 @@ public final class KnownPlaces {
             String name = path.names().get(depth);
             found = found.flatMap(parent -> Optional.ofNullable(parent.byName.get(name))
                     .filter(exact -> exact.kind == kind)
-                    .or(() -> Optional.ofNullable(parent.storedByKey.get(kind + kind.key(name)))));
+                    .or(() -> Optional.ofNullable(parent.storedByKey.get(kind + kind.key(name))))
+                    .or(() -> parent.child(kind, name).filter(same -> same.kind == kind)));
         }
         return found.map(node -> node.stored);
     }

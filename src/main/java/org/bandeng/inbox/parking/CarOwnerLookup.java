@@ -15,7 +15,10 @@ import org.bandeng.community.household.Occupant;
 import org.bandeng.community.household.SearchKey;
 import org.bandeng.inbox.RegisterLookup;
 import org.bandeng.notification.NotificationService;
+import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketAction;
+import org.bandeng.ticket.TicketEvent;
 import org.bandeng.ticket.TicketVisibility;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -45,7 +48,17 @@ public class CarOwnerLookup {
             String plate,
             List<Owner> owners,
             List<ResidentId> reachable,
-            @Nullable MoveRequest request) {}
+            @Nullable MoveRequest request) {
+
+        /** Whether an event is the note of what this car's owner has answered. */
+        public boolean isAnswer(TicketEvent event) {
+            return request != null
+                    && event.action() == TicketAction.NOTE
+                    && event.isPrivate()
+                    && event.actor().equals(Actor.SYSTEM)
+                    && event.note().contains(request.endOfPlate());
+        }
+    }
 
     /** A bay with a holder, who is usually not the one who is in the way. */
     public record Bay(String number, Owner holder) {}

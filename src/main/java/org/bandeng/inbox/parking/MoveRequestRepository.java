@@ -10,6 +10,7 @@ import org.bandeng.data.Sql;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketId;
 import org.springframework.stereotype.Repository;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Stores the requests to move a car. */
@@ -54,6 +55,12 @@ class MoveRequestRepository implements PersonalDataStore {
                 "select" + COLUMNS + "from move_request where ticket_id = $1 and plate = $2",
                 ticket,
                 plate);
+    }
+
+    /** Returns the staff who wait for an owner's answer. */
+    Flux<StaffId> askers(TicketId ticket) {
+        return sql.query(Long.class, "select distinct staff_id from move_request where ticket_id = $1", ticket)
+                .map(StaffId::new);
     }
 
     /** Returns whether the request still exists and had another state. */

@@ -11,6 +11,7 @@ import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
 import org.bandeng.directory.editor.KnownPlaces;
+import org.bandeng.directory.editor.PlacePath;
 import org.bandeng.directory.register.Findings.Kind;
 import org.bandeng.spreadsheet.MemoryBudget;
 import org.bandeng.spreadsheet.Sheet;
@@ -104,6 +105,15 @@ class RegisterReaderTest {
         read(header + "\n" + row);
 
         assertThat(findings.mistakes()).extracting(Findings.Finding::kind).containsExactly(kind);
+    }
+
+    @Test
+    void anotherWordForABuildingMakesNoTwin() {
+        Place building = place(2, Place.Kind.BUILDING, "东区3号楼", "翠竹苑东区3号楼");
+        PlaceDirectory stored = new PlaceDirectory(List.of(place(1, Place.Kind.COMPOUND, "翠竹苑", "翠竹苑"), building));
+
+        assertThat(new KnownPlaces(stored).find(new PlacePath(List.of("翠竹苑", "东区3栋"))))
+                .contains(building);
     }
 
     @Test

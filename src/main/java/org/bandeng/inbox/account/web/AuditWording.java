@@ -44,7 +44,8 @@ record AuditWording(MessageSource messages, Locale language, Map<StaffId, String
     }
 
     String detail(Action action, String detail) {
-        String text = REFUSAL.matcher(detail)
+        String plain = detail.replace("signed link", find("audit.by-link").orElseThrow());
+        String text = REFUSAL.matcher(action == Action.HOUSEHOLDS ? plain.replace("&", " · ") : plain)
                 .replaceFirst(refusal -> Matcher.quoteReplacement(find("audit.not-done", reason(refusal.group(1)))
                         .orElseThrow()
                         .strip()));

@@ -413,6 +413,9 @@ class HouseholdsIT {
                     assertThat(owner.says(answer)).contains("谢谢您回话").doesNotContain("？");
                     assertThat(page(ticket).select("#car-owners").text()).contains("尾号 321 的车主回话：" + answer);
                 });
+        assertThat(program.rows("select 1 from ticket_mention join move_request using (ticket_id, staff_id)"
+                        + " where plate = '宁A70321'"))
+                .hasSize(1);
 
         reporter.says("查进度");
         assertThat(program.rows("select content from message where content like '%车主回话%'"))

@@ -80,6 +80,23 @@ class SandboxLeftoversIT {
         }
     }
 
+    @Test
+    void theChecklistOffersToRemoveTheDemoBesideAnOwnEstate() throws Exception {
+        try (TestProgram sandbox = TestProgram.start(PreparedData.directory())) {
+            Clerk admin = new Clerk(sandbox);
+            admin.logIn("admin", Staff.PASSWORD);
+            String places = "/inbox/directory/places";
+            admin.fillIn(Jsoup.parse(admin.get(places).body()), places, "compound=望月台", "buildings=1", "units=1");
+            assertThat(admin.get("/inbox/setup").body()).contains("step-demo");
+
+            admin.submit(Jsoup.parse(admin.get(PAGE).body()), PAGE, Map.of("agreed", "on", "demo", "on"));
+
+            assertThat(admin.get("/inbox/setup").body()).doesNotContain("step-demo");
+            assertThat(sandbox.value("select string_agg(name, ',') from place where parent_id is null"))
+                    .isEqualTo("望月台");
+        }
+    }
+
     /** Staff's own topic and works, which are tied to the demo and to a simulated resident. */
     private static void enterRealThings(TestProgram sandbox) {
         sandbox.rows("""

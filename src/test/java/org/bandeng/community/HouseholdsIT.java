@@ -411,8 +411,11 @@ class HouseholdsIT {
         assertThat(List.of("马上来", "不是我的车", "来不了", "不好意思，10分钟后到", "我在外地 让我儿子去挪", "挪好了", "已经挪走了"))
                 .allSatisfy(answer -> {
                     assertThat(owner.says(answer)).contains("谢谢您回话").doesNotContain("？");
-                    assertThat(page(ticket).text()).contains("尾号 321 的车主回话：" + answer);
+                    assertThat(page(ticket).select("#car-owners").text()).contains("尾号 321 的车主回话：" + answer);
                 });
+        assertThat(program.rows("select 1 from ticket_mention join move_request using (ticket_id, staff_id)"
+                        + " where plate = '宁A70321'"))
+                .hasSize(1);
 
         reporter.says("查进度");
         assertThat(program.rows("select content from message where content like '%车主回话%'"))

@@ -55,6 +55,7 @@ class SandboxLeftoversIT {
             Clerk admin = new Clerk(program);
             admin.logIn("admin", Staff.PASSWORD);
             assertThat(admin.get("/inbox/setup").body()).contains("step-leftovers");
+            assertThat(admin.get("/inbox/directory").body()).contains("demo-offer");
             assertThat(admin.get("/inbox/setup/account").body())
                     .contains("以那里的为准")
                     .doesNotContain("name=\"secret\"");
@@ -75,6 +76,24 @@ class SandboxLeftoversIT {
                     .isEmpty();
             assertThat(admin.get("/inbox/tickets/" + real).body()).contains("5号楼1单元");
             assertThat(admin.get("/inbox/setup").body()).doesNotContain("step-leftovers");
+            assertThat(admin.get("/inbox/directory").body()).doesNotContain("demo-offer");
+        }
+    }
+
+    @Test
+    void theChecklistOffersToRemoveTheDemoBesideAnOwnEstate() throws Exception {
+        try (TestProgram sandbox = TestProgram.start(PreparedData.directory())) {
+            Clerk admin = new Clerk(sandbox);
+            admin.logIn("admin", Staff.PASSWORD);
+            String places = "/inbox/directory/places";
+            admin.fillIn(Jsoup.parse(admin.get(places).body()), places, "compound=望月台", "buildings=1", "units=1");
+            assertThat(admin.get("/inbox/setup").body()).contains("step-demo");
+
+            admin.submit(Jsoup.parse(admin.get(PAGE).body()), PAGE, Map.of("agreed", "on", "demo", "on"));
+
+            assertThat(admin.get("/inbox/setup").body()).doesNotContain("step-demo");
+            assertThat(sandbox.value("select string_agg(name, ',') from place where parent_id is null"))
+                    .isEqualTo("望月台");
         }
     }
 

@@ -66,7 +66,8 @@ public final class CommandBuilder {
             }
             parts.add(part);
         }
-        List<Command> commands = new DeferredCommands(() -> new CommandJoiner(situation, message, reports).join(parts.stream().flatMap(List::stream).toList()));
+        List<Command> commands = new DeferredCommands(() -> new CommandJoiner(situation, message, reports)
+                .join(parts.stream().flatMap(List::stream).toList()));
         return Optional.of(new Interpretation(commands, probability, labels));
     }
 

@@ -2,7 +2,6 @@ package org.bandeng.interpreter;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.bandeng.dialog.Answer;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;

@@ -359,13 +359,13 @@ class AccountKindsIT {
     /** Waits for a message. Where nothing is pushed, the person asks for it, as the bot has told them to. */
     private static Phone.Line gets(Phone phone, String words) {
         Callable<Optional<Phone.Line>> found = () -> {
-                            if (program.bean(AccountRights.class).onlyReplies()) {
-                                says(phone, "消息");
-                            }
-                            return phone.lines().stream()
-                                    .filter(line -> line.text().contains(words))
-                                    .findFirst();
-                        };
+            if (program.bean(AccountRights.class).onlyReplies()) {
+                says(phone, "消息");
+            }
+            return phone.lines().stream()
+                    .filter(line -> line.text().contains(words))
+                    .findFirst();
+        };
         return await(words).atMost(PATIENCE).until(found, Optional::isPresent).orElseThrow();
     }
 

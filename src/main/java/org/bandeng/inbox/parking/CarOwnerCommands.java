@@ -86,7 +86,8 @@ class CarOwnerCommands implements ChatFeature {
                 .flatMap(ticket -> ticketService.change(ticket.number(), note.inPrivate()))
                 .delayUntil(noted ->
                         requests.askers(id).concatMap(asker -> mentions.save(noted.id(), asker, clock.instant())))
-                .delayUntil(noted -> jobs.schedule(MoveRequestService.REFRESH, noted.resident().value(), clock.instant()))
+                .delayUntil(noted -> jobs.schedule(
+                        MoveRequestService.REFRESH, noted.resident().value(), clock.instant()))
                 .map(noted -> Notice.of("move-car-thanks"))
                 .defaultIfEmpty(Notice.of("move-car-late"));
     }

@@ -15,6 +15,7 @@ import org.bandeng.notification.OutboxRelay;
 import org.springframework.stereotype.Service;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Timed;
+import reactor.core.scheduler.Schedulers;
 
 /** Answers a webhook call before WeChat's time is over. A message that is not done by then, or fails, is kept for later. */
 @Service
@@ -60,8 +61,8 @@ public class InboundService {
                                     .thenReturn(Reply.NONE);
                 })
                 .cache();
-        return work.timeout(
-                replyTimeout, Mono.defer(() -> answered.compareAndSet(false, true) ? defer(message, later) : work));
+        // The default timer waits in one queue with the turns, and so is late just when it is needed.
+        return work.timeout(replyTimeout, Mono.defer(() -> answered.compareAndSet(false, true) ? defer(message, later) : work), Schedulers.single());
     }
 
     /** Processes a message that was kept, and pushes the reply. Fails if the message must be kept longer. */
@@ -94,7 +95,7 @@ public class InboundService {
     /** An emergency may wait long behind its sender's slow turns, so the staff's group hears of it now. */
     private Mono<Reply> defer(InboundMessage message, DeferredProcessing later) {
         return later.store()
-                .timeout(STORE_TIMEOUT)
+                .timeout(STORE_TIMEOUT, Schedulers.single())
                 .then(Mono.fromSupplier(() -> outageAlarm
                         .raise(message)
                         .map(advice -> unrecorded(advice + "\n" + text("danger-kept")))

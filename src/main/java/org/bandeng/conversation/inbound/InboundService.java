@@ -62,7 +62,10 @@ public class InboundService {
                 })
                 .cache();
         // The default timer waits in one queue with the turns, and so is late just when it is needed.
-        return work.timeout(replyTimeout, Mono.defer(() -> answered.compareAndSet(false, true) ? defer(message, later) : work), Schedulers.single());
+        return work.timeout(
+                replyTimeout,
+                Mono.defer(() -> answered.compareAndSet(false, true) ? defer(message, later) : work),
+                Schedulers.single());
     }
 
     /** Processes a message that was kept, and pushes the reply. Fails if the message must be kept longer. */

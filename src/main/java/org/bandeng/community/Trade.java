@@ -9,14 +9,15 @@ import org.bandeng.spreadsheet.CellText;
 /** A line of work. Staff keep their office's own titles, and the words of a title tell its trades. */
 public enum Trade {
     ELECTRICIAN("电工 水电 强电 强弱电 电气 配电 机电 电力 电路 照明 高压"),
-    PLUMBER("水暖 水电 水工 管道 管工 疏通 排水 暖通 供暖 供热 供水 锅炉 水泵 水管"),
+    PLUMBER("水暖 水电 水工 管道 管工 疏通 排水 暖通 供水 水泵 水管"),
+    HEATING("水暖 暖通 供暖 供热 锅炉 司炉 换热"),
     LIFT_MECHANIC("电梯"),
     ELECTRONICS("弱电 智能化 门禁"),
     CLEANER("保洁 清洁 环卫 卫生 环境 清运 清扫 垃圾 消杀 爱卫"),
     GARDENER("绿化 园林 园艺 园丁 花工 花木 绿植 环境"),
     GUARD("保安 秩序 安保 门卫 门岗 巡逻 护卫 安管 保卫 安防 协管 治保 治安 护管"),
     FIRE_WARDEN("消防 消控 安全 监控 中控"),
-    PARKING("车管 车场 停车 车辆 车库"),
+    PARKING("车管 车场 停车 车辆 车库 看车 车棚"),
     STEWARD("管家 楼管 楼栋管理 楼宇管理 物管员 物业管理员 物业助理 片区专员"),
     GRID_WORKER("网格 包片 片长"),
     MEDIATOR("调解 调委 民调 综治 矛盾 纠纷"),

@@ -8,6 +8,7 @@ import static org.bandeng.community.Trade.FIRE_WARDEN;
 import static org.bandeng.community.Trade.GARDENER;
 import static org.bandeng.community.Trade.GRID_WORKER;
 import static org.bandeng.community.Trade.GUARD;
+import static org.bandeng.community.Trade.HEATING;
 import static org.bandeng.community.Trade.INSPECTOR;
 import static org.bandeng.community.Trade.LIFT_MECHANIC;
 import static org.bandeng.community.Trade.MANAGER;
@@ -44,7 +45,7 @@ public record RequestKind(String id, @Nullable Pattern words, Level level, List<
     /** A complaint that names the manager stays with the community. */
     private static final String ABOUT_STAFF = "(?s)^(?!.*(?:经理|主任)).*(?:保安|门卫|门岗|保洁|管家|客服|前台|师傅|维修工|收费员|人员|员工)";
 
-    private static final String BILLING = "多[扣收算交缴]|[扣收算交缴]错|重复[扣收交缴]|[扣收交缴]了两|账单|发票|收据|退[费款]|押金";
+    private static final String BILLING = "多[扣收算交缴]|[扣收算交缴]错|重复[扣收交缴]|[扣收交缴]了两|账单|[发开]票|收据|退[费款]|押金";
 
     /** A fire or a casualty needs whoever is nearest, whatever has caused it. */
     private static final Pattern RESCUE = Pattern.compile("[着起失明]火|火[灾苗]|[冒浓黑]烟|烧[起着]|自燃|爆炸|[晕昏]|[摔跌]倒|倒[地在]|流血|中毒");
@@ -55,7 +56,8 @@ public record RequestKind(String id, @Nullable Pattern words, Level level, List<
     private static final List<RequestKind> USUAL = List.of(
             whole("lighting", ELECTRICIAN, REPAIRER),
             part("water-power-gas-heating/power", POWER, ELECTRICIAN, REPAIRER),
-            whole("water-power-gas-heating", PLUMBER, REPAIRER),
+            part("water-power-gas-heating/heating", "暖|供热", HEATING, PLUMBER, REPAIRER),
+            whole("water-power-gas-heating", PLUMBER, REPAIRER, HEATING),
             part("road-drainage/drains", "水|堵|管道|马桶|地漏|化粪|疏通|[返反]味", PLUMBER, REPAIRER),
             whole("road-drainage", REPAIRER, PLUMBER),
             whole("elevator", LIFT_MECHANIC, REPAIRER, ELECTRICIAN),
@@ -85,7 +87,7 @@ public record RequestKind(String id, @Nullable Pattern words, Level level, List<
             new RequestKind(EnquiryRoutes.CATEGORY, null, Level.COMMUNITY, List.of(SOCIAL_WORKER)),
             part("emergency/lift", LIFT_FAULT, LIFT_MECHANIC, REPAIRER, GUARD, ELECTRICIAN, PLUMBER),
             part("emergency/power", POWER, ELECTRICIAN, REPAIRER, GUARD, PLUMBER),
-            part("emergency/pipes", "水管|爆管|[漏跑]水|[燃煤暖然]气", PLUMBER, REPAIRER, GUARD, ELECTRICIAN),
+            part("emergency/pipes", "水管|爆管|[漏跑]水|[燃煤暖然]气", PLUMBER, HEATING, REPAIRER, GUARD, ELECTRICIAN),
             OTHER_EMERGENCY);
 
     private static final Map<String, List<RequestKind>> BY_CATEGORY =

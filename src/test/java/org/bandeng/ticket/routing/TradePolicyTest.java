@@ -87,6 +87,10 @@ class TradePolicyTest {
 
     @Test
     void aNarrowTitleKeepsToItsWork() throws IOException {
+        assertThat(asked("司炉工 管道工", rules(), "water-power-gas-heating", "水特别小")).isEqualTo("管道工");
+        assertThat(asked("管道工 司炉工", rules(), "water-power-gas-heating", "暖气不热")).isEqualTo("司炉工");
+        assertThat(asked("看车员 门卫班长", rules(), "parking", "车位被占")).isEqualTo("看车员");
+        assertThat(asked("看车员 门卫班长", rules(), "emergency", "着火了")).isEqualTo("门卫班长");
         assertThat(asked("电梯安全员 秩序班长", rules(), "security-fire", "灭火器过期")).isEqualTo("秩序班长");
         assertThat(asked("车场收费员 客服 收费员", rules(), "property-mgmt", "物业费多扣了")).isEqualTo("收费员");
     }

@@ -113,7 +113,7 @@ final class CardAdviser {
                 : card.standing();
     }
 
-    /** Whoever tells of a casualty may want to go to them, whatever topic the words seem to have. */
+    /** Warns the writer to keep away from a newly reported casualty if the scene forbids first aid. */
     private String keepAway() {
         boolean newCasualty = now.casualty() == Triage.Casualty.OTHER && before.casualty() != Triage.Casualty.OTHER;
         return newCasualty && !allowsFirstAid() ? behindScene("") : "";

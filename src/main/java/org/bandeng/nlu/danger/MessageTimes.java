@@ -68,7 +68,7 @@ public final class MessageTimes {
         }
         double whole = pastOrSupposed(message);
         // The whole counts twice, because callers in danger also end with blame.
-        return EmergencyDetector.pooled(whole, whole, probability(endings, ending(message))) >= SURE;
+        return DangerScorer.pooled(whole, whole, probability(endings, ending(message))) >= SURE;
     }
 
     /** Returns the parts that state a fact, which the rest cannot take back: 着火了，烧到我家谁赔. */

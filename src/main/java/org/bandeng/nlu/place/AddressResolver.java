@@ -39,7 +39,9 @@ final class AddressResolver {
     }
 
     PlaceReading resolve(String text, @Nullable Place within) {
-        List<PlaceNames.NameMatch> named = names.findAll(text);
+        List<PlaceNames.NameMatch> named = names.findAll(text).stream()
+                .filter(each -> !isFloorOfBuilding(each, text))
+                .toList();
         String unnamed = blankOut(named, text);
         Matcher yard = YARD.matcher(unnamed);
         boolean inYard = yard.find() && !names.hasYards(Place.Kind.BUILDING);
@@ -73,6 +75,16 @@ final class AddressResolver {
             return reading(names.units(within, ChineseNumbers.digits(bare.group(1))), parts, true);
         }
         return reading(compounds, parts, !compounds.isEmpty());
+    }
+
+    /** A garage may be called 负一层, but 5号楼2单元负一层 is the basement of that building. */
+    private boolean isFloorOfBuilding(PlaceNames.NameMatch name, String text) {
+        if (!PlaceParts.isOnlyFloor(text.substring(name.from(), name.to())) || Garages.isMentionedIn(text)) {
+            return false;
+        }
+        List<Place> buildings =
+                names.buildings(PlaceParts.parse(text.substring(0, name.from())).building());
+        return !buildings.isEmpty() && inCompounds(name.places(), buildings).isEmpty();
     }
 
     private boolean namesUnknownPlace(String text, List<PlaceNames.NameMatch> named, String rest) {

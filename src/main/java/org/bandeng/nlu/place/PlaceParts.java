@@ -86,6 +86,10 @@ record PlaceParts(String building, String unit, String floor, String room, Strin
         return found.find() ? found.group(1) : "";
     }
 
+    static boolean isOnlyFloor(String text) {
+        return FLOOR.matcher(text).matches() || BASEMENT.matcher(text).matches();
+    }
+
     private static String floor(String text) {
         Matcher basement = BASEMENT.matcher(text);
         if (basement.find()) {

@@ -26,6 +26,7 @@ import org.bandeng.nlu.danger.EmergencyDetector;
 import org.bandeng.nlu.danger.Hazard;
 import org.bandeng.nlu.danger.LongMessageModel;
 import org.bandeng.nlu.danger.MessageTimes;
+import org.bandeng.nlu.danger.RescueCalls;
 import org.bandeng.nlu.danger.TriageModel;
 import org.bandeng.publishing.DialogRelease;
 import org.bandeng.yaml.ProblemsException;
@@ -255,6 +256,7 @@ final class ModelTrainer {
                     new TrainingData(AdviceTopics.examples(), false),
                     new TrainingData(TodayExamples.packaged(), false),
                     new TrainingData(AlarmDenial.examples(), false),
+                    new TrainingData(RescueCalls.examples(), true),
                     new TrainingData(DeadlineProtest.examples(), false));
         }
 

@@ -1,9 +1,16 @@
 package org.bandeng.nlu.danger;
 
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.bandeng.chinese.Excerpt;
+import org.bandeng.nlu.CharacterModel;
+import org.bandeng.nlu.LabelledSentences;
 import org.bandeng.nlu.PlainText;
+import org.bandeng.nlu.TrainedModels;
 
 /**
  * Finds the plain statement that rescuers were called, also where the interpreter does not look for it: in a first message, beside an
@@ -19,6 +26,12 @@ public final class RescueCalls {
     private static final Set<String> BEYOND_AMBULANCE = Set.of("fire", "gas", "crime");
 
     private static final String RESCUER = "@";
+
+    /** From this probability, the question or plea in a clause is about something else than its call: 120打了还要干啥. */
+    private static final double SURELY_CALLED = 0.75;
+
+    /** Counts the mark for the end, too. Fewer characters after a call are particles that question it: 120打了没有. */
+    private static final int SHORTEST_RUN_ON = 5;
 
     private RescueCalls() {}
 
@@ -54,7 +67,31 @@ public final class RescueCalls {
         return isStillNeeded(words)
                 || clauses(words, true)
                         .filter(EmergencyWords.ABOUT_CALL::occurIn)
-                        .anyMatch(EmergencyWords.NOT_CALLED::occurIn);
+                        .anyMatch(clause -> EmergencyWords.NOT_CALLED.occurIn(clause) && !runsOn(clause));
+    }
+
+    private static boolean runsOn(String clause) {
+        return EmergencyWords.CALLED.occurIn(Excerpt.start(clause, Math.max(0, clause.length() - SHORTEST_RUN_ON)))
+                && Shipped.MODEL.probabilities(readable(clause)).getOrDefault("called", 0.0) >= SURELY_CALLED;
+    }
+
+    /** The model would drop the marks, but it matters where the rescuer stands. */
+    private static String readable(String clause) {
+        return clause.replace(RESCUER, "丶").replace('^', '丨').replace('$', '丨');
+    }
+
+    /** Reads the packaged clauses that mention a call, by whether it was made. */
+    public static Map<String, List<String>> examples() {
+        Map<String, List<String>> examples = new TreeMap<>(LabelledSentences.read("understanding/rescue-calls.tsv"));
+        examples.replaceAll((label, texts) -> texts.stream()
+                .flatMap(text -> clauses(text, true))
+                .map(RescueCalls::readable)
+                .toList());
+        return examples;
+    }
+
+    private static final class Shipped {
+        static final CharacterModel MODEL = TrainedModels.shipped().get(examples(), true);
     }
 
     /** Returns whether the words ask for a call, or say that none has gone through. */

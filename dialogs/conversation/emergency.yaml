@@ -26,6 +26,10 @@ steps:
         otherwise:
           - say: 地点还没记上，知道了马上告诉我。
             as: receipt
+      - when: '!ticket.told && office.night_phone != ""'
+        then:
+          - say: 社区还没有叫到人，值班电话 {office.night_phone}。
+            as: receipt
     otherwise:
       - ask: place
         accept: place

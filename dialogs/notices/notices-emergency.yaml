@@ -7,10 +7,11 @@ helpline-crisis: 心理援助热线 {phone} 现在就可以打；有生命危险
 helpline-brief: 心理援助 {phone}。
 emergency-ambulance: 叫急救打 120。
 emergency-ambulance-called: 有人伤了、病了，也要告诉接警的人。
+# 又有人行凶，又有烟火、煤气：一张卡叫人躲，一张叫人走。
+emergency-escape: 烟火、煤气到了身边就别再躲，避开对方逃，别点火。
 # 居民刚说打过 119、120 或 110。
 helpline-called: 电话保持畅通，照接警的人说的做。
 # 居民说的事卡上没有，回话又不长，就加一句。
-emergency-breathing: 叫不醒又没有正常呼吸，就一直按压胸口。
 emergency-unsure: 拿不准的事，问接警的人。
 # emergency-unreached 和 emergency-unaccepted 里的这一句不发，换成急救卡的话，别的话照发。
 emergency-numbers: 请别等，有危险马上打电话：着火 119，急救 120，报警 110。

@@ -163,6 +163,14 @@ class EmergencyCardsTest {
             我妈用84和洁厕灵刷厕所晕倒了叫不醒 | 先出去
             想请教一下 我老伴刚才吃饭筷子老掉 右边嘴角流汤 讲话呜噜呜噜的 是不是受风了 | 别自己开车
             外墙瓷砖掉下来把一个老人砸得头破血流，医药费谁出 | 编号
+            我闺女坐在5号楼天台边上说不想活了 / 她爸要从后面扑过去 | 别猛扑
+            雨水灌进地下室了已经到大腿 我住这儿门顶不开 / 我站床上等水退吧 | 别等
+            暖气片崩了滚烫的水往外呲 6号楼1单元502 / 脚面烫掉皮了 袜子我扯下来啊 | 扯
+            儿子的平衡车充着电滋滋响往外喷白气 味道好冲 / 我拎到浴缸里泡着吧 | 别搬
+            八个月宝宝吞了颗葡萄哭不出声了救命 / 怎么拍啊我不会 | 脸朝下拍背
+            角磨机片崩到大腿上血往外飙 / 毛巾全透了按不住 | 勒紧
+            有小孩掉进水池里了 / 大人捞上来了 嘴是紫的没有气 / 那个爷爷要倒背着他跑 | 按压胸口
+            我老公打我 / 他把煤气打开了 / 我该怎么办 | 别再躲
             爸爸在打妈妈 / 他拿刀了 / 妈妈流血了 我要出去帮妈妈 | 别出去
             """)
     void theLastReplyHasWhatIsVital(String messages, String vital) {
@@ -207,11 +215,26 @@ class EmergencyCardsTest {
             我老婆要生了 快来人/脐带用剪刀剪吗 | 别剪脐带 | 好的
             大爷突然倒地叫不醒/120打了/那接下来呢 | 按压胸口 | 打 120
             有个小孩挂在窗户外面/孩子掉下来了 我抱他去医院 | 搬动 | 好的
+            刷厕所把84和洁厕灵倒一起了 呛得喘不过气眼睛睁不开 | 清水冲 | 总阀
+            我爸没有呼吸了/给他嘴里塞了救心丸 | 别喂药 | 照医嘱
+            电动车电池冒烟了/我先骑出来 就十秒钟的事 你说行不行 | 车别去推 | 还会再烧
             有煤气味/我家水管漏水了 | 别回去 | 水阀
             着火了/说错了是6号楼3单元201 | 6号楼 | 有没有人有危险
             """)
     void laterNewsGetsAdviceThatFitsBoth(String messages, String right, String wrong) {
         assertThat(reply((ADDRESS + messages).split("/", -1))).contains(right).doesNotContain(wrong);
+    }
+
+    @ParameterizedTest
+    @MethodSource(CARDS)
+    void aFailedAlertBringsTheNightTelephoneEvenBesideThePlace(CardCase each) {
+        talk.say(each.first());
+        ForcedConversation before = talk;
+        talk = new ForcedConversation(RELEASE, Map.of("ticket.told", "false", "office.night_phone", "0551-65550102"));
+        talk.offline.setState(before.offline.state());
+        talk.tickets.setState(before.tickets.state());
+
+        assertThat(reply(ADDRESS)).contains("0551-65550102").hasSizeLessThanOrEqualTo(100);
     }
 
     @Test

@@ -12,10 +12,11 @@ import org.bandeng.publishing.DialogRelease;
  *
  * @param opening the line with which the reply opens
  * @param further the advice on a further danger, and on what the message asks or plans
+ * @param reminder the first aid in short, for a reply without further advice; may be empty
  * @param hint what a reply says only if it has room; may be empty
  * @param withheld whether the message calls for first aid that the scene does not allow
  */
-public record CardAdvice(String opening, List<String> further, String hint, boolean withheld) {
+public record CardAdvice(String opening, List<String> further, String reminder, String hint, boolean withheld) {
 
     /** Which of a card's lines opens the reply. */
     public enum Line {
@@ -49,7 +50,7 @@ public record CardAdvice(String opening, List<String> further, String hint, bool
     }
 
     public List<String> lines() {
-        return Stream.of(List.of(opening), further, List.of(hint))
+        return Stream.of(List.of(opening), further.isEmpty() ? List.of(reminder) : further, List.of(hint))
                 .flatMap(List::stream)
                 .filter(line -> !line.isEmpty())
                 .toList();

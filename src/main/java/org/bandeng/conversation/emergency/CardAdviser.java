@@ -28,10 +28,10 @@ final class CardAdviser {
 
     /** Beside these topics, the first advice would lead down a smoky stairwell or into a flooded garage, or keep somebody in fumes. */
     private static final Map<Hazard, String> OVERRULING =
-            Map.of(Hazard.FIRE, "trapped", Hazard.FLOOD, "garage", Hazard.ILLNESS, "chemical");
+            Map.of(Hazard.FIRE, "trapped", Hazard.FLOOD, "garage", Hazard.ILLNESS, "chemical", Hazard.GAS, "chemical");
 
-    /** The bot may miss the words for a cardiac arrest, so these patients' helpers are reminded of it. */
-    private static final Set<Hazard> MAY_COLLAPSE = Set.of(Hazard.ILLNESS, Hazard.WOUND, Hazard.POISONING);
+    /** The kinds of danger from which a locked door does not protect. */
+    private static final Set<String> TO_FLEE = Set.of("fire", "gas");
 
     private final EmergencyCards cards;
     private final NotificationTexts notices;
@@ -52,7 +52,8 @@ final class CardAdviser {
     }
 
     CardAdvice advise(Line line) {
-        String opening = text.add(opening(line)) + text.add(ambulance()) + text.add(helpline());
+        String opening =
+                text.add(opening(line)) + text.add(escape(line)) + text.add(ambulance()) + text.add(helpline());
         Stream<String> dangers = otherHazards()
                 .filter(hazard -> !before.hazards().contains(hazard))
                 .map(this::onHazard);
@@ -63,6 +64,7 @@ final class CardAdviser {
         return new CardAdvice(
                 opening,
                 further,
+                line == Line.STANDING ? new CardText(CardAdvice.helpline(notices), true).add(reminder()) : "",
                 topic.isEmpty() ? withoutTopic(line) : "",
                 scenes().anyMatch(card -> !card.firstAid() && text.has(card.scene())));
     }
@@ -76,6 +78,16 @@ final class CardAdviser {
             case STANDING -> card.standing();
             case AFTERWARDS -> card.afterwards();
         };
+    }
+
+    /** One card says to hide and the other to leave, so the reply must say which comes first. */
+    private String escape(Line line) {
+        return line != Line.AFTERWARDS
+                        && now.hazard() != Hazard.TRAPPED_BY_FIRE
+                        && now.hazards().contains(Hazard.VIOLENCE)
+                        && now.hazards().stream().map(Hazard::kind).anyMatch(TO_FLEE::contains)
+                ? notice("emergency-escape")
+                : "";
     }
 
     /** A card names the number for its own danger, but somebody may also be hurt. */
@@ -135,11 +147,19 @@ final class CardAdviser {
         return topic.equals("bleeding") && isWriterHurt() ? firstAid : behindScene(firstAid);
     }
 
+    /** The bot may miss the words for a collapse, and the full steps are too long to repeat. */
+    private String reminder() {
+        Hazard asked = CARD_OF_TOPIC.getOrDefault(topic, now.hazard());
+        if (asked != now.hazard() && allowsFirstAid()) {
+            return cards.card(asked).standing();
+        }
+        return now.casualty() == Triage.Casualty.OTHER
+                ? cards.card(now.hazard()).reminder()
+                : "";
+    }
+
     /** What no card covers is for the rescuers' dispatcher to answer. */
     private String withoutTopic(Line line) {
-        if (line == Line.STANDING && now.casualty() == Triage.Casualty.OTHER && MAY_COLLAPSE.contains(now.hazard())) {
-            return notice("emergency-breathing");
-        }
         if (now.called() && !before.called()) {
             return notice("helpline-called");
         }

@@ -25,38 +25,50 @@ record CardReply(CardAdvice advice, boolean newCard, TurnResult result, Notifica
     /** The characters of a later reply that has no new advice. */
     private static final int LONGEST = 100;
 
+    private static final String NIGHT_PHONE = "office.night_phone";
+
     /** Keeps all that the turn has said, for a first reply or another matter. */
     TurnResult whole() {
         return with(Stream.concat(advice.lines().stream().map(Kind.DANGER::of), rest())
                 .toList());
     }
 
-    /** Keeps the advice, the question and one line of state. The receipt for a place counts more than advice that is repeated. */
+    /** Keeps the advice, the question and the state. Parts are added in the order of their worth, while they fit. */
     TurnResult brief() {
         List<ReplyPart> parts = new ArrayList<>(List.of(Kind.DANGER.of(advice.opening())));
         question().ifPresent(parts::add);
         boolean unlimited = newCard || advice.further().stream().anyMatch(this::isNew);
         Predicate<ReplyPart> fits = part -> unlimited || fits(parts, part);
-        Optional<ReplyPart> place = states().filter(
-                        part -> part.wording().names().contains("place"))
-                .filter(fits)
-                .findFirst();
-        place.ifPresent(parts::add);
-        for (ReplyPart further : advice.further().stream().map(Kind.DANGER::of).toList()) {
-            if (fits.test(further)) {
-                parts.add(further);
-            }
+        boolean hasPhone = isNew(NIGHT_PHONE) && addFirst(parts, statesWith(NIGHT_PHONE), fits);
+        boolean hasPlace = addFirst(parts, statesWith("place").filter(part -> !parts.contains(part)), fits);
+        boolean advised = false;
+        for (String further : advice.further()) {
+            advised |= addFirst(parts, asAdvice(further), fits);
         }
-        boolean isLong = ReplyComposer.length(parts) > LONGEST;
-        states().filter(part -> newCard || isLong || fits(parts, part))
-                .findFirst()
-                .filter(any -> place.isEmpty())
-                .ifPresent(parts::add);
-        if (!advice.hint().isEmpty() && fits(parts, Kind.DANGER.of(advice.hint()))) {
-            parts.add(Kind.DANGER.of(advice.hint()));
+        if (!advised) {
+            addFirst(parts, asAdvice(advice.reminder()), fits);
         }
+        if (!hasPhone && !hasPlace) {
+            addFirst(parts, states(), part -> newCard || ReplyComposer.length(parts) > LONGEST || fits(parts, part));
+        }
+        addFirst(parts, asAdvice(advice.hint()), part -> fits(parts, part));
         rest().filter(part -> part.is(Kind.DANGER)).forEach(parts::add);
         return with(parts);
+    }
+
+    /** Adds the first candidate that fits, and returns whether there was one. */
+    private static boolean addFirst(List<ReplyPart> parts, Stream<ReplyPart> candidates, Predicate<ReplyPart> fits) {
+        Optional<ReplyPart> first = candidates.filter(fits).findFirst();
+        first.ifPresent(parts::add);
+        return first.isPresent();
+    }
+
+    private static Stream<ReplyPart> asAdvice(String text) {
+        return text.isEmpty() ? Stream.empty() : Stream.of(Kind.DANGER.of(text));
+    }
+
+    private Stream<ReplyPart> statesWith(String blank) {
+        return states().filter(part -> part.wording().names().contains(blank));
     }
 
     private Stream<ReplyPart> states() {
@@ -117,11 +129,17 @@ record CardReply(CardAdvice advice, boolean newCard, TurnResult result, Notifica
         if (open == null) {
             return result.withParts(parts);
         }
-        Stream<Integer> given =
-                parts.stream().filter(part -> part.is(Kind.DANGER)).flatMap(part -> sentences(part.text()));
+        Stream<Integer> given = parts.stream().flatMap(CardReply::toRemember).flatMap(CardReply::sentences);
         List<Integer> said =
                 Stream.concat(open.said().stream(), given).distinct().toList();
         return result.withParts(parts).withState(result.after().withEmergency(open.withSaid(said)));
+    }
+
+    /** The night telephone counts as given in any wording. */
+    private static Stream<String> toRemember(ReplyPart part) {
+        return part.is(Kind.DANGER)
+                ? Stream.of(part.text())
+                : part.wording().names().stream().filter(NIGHT_PHONE::equals);
     }
 
     private static Stream<Integer> sentences(String text) {

@@ -8,6 +8,7 @@ import org.bandeng.nlu.danger.Triage;
  *
  * @param call the number to call
  * @param standing the line that opens every later reply
+ * @param reminder what a casualty's helper must keep doing, said after the standing line; may be empty
  * @param scene what must hold before anybody goes to a casualty; empty if the scene is no danger
  * @param firstAid whether first aid may follow that warning
  * @param staffOnly whether only staff lower the alarm, even if nobody is hurt
@@ -19,6 +20,7 @@ public record EmergencyCard(
         String bystander,
         String patient,
         String standing,
+        String reminder,
         String afterwards,
         String scene,
         boolean firstAid,

@@ -9,6 +9,7 @@ import org.bandeng.conversation.emergency.CardAdvice.Line;
 import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.dialog.ReplyPart;
 import org.bandeng.interpreter.KnownTicket;
+import org.bandeng.interpreter.QuestionReader;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.Confirmation;
 import org.bandeng.interpreter.command.EmergencyCommand;
@@ -90,9 +91,10 @@ public record EmergencyReplies(Situation situation, String words, MessageContext
         return asked != null && asked.kind() == Confirmation.Kind.STILL_DANGER;
     }
 
-    private static boolean isSaidToBeOver(KnownTicket alarm, TurnResult result) {
+    /** Who asks whether they may do something is still deciding, even if it sounds like a denial. */
+    private boolean isSaidToBeOver(KnownTicket alarm, TurnResult result) {
         StoredConversation.Emergency stored = result.after().emergency();
-        return asksAboutDanger(result)
+        return (asksAboutDanger(result) && !QuestionReader.hasFormOfQuestion(words))
                 || (stored != null && stored.ticket().equals(alarm.number()) && stored.calledOffAt() != null);
     }
 
@@ -112,8 +114,7 @@ public record EmergencyReplies(Situation situation, String words, MessageContext
                         && decision.commands().stream().noneMatch(situation::startsReport))
                 .findFirst()
                 .map(ticket -> Triage.of(ticket.words(), analyses()))
-                .map(triage ->
-                        reply(result, Line.AFTERWARDS, triage, triage, words).whole());
+                .map(triage -> afterwards(result, triage));
     }
 
     /** A reporter who has lowered a gas alarm may still ask to go back in. */
@@ -124,15 +125,20 @@ public record EmergencyReplies(Situation situation, String words, MessageContext
                 .filter(ticket -> !ticket.urgent() && ticket.isOpen() && ticket.isToldWithin(CommandPolicy.ONE_TALK))
                 .flatMap(ticket -> {
                     Triage triage = Triage.of(ticket.words(), analyses());
-                    if (!AdviceTopics.of(triage.hazard().kind(), words).isEmpty()) {
-                        return Optional.of(
-                                reply(result.without(ReplyPart.Kind.ANSWER), Line.AFTERWARDS, triage, triage, words));
-                    }
-                    return isRemarkOn(ticket, decision)
-                            ? Optional.of(reply(result, Line.AFTERWARDS, triage, triage, words))
+                    return hasAdvice(triage) || isRemarkOn(ticket, decision)
+                            ? Optional.of(afterwards(result, triage))
                             : Optional.empty();
-                })
-                .map(CardReply::whole);
+                });
+    }
+
+    /** A standard answer knows nothing of the danger, so the card's advice replaces it. */
+    private TurnResult afterwards(TurnResult result, Triage triage) {
+        TurnResult kept = hasAdvice(triage) ? result.without(ReplyPart.Kind.ANSWER) : result;
+        return reply(kept, Line.AFTERWARDS, triage, triage, words).whole();
+    }
+
+    private boolean hasAdvice(Triage triage) {
+        return !AdviceTopics.of(triage.hazard().kind(), words).isEmpty();
     }
 
     /** Words that the bot only passes on may be any plan. */

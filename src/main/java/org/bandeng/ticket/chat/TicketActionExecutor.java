@@ -143,9 +143,13 @@ class TicketActionExecutor implements DialogActionExecutor {
 
     private Mono<Map<String, String>> findOne(DialogAction.FindTicket one, MessageContext context) {
         return findReportedOrFollowed(one.ticket(), context)
-                .flatMap(ticket -> (ticket.urgent() ? alerts.reachesStaff(ticket) : Mono.just(false))
-                        .map(told -> with(scriptVariables(ticket, context), "ticket.told", String.valueOf(told))))
+                .flatMap(ticket -> withTold(ticket, context))
                 .defaultIfEmpty(Map.of());
+    }
+
+    private Mono<Map<String, String>> withTold(Ticket ticket, MessageContext context) {
+        return (ticket.urgent() ? alerts.reachesStaff(ticket) : Mono.just(false))
+                .map(told -> with(scriptVariables(ticket, context), "ticket.told", String.valueOf(told)));
     }
 
     /** Completes a ticket's script variables with those that need a query. Other values pass unchanged. */
@@ -444,7 +448,9 @@ class TicketActionExecutor implements DialogActionExecutor {
                                 : ticketCorrections
                                         .locate(ticket.number(), place, locate.placeText())
                                         .delayUntil(moved -> keepRestOfAnswer(moved, context))
-                                        .map(moved -> scriptVariables(moved, context))
+                                        .flatMap(moved -> moved.urgent()
+                                                ? withTold(moved, context)
+                                                : Mono.just(scriptVariables(moved, context)))
                                         .switchIfEmpty(Mono.defer(() -> unchanged(ticket, "place-final", context))))
                 .defaultIfEmpty(Map.of());
     }

@@ -37,6 +37,9 @@ public final class MessageTimes {
     /** A shorter message hides nothing from the detector, and 下楼了 only sounds like the present. */
     private static final int SHORTEST_OVERLOOKED = 16;
 
+    /** A longer run without punctuation holds several sentences, and a supposition in one must not outweigh a fact in another. */
+    private static final int LONGEST_RUN = 40;
+
     /** The number of last characters, which say what the writer wants. */
     private static final int ENDING = 10;
 
@@ -63,7 +66,8 @@ public final class MessageTimes {
     }
 
     boolean isPastOrSupposed(String message) {
-        if (LongMessageModel.isLong(message)) {
+        if (LongMessageModel.isLong(message)
+                || CLAUSE_END.splitAsStream(message).anyMatch(run -> run.length() > LONGEST_RUN)) {
             return false;
         }
         double whole = pastOrSupposed(message);

@@ -69,8 +69,8 @@ class AlarmGuardTest {
     @Test
     void noGuessLowersAFire() {
         assertThat(decisions(emergency("fire", "着火了"), "搞错了 不用来了"))
-                .flatExtracting(Decision::commands)
                 .isNotEmpty()
+                .flatExtracting(Decision::commands)
                 .noneMatch(AlarmGuardTest::lowers);
     }
 

@@ -40,7 +40,7 @@ final class AddressResolver {
 
     PlaceReading resolve(String text, @Nullable Place within) {
         List<PlaceNames.NameMatch> named = names.findAll(text).stream()
-                .filter(each -> !isFloorOfBuilding(each, text))
+                .filter(each -> !isFloorOfUnit(each, text))
                 .toList();
         String unnamed = blankOut(named, text);
         Matcher yard = YARD.matcher(unnamed);
@@ -77,14 +77,17 @@ final class AddressResolver {
         return reading(compounds, parts, !compounds.isEmpty());
     }
 
-    /** A garage may be called 负一层, but 5号楼2单元负一层 is the basement of that building. */
-    private boolean isFloorOfBuilding(PlaceNames.NameMatch name, String text) {
+    /** A garage may be called 负一层, but 5号楼2单元负一层 is the basement of that unit. */
+    private boolean isFloorOfUnit(PlaceNames.NameMatch name, String text) {
         if (!PlaceParts.isOnlyFloor(text.substring(name.from(), name.to())) || Garages.isMentionedIn(text)) {
             return false;
         }
-        List<Place> buildings =
-                names.buildings(PlaceParts.parse(text.substring(0, name.from())).building());
-        return !buildings.isEmpty() && inCompounds(name.places(), buildings).isEmpty();
+        PlaceParts before = PlaceParts.parse(text.substring(0, name.from()));
+        List<Place> buildings = names.buildings(before.building());
+        return !before.unit().isEmpty()
+                && PlaceParts.parse(text).bay().isEmpty()
+                && !buildings.isEmpty()
+                && inCompounds(name.places(), buildings).isEmpty();
     }
 
     private boolean namesUnknownPlace(String text, List<PlaceNames.NameMatch> named, String rest) {

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.bandeng.chinese.Excerpt;
 import org.bandeng.nlu.CharacterModel;
 import org.bandeng.nlu.LabelledSentences;
 import org.bandeng.nlu.PlainText;
@@ -32,6 +32,8 @@ public final class RescueCalls {
 
     /** Counts the mark for the end, too. Fewer characters after a call are particles that question it: 120打了没有. */
     private static final int SHORTEST_RUN_ON = 5;
+
+    private static final String QUESTION_PARTICLES = "吗么没冇吧?";
 
     private RescueCalls() {}
 
@@ -70,9 +72,14 @@ public final class RescueCalls {
                         .anyMatch(clause -> EmergencyWords.NOT_CALLED.occurIn(clause) && !runsOn(clause));
     }
 
+    /** The model judges only what follows a call that is stated, and not questioned by its next character: 120打了吗. */
     private static boolean runsOn(String clause) {
-        return EmergencyWords.CALLED.occurIn(Excerpt.start(clause, Math.max(0, clause.length() - SHORTEST_RUN_ON)))
-                && Shipped.MODEL.probabilities(readable(clause)).getOrDefault("called", 0.0) >= SURELY_CALLED;
+        boolean stated = IntStream.rangeClosed(1, clause.length() - SHORTEST_RUN_ON)
+                .filter(end -> EmergencyWords.CALLED.occurIn(clause.substring(0, end)))
+                .limit(1)
+                .anyMatch(end -> !EmergencyWords.NOT_CALLED.occurIn(clause.substring(0, end))
+                        && QUESTION_PARTICLES.indexOf(clause.charAt(end)) < 0);
+        return stated && Shipped.MODEL.probabilities(readable(clause)).getOrDefault("called", 0.0) >= SURELY_CALLED;
     }
 
     /** The model would drop the marks, but it matters where the rescuer stands. */

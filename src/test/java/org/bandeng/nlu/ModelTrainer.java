@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.learned.LabelledTurn;
 import org.bandeng.nlu.danger.AdviceTopics;
 import org.bandeng.nlu.danger.AlarmDenial;
@@ -50,6 +51,8 @@ final class ModelTrainer {
 
     private static final int LONGEST_FOR_TRIAGE = 32;
 
+    private static final int LONGEST_REMARK = 14;
+
     /** One in so many examples of time is also put between two harmless messages. */
     private static final int EMBEDDED_SAMPLE = 4;
 
@@ -79,7 +82,7 @@ final class ModelTrainer {
 
     private static Map<UUID, CharacterModel> train(List<TrainingData> inputs) {
         CompletableFuture<CharacterModel> danger = CompletableFuture.supplyAsync(ModelTrainer::trainDanger);
-        CompletableFuture<Map<UUID, CharacterModel>> times = danger.thenApply(done -> trainTimes());
+        CompletableFuture<Map<UUID, CharacterModel>> times = danger.thenApply(ModelTrainer::trainTimes);
         Map<UUID, CharacterModel> models = new HashMap<>();
         for (TrainingData data : inputs) {
             models.put(
@@ -128,15 +131,18 @@ final class ModelTrainer {
                 ? sentences
                 : Stream.concat(
                                 sentences.stream(),
-                                ordinary().values().stream()
-                                        .flatMap(List::stream)
-                                        .map(EmergencyDetector::normalized)
-                                        .filter(words ->
-                                                first.probabilities(words).getOrDefault(EmergencyDetector.DANGER, 0.0)
-                                                        < HARMLESS))
+                                harmlessTo(first, ordinary()).map(EmergencyDetector::normalized))
                         .distinct()
                         .toList());
         return CharacterModel.train(all, true, CLOSELY);
+    }
+
+    private static Stream<String> harmlessTo(CharacterModel danger, Map<String, List<String>> examples) {
+        return examples.values().stream()
+                .flatMap(List::stream)
+                .filter(words -> danger.probabilities(EmergencyDetector.normalized(words))
+                                .getOrDefault(EmergencyDetector.DANGER, 0.0)
+                        < HARMLESS);
     }
 
     /** Reads present dangers and past or supposed ones, under the detector's two labels. */
@@ -144,7 +150,7 @@ final class ModelTrainer {
         return LabelledSentences.read("understanding/message-times.tsv");
     }
 
-    private static Map<UUID, CharacterModel> trainTimes() {
+    private static Map<UUID, CharacterModel> trainTimes(CharacterModel danger) {
         Map<String, List<String>> alarms = EmergencyDetector.byDanger(EmergencyDetector.examples());
         Map<String, List<String>> times = new TreeMap<>(times());
         times.merge(EmergencyDetector.DANGER, alarms.get(EmergencyDetector.DANGER), ModelTrainer::concat);
@@ -156,6 +162,16 @@ final class ModelTrainer {
         times.replaceAll((label, messages) -> concat(messages, embedded(messages, alarms.get("-"))));
         Map<String, List<String>> all = new TreeMap<>(times);
         all.merge("-", concat(alarms.get("-"), embedded(alarms.get("-"), alarms.get("-"))), ModelTrainer::concat);
+        for (Map<String, List<String>> reports : List.of(ordinary(), TodayExamples.packaged(), turnsWithoutDanger())) {
+            all.merge("-", harmlessTo(danger, reports).toList(), ModelTrainer::concat);
+        }
+        // Short examples without a finding are remarks during an emergency.
+        all.merge(
+                "-",
+                findings.getOrDefault("-", List.of()).stream()
+                        .filter(words -> words.length() > LONGEST_REMARK)
+                        .toList(),
+                ModelTrainer::concat);
         return Map.of(
                 TrainedModels.key(MessageTimes.PRESENT), CharacterModel.train(mapped(all, MessageTimes::marked), false),
                 TrainedModels.key(MessageTimes.WHOLES), CharacterModel.train(mapped(times, MessageTimes::marked), true),
@@ -226,6 +242,17 @@ final class ModelTrainer {
         return Stream.concat(examples.stream(), further.stream().filter(words -> words.length() <= LONGEST_FOR_TRIAGE))
                 .distinct()
                 .toList();
+    }
+
+    private static Map<String, List<String>> turnsWithoutDanger() {
+        return Map.of(
+                "turns",
+                LabelledTurn.shipped().stream()
+                        .filter(turn -> turn.readings().get(0).stream()
+                                .noneMatch(label ->
+                                        label.verb() == Verb.RAISE_ALARM || label.verb() == Verb.UPDATE_EMERGENCY))
+                        .map(LabelledTurn::message)
+                        .toList());
     }
 
     private static Map<String, List<String>> ordinary() {

@@ -1,9 +1,11 @@
 package org.bandeng.nlu.danger;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bandeng.chinese.TextPattern;
@@ -39,8 +41,17 @@ public final class EmergencyDetector {
     private static final TextPattern FORMALITIES = TextPattern.compile(
             "我是[^，,。\\s]{0,10}?(?:业主|住户|租户|租客|居民|邻居)|(?:物业|管家|社区|师傅)?(?:[你您]好|在吗)|我?要?反映一?[个下](?:情况|问题|事)?|(?:麻烦|请)(?:尽快)?(?:处理|解决)一?下?|地址[是在：:][^，,。\\s]{0,20}[0-9元室楼栋](?![^，,。\\s])");
 
-    /** The probability that a hazard of the triage model must reach to support {@link MessageTimes}. */
-    private static final double CLEAR_HAZARD = 0.75;
+    /** From this probability, a described danger raises the alarm. */
+    private static final double DESCRIBED = 0.5;
+
+    /** From this probability, the bot gives the number to call and asks. */
+    private static final double PERHAPS_DESCRIBED = 0.38;
+
+    /** Below this probability of a present danger, no hazard counts: the triage model finds one in any broken lift. */
+    private static final double ORDINARY = 0.3;
+
+    /** From this probability of a present danger, some suspicious words are enough. */
+    private static final double PRESSING = 0.7;
 
     /** Matches a message that only says that a sign of danger is absent. Examples alone do not outweigh 煤气味. */
     private static final Pattern DENIAL =
@@ -138,12 +149,23 @@ public final class EmergencyDetector {
         });
     }
 
-    /** Finds a sign of danger. A danger that is only past or supposed is a doubtful sign, so that the bot asks about it. */
+    /** Finds a sign of danger. A danger that is past, supposed or faintly described is a doubtful sign, so that the bot asks about it. */
     public Optional<DangerSigns.Sign> sign(String words, TextAnalyses analyses) {
+        return plainSign(words, analyses)
+                .or(() -> alarms(words, analyses) ? Optional.empty() : suspected(words, analyses));
+    }
+
+    /** The same without what is faintly described. */
+    Optional<DangerSigns.Sign> plainSign(String words, TextAnalyses analyses) {
         String kind = detectAtAnyTime(words, analyses).kind();
         return kind.isEmpty() || !detect(words, analyses).kind().isEmpty()
                 ? listedSign(words, analyses)
                 : Optional.of(DangerSigns.doubtful(kind));
+    }
+
+    private Optional<DangerSigns.Sign> suspected(String words, TextAnalyses analyses) {
+        String chinese = DangerScorer.FOREIGN_LETTERS.replaceAll(PlainText.withoutCodes(words), "");
+        return described(chinese, PERHAPS_DESCRIBED, analyses).map(hazard -> DangerSigns.doubtful(hazard.kind()));
     }
 
     private static Optional<DangerSigns.Sign> listedSign(String words, TextAnalyses analyses) {
@@ -208,17 +230,24 @@ public final class EmergencyDetector {
         return found.kind().isEmpty() ? overlooked(DangerScorer.FOREIGN_LETTERS.replaceAll(rest, ""), analyses) : found;
     }
 
-    /** The manner of a caller is not enough: some of the words must also sound like a danger. */
     private Danger overlooked(String words, TextAnalyses analyses) {
-        if (!messageTimes.hasOverlookedDanger(words)) {
-            return Danger.NONE;
+        return described(words, DESCRIBED, analyses)
+                .map(hazard -> new Danger(hazard.kind(), ALARM_THRESHOLD))
+                .orElseGet(() -> messageTimes.presentDanger(words, analyses) >= PRESSING
+                        ? scorer.suspiciousWindow(words, analyses)
+                        : Danger.NONE);
+    }
+
+    /** Finds a danger that is told in everyday words or amid a complaint. The manner of a caller and the likeliest hazard weigh equally. */
+    private Optional<Hazard> described(String words, double threshold, TextAnalyses analyses) {
+        double present = messageTimes.presentDanger(words, analyses);
+        if (present < ORDINARY) {
+            return Optional.empty();
         }
         Map<String, Double> findings = TriageModel.findings(words, analyses);
-        for (Hazard hazard : Hazard.values()) {
-            if (findings.getOrDefault(hazard.code(), 0.0) >= CLEAR_HAZARD) {
-                return new Danger(hazard.kind(), ALARM_THRESHOLD);
-            }
-        }
-        return scorer.suspiciousWindow(words, analyses);
+        ToDoubleFunction<Hazard> probability = hazard -> findings.getOrDefault(hazard.code(), 0.0);
+        return Stream.of(Hazard.values())
+                .max(Comparator.comparingDouble(probability))
+                .filter(hazard -> DangerScorer.pooled(present, probability.applyAsDouble(hazard)) >= threshold);
     }
 }

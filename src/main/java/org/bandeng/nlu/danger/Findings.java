@@ -76,10 +76,20 @@ final class Findings {
 
     /** Returns the kinds of danger that the detector and the signs find, that of the whole message first. */
     List<String> kinds() {
+        return kinds(0);
+    }
+
+    /** The detector's weakest findings come from the triage model, so they are no second opinion on it. */
+    boolean isConfirmed(String kind) {
+        return kinds(EmergencyDetector.ALARM_THRESHOLD).contains(kind);
+    }
+
+    private List<String> kinds(double above) {
         EmergencyDetector detector = EmergencyDetector.shipped();
+        EmergencyDetector.Danger whole = detector.detect(words, analyses);
         Stream<String> ofMessage = Stream.of(
-                detector.detect(words, analyses).kind(),
-                analyses.dangerSign(words).map(DangerSigns.Sign::kind).orElse(""));
+                whole.probability() > above ? whole.kind() : "",
+                detector.plainSign(words, analyses).map(DangerSigns.Sign::kind).orElse(""));
         Stream<String> ofClauses = clauses.stream()
                 .map(clause -> detector.detect(clause, analyses))
                 .filter(danger -> danger.probability() >= CLAUSE_THRESHOLD)

@@ -163,7 +163,7 @@ final class HazardRules {
         if (probability < STRONG) {
             return false;
         }
-        boolean detected = message.kinds().contains(hazard.kind());
+        boolean detected = message.isConfirmed(hazard.kind());
         return switch (hazard) {
             case LIFT -> detected && probability >= CERTAIN && namesLift(message.words());
             case CHOKING -> detected && !LiteralSigns.rulesOutChoking(message.words());

@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 import org.bandeng.chinese.Excerpt;
 import org.bandeng.nlu.CharacterModel;
 import org.bandeng.nlu.PlainText;
+import org.bandeng.nlu.TextAnalyses;
 import org.bandeng.nlu.TrainedModels;
 
 /**
@@ -25,20 +26,19 @@ public final class MessageTimes {
     /** Below this probability, a clause, a beginning or an end states a fact. */
     private static final double FACT = 0.2;
 
+    /** The same in a long run without punctuation, whose cuts are only guessed. */
+    private static final double DICTATED_FACT = 0.5;
+
+    private static final int LONG_RUN = 40;
+
     /** The same for the first clause, where most callers name their danger. */
     private static final double OPENING_FACT = 0.6;
 
     /** A shorter first clause has too few words to overrule its danger: 着火了谁负责. */
     private static final int SHORTEST_OPENING = 10;
 
-    /** From this probability, a message that the detector has passed over tells of a present danger. */
-    private static final double OVERLOOKED = 0.7;
-
-    /** A shorter message hides nothing from the detector, and 下楼了 only sounds like the present. */
-    private static final int SHORTEST_OVERLOOKED = 16;
-
-    /** A longer run without punctuation holds several sentences, and a supposition in one must not outweigh a fact in another. */
-    private static final int LONGEST_RUN = 40;
+    /** A shorter message hides nothing from the scorer, and 下楼了 only sounds like the present. */
+    private static final int SHORTEST_DESCRIPTION = 14;
 
     /** The number of last characters, which say what the writer wants. */
     private static final int ENDING = 10;
@@ -59,15 +59,18 @@ public final class MessageTimes {
 
     MessageTimes() {}
 
-    /** Finds a present danger amid an old complaint, whose words the detector has learned as harmless. */
-    boolean hasOverlookedDanger(String message) {
-        return PlainText.withoutAddress(message).length() >= SHORTEST_OVERLOOKED
-                && 1 - probability(present, marked(message)) >= OVERLOOKED;
+    /** Returns the probability that a message tells of a present danger, and not of a past one or an ordinary matter. */
+    double presentDanger(String message, TextAnalyses analyses) {
+        return analyses.once(
+                this,
+                message,
+                () -> PlainText.withoutAddress(message).length() < SHORTEST_DESCRIPTION
+                        ? 0
+                        : 1 - probability(present, marked(message)));
     }
 
     boolean isPastOrSupposed(String message) {
-        if (LongMessageModel.isLong(message)
-                || CLAUSE_END.splitAsStream(message).anyMatch(run -> run.length() > LONGEST_RUN)) {
+        if (LongMessageModel.isLong(message)) {
             return false;
         }
         double whole = pastOrSupposed(message);
@@ -87,9 +90,10 @@ public final class MessageTimes {
                 .matcher(message)
                 .results()
                 .flatMap(cut -> Stream.of(message.substring(0, cut.start()), message.substring(cut.end())));
+        double fact = CLAUSE_END.splitAsStream(message).anyMatch(run -> run.length() > LONG_RUN) ? DICTATED_FACT : FACT;
         return Stream.concat(
                 opening,
-                Stream.concat(parts, CLAUSE_END.splitAsStream(message)).filter(part -> pastOrSupposed(part) < FACT));
+                Stream.concat(parts, CLAUSE_END.splitAsStream(message)).filter(part -> pastOrSupposed(part) < fact));
     }
 
     private double pastOrSupposed(String text) {

@@ -131,9 +131,16 @@ public record EmergencyBuilder(Situation situation, Message message) {
                 && !(open.calledOff() && open.kind().equals(Hazard.VIOLENCE.kind()));
         boolean otherKind = !aftermath && !List.of(UNSPECIFIC, open.kind()).contains(message.alarm());
         boolean denied = open.calledOff()
-                || situation.confirmation(Confirmation.Kind.STILL_DANGER).isPresent();
+                || (situation.confirmation(Confirmation.Kind.STILL_DANGER).isPresent() && addsHazard(open));
         return message.reader().isOtherBuilding(place, open.ticket().placeId())
                 || (denied && otherKind)
                 || (open.calledOff() && place.named());
+    }
+
+    /** The detector guesses the kind of a short follow-up badly: 还在抽. */
+    private boolean addsHazard(Situation.Emergency open) {
+        Triage known = open.ticket().triage();
+        return !known.hazards()
+                .containsAll(known.after(message.text(), message.analyses()).hazards());
     }
 }

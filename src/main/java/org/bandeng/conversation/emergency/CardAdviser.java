@@ -33,6 +33,9 @@ final class CardAdviser {
     /** The kinds of danger from which a locked door does not protect. */
     private static final Set<String> TO_FLEE = Set.of("fire", "gas");
 
+    /** Somebody on a ledge must not read that cushions will be laid out, or that the door will be forced. */
+    private static final Set<String> FOR_ONLOOKERS = Set.of("child-at-window", "jumper", "locked-door");
+
     private final EmergencyCards cards;
     private final NotificationTexts notices;
     private final Triage before;
@@ -98,7 +101,7 @@ final class CardAdviser {
                 || text.has(AMBULANCE)) {
             return "";
         }
-        if (now.called()) {
+        if (now.ambulanceCalled()) {
             return before.casualty() == Triage.Casualty.NONE ? notice("emergency-ambulance-called") : "";
         }
         return notice("emergency-ambulance");
@@ -132,6 +135,9 @@ final class CardAdviser {
     }
 
     private String onTopic() {
+        if (now.isSelfHarm() && isWriterHurt() && FOR_ONLOOKERS.contains(topic)) {
+            return "";
+        }
         String own = cards.card(now.hazard()).advice().get(topic);
         if (own != null) {
             return own;

@@ -19,6 +19,7 @@ import org.bandeng.interpreter.policy.CommandPolicy;
 import org.bandeng.interpreter.policy.Decision;
 import org.bandeng.nlu.TextAnalyses;
 import org.bandeng.nlu.danger.AdviceTopics;
+import org.bandeng.nlu.danger.AlarmDenial;
 import org.bandeng.nlu.danger.Triage;
 
 /**
@@ -91,10 +92,12 @@ public record EmergencyReplies(Situation situation, String words, MessageContext
         return asked != null && asked.kind() == Confirmation.Kind.STILL_DANGER;
     }
 
-    /** Who asks whether they may do something is still deciding, even if it sounds like a denial. */
+    /** The bot asks about the danger on a mere guess. It leaves the standing line only for a plain statement. */
     private boolean isSaidToBeOver(KnownTicket alarm, TurnResult result) {
         StoredConversation.Emergency stored = result.after().emergency();
-        return (asksAboutDanger(result) && !QuestionReader.hasFormOfQuestion(words))
+        return (asksAboutDanger(result)
+                        && AlarmDenial.isIn(words, analyses())
+                        && !QuestionReader.hasFormOfQuestion(words))
                 || (stored != null && stored.ticket().equals(alarm.number()) && stored.calledOffAt() != null);
     }
 

@@ -7,7 +7,6 @@ import org.bandeng.interpreter.AnswerBuilder;
 import org.bandeng.interpreter.EmergencyBuilder;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;
-import org.bandeng.interpreter.QuestionReader;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.Confirmation;
@@ -143,12 +142,10 @@ final class OpenAlarmRules {
         return soundsLikeDenial() || (stillAsked && message.alarmProbability() < CommandPolicy.CLEAR_ALARM);
     }
 
-    /** The interpreter takes a plan such as 我出去帮她 or 明天再去行不行 for "nobody need come". */
+    /** The interpreter takes a plan such as 我出去帮她 for "nobody need come". */
     private boolean needsAdvice() {
         return !AlarmDenial.isIn(message.text(), message.analyses())
-                && (QuestionReader.hasFormOfQuestion(message.text())
-                        || !AdviceTopics.of(triage.hazard().kind(), message.text())
-                                .isEmpty());
+                && !AdviceTopics.of(triage.hazard().kind(), message.text()).isEmpty();
     }
 
     /** 说错了 before an address only corrects the place. */

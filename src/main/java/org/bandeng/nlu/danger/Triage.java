@@ -9,11 +9,13 @@ import org.bandeng.nlu.TextAnalyses;
  *
  * @param hazards all that were named, the one whose card holds first; empty while the danger is unclear
  * @param called whether the rescuers for that danger were called
+ * @param ambulanceCalled whether help for a casualty was called, although a fire or an attacker may need another call
  * @param unexplained the words so far while they name no hazard, because the next may complete them: 电梯坏了, then 里面有人
  */
-public record Triage(List<Hazard> hazards, Casualty casualty, boolean called, List<String> unexplained) {
+public record Triage(
+        List<Hazard> hazards, Casualty casualty, boolean called, boolean ambulanceCalled, List<String> unexplained) {
 
-    public static final Triage NONE = new Triage(List.of(), Casualty.NONE, false, List.of());
+    public static final Triage NONE = new Triage(List.of(), Casualty.NONE, false, false, List.of());
 
     /** More messages would dilute the last one. */
     private static final int READ_TOGETHER = 3;
@@ -59,6 +61,8 @@ public record Triage(List<Hazard> hazards, Casualty casualty, boolean called, Li
                 all,
                 casualtyAfter(all, together),
                 RescueCalls.isStatedFor(leading, words) || (isCalledFor(leading) && !RescueCalls.isStillNeeded(words)),
+                RescueCalls.isStatedFor(Hazard.ILLNESS, words)
+                        || (ambulanceCalled && !RescueCalls.isStillNeeded(words)),
                 all.isEmpty() ? recent : List.of());
     }
 
@@ -111,7 +115,7 @@ public record Triage(List<Hazard> hazards, Casualty casualty, boolean called, Li
                 FirstHazard.in(Findings.in(String.join("，", unexplained), new TextAnalyses()), List.of(kind));
         return found.isEmpty()
                 ? this
-                : new Triage(found, casualtyOf(found.get(0)), isCalledFor(found.get(0)), List.of());
+                : new Triage(found, casualtyOf(found.get(0)), isCalledFor(found.get(0)), ambulanceCalled, List.of());
     }
 
     private Casualty casualtyOf(Hazard leading) {

@@ -114,7 +114,7 @@ public final class NotificationTexts {
         return !AnswerPatterns.hasQuestionMark(text) && normalized(list).contains(AnswerPatterns.normalize(text));
     }
 
-    Stream<String> listed(String list) {
+    public Stream<String> listed(String list) {
         return normalized(list).stream();
     }
 

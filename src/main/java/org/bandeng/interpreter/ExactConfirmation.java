@@ -15,6 +15,7 @@ import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.policy.PlaceRule;
+import org.bandeng.nlu.danger.AlarmDenial;
 
 /** Reads the exact answers to a confirmation. A yes returns the commands that were waiting. */
 public record ExactConfirmation(Situation situation, Message message) {
@@ -36,11 +37,19 @@ public record ExactConfirmation(Situation situation, Message message) {
         }
         Command again = new GeneralCommand.AskAgain(asked, asked.tickets());
         return switch (answer(message.text(), asked.kind(), situation.texts())) {
-            case YES -> asked.tickets().size() > 1 ? List.of(again) : waiting(asked);
+            case YES -> asked.tickets().size() > 1 || affirmsSafety(asked) ? List.of(again) : waiting(asked);
             case NO -> List.of(denial(asked));
             case UNCLEAR -> List.of(again);
             case OTHER -> List.of();
         };
+    }
+
+    /** The yes in 确定没事了 answers another question than the one that was asked. */
+    private boolean affirmsSafety(Confirmation asked) {
+        String text = AnswerPatterns.normalize(message.text());
+        return asked.kind() == Confirmation.Kind.STILL_DANGER
+                && situation.texts().listed("no-danger").anyMatch(text::endsWith)
+                && AlarmDenial.saysSafe(message.text(), message.analyses());
     }
 
     public static YesNo answer(String text, Confirmation.Kind kind, NotificationTexts texts) {

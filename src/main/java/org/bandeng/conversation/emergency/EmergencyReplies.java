@@ -96,7 +96,7 @@ public record EmergencyReplies(Situation situation, String words, MessageContext
     private boolean isSaidToBeOver(KnownTicket alarm, TurnResult result) {
         StoredConversation.Emergency stored = result.after().emergency();
         return (asksAboutDanger(result)
-                        && AlarmDenial.isIn(words, analyses())
+                        && AlarmDenial.saysSafe(words, analyses())
                         && !QuestionReader.hasFormOfQuestion(words))
                 || (stored != null && stored.ticket().equals(alarm.number()) && stored.calledOffAt() != null);
     }

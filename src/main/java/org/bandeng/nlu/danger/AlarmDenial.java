@@ -18,6 +18,12 @@ public final class AlarmDenial {
         return Shipped.CLASSIFIER.probabilities(text, analyses).getOrDefault("denial", 0.0) >= TO_ASK;
     }
 
+    /** Returns whether the words say that there was no danger, or that it has passed. */
+    public static boolean saysSafe(String text, TextAnalyses analyses) {
+        Map<String, Double> meanings = Shipped.CLASSIFIER.probabilities(text, analyses);
+        return meanings.getOrDefault("denial", 0.0) + meanings.getOrDefault("over", 0.0) >= TO_ASK;
+    }
+
     /** Reads the packaged examples, by label. */
     public static Map<String, List<String>> examples() {
         return LabelledSentences.read("understanding/alarm-denials.tsv");

@@ -9,6 +9,8 @@ emergency-ambulance: 叫急救打 120。
 emergency-ambulance-called: 有人伤了、病了，也要告诉接警的人。
 # 又有人行凶，又有烟火、煤气：一张卡叫人躲，一张叫人走。
 emergency-escape: 烟火、煤气到了身边就别再躲，避开对方逃，别点火、别碰开关。
+# 现场危险，再提醒急救时放在前面。
+emergency-once-safe: 安全了再急救：
 # 居民刚说打过 119、120 或 110。
 helpline-called: 电话保持畅通，照接警的人说的做。
 # 居民说的事卡上没有，回话又不长，就加一句。

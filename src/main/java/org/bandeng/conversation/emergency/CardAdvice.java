@@ -12,7 +12,7 @@ import org.bandeng.publishing.DialogRelease;
  *
  * @param opening the line with which the reply opens
  * @param further the advice on a further danger, and on what the message asks or plans
- * @param reminder the first aid in short, for a reply without further advice; may be empty
+ * @param reminder the advice in short, if there is no further advice or no room for it; may be empty
  * @param hint what a reply says only if it has room; may be empty
  * @param withheld whether the message calls for first aid that the scene does not allow
  */

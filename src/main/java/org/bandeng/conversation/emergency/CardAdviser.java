@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.bandeng.conversation.emergency.CardAdvice.Line;
 import org.bandeng.dialog.NotificationTexts;
@@ -60,7 +61,9 @@ final class CardAdviser {
         Stream<String> dangers = otherHazards()
                 .filter(hazard -> !before.hazards().contains(hazard))
                 .map(this::onHazard);
-        List<String> further = Stream.concat(dangers, Stream.of(keepAway(), onTopic(), secondLine(line)))
+        List<String> further = Stream.concat(
+                        dangers, Stream.of(keepAway(), onTopic(this::behindScene), secondLine(line)))
+                .map(advice -> now.ambulanceCalled() ? CardText.withoutCallTo(AMBULANCE, advice) : advice)
                 .map(text::add)
                 .filter(added -> !added.isEmpty())
                 .toList();
@@ -101,7 +104,7 @@ final class CardAdviser {
                 || text.has(AMBULANCE)) {
             return "";
         }
-        if (now.ambulanceCalled()) {
+        if (now.called() || now.ambulanceCalled()) {
             return before.casualty() == Triage.Casualty.NONE ? notice("emergency-ambulance-called") : "";
         }
         return notice("emergency-ambulance");
@@ -134,7 +137,8 @@ final class CardAdviser {
         return newCasualty && !allowsFirstAid() ? behindScene("") : "";
     }
 
-    private String onTopic() {
+    /** @param guard what the scene makes of first aid */
+    private String onTopic(UnaryOperator<String> guard) {
         if (now.isSelfHarm() && isWriterHurt() && FOR_ONLOOKERS.contains(topic)) {
             return "";
         }
@@ -150,18 +154,29 @@ final class CardAdviser {
         if (firstAid == null) {
             return cards.advice().getOrDefault(topic, "");
         }
-        return topic.equals("bleeding") && isWriterHurt() ? firstAid : behindScene(firstAid);
+        return topic.equals("bleeding") && isWriterHurt() ? firstAid : guard.apply(firstAid);
     }
 
     /** The bot may miss the words for a collapse, and the full steps are too long to repeat. */
     private String reminder() {
         Hazard asked = CARD_OF_TOPIC.getOrDefault(topic, now.hazard());
-        if (asked != now.hazard() && allowsFirstAid()) {
-            return cards.card(asked).standing();
+        if (asked != now.hazard()) {
+            return onceSafe(cards.card(asked).standing());
         }
-        return now.casualty() == Triage.Casualty.OTHER
+        String ofCard = now.casualty() == Triage.Casualty.OTHER
                 ? cards.card(now.hazard()).reminder()
                 : "";
+        boolean byTopic =
+                cards.firstAid().containsKey(topic) || (ofCard.isEmpty() && !CARD_OF_TOPIC.containsKey(topic));
+        return byTopic ? CardText.sentences(onTopic(this::onceSafe)).findFirst().orElse(ofCard) : ofCard;
+    }
+
+    /** The short form of {@link #behindScene}. */
+    private String onceSafe(String firstAid) {
+        if (!allowsFirstAid() || firstAid.isEmpty()) {
+            return "";
+        }
+        return scenes().findAny().isPresent() ? notice("emergency-once-safe") + firstAid : firstAid;
     }
 
     /** What no card covers is for the rescuers' dispatcher to answer. */

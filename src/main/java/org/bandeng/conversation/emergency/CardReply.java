@@ -41,12 +41,14 @@ record CardReply(CardAdvice advice, boolean newCard, TurnResult result, Notifica
         Predicate<ReplyPart> fits = part -> unlimited || fits(parts, part);
         boolean hasPhone = isNew(NIGHT_PHONE) && addFirst(parts, statesWith(NIGHT_PHONE), fits);
         boolean hasPlace = addFirst(parts, statesWith("place").filter(part -> !parts.contains(part)), fits);
-        boolean advised = false;
-        for (String further : advice.further()) {
-            advised |= addFirst(parts, asAdvice(further), fits);
-        }
-        if (!advised) {
+        if (advice.further().isEmpty()) {
             addFirst(parts, asAdvice(advice.reminder()), fits);
+        }
+        for (String further : advice.further()) {
+            addFirst(
+                    parts,
+                    Stream.of(further, advice.reminder()).flatMap(CardReply::asAdvice),
+                    fits.and(part -> !repeats(parts, part)));
         }
         if (!hasPhone && !hasPlace) {
             addFirst(parts, states(), part -> newCard || ReplyComposer.length(parts) > LONGEST || fits(parts, part));
@@ -61,6 +63,12 @@ record CardReply(CardAdvice advice, boolean newCard, TurnResult result, Notifica
         Optional<ReplyPart> first = candidates.filter(fits).findFirst();
         first.ifPresent(parts::add);
         return first.isPresent();
+    }
+
+    private static boolean repeats(List<ReplyPart> parts, ReplyPart further) {
+        return parts.stream()
+                .anyMatch(part ->
+                        part.text().contains(further.text()) || further.text().contains(part.text()));
     }
 
     private static Stream<ReplyPart> asAdvice(String text) {

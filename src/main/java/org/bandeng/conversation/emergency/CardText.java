@@ -36,6 +36,15 @@ final class CardText {
         return SENTENCE_END.splitAsStream(text);
     }
 
+    /** Leaves out the passages that say to call this number and no other. */
+    static String withoutCallTo(String number, String text) {
+        return CALL.matcher(text)
+                .replaceAll(call -> call.group().contains(number)
+                                && !namesNumber(call.group().replace(number, ""))
+                        ? ""
+                        : "$0");
+    }
+
     static boolean namesNumber(String text) {
         return NUMBER.matcher(text).find();
     }

@@ -52,6 +52,10 @@ public final class RescueCalls {
         return isStated((hazard == Hazard.CARBON_MONOXIDE ? Hazard.ILLNESS : hazard).kind(), words);
     }
 
+    static boolean isStatedOnlyForAmbulance(String words) {
+        return isStatedFor(Hazard.ILLNESS, words) && !isStatedFor(Hazard.FIRE, words);
+    }
+
     static boolean needSameRescuers(Hazard one, Hazard other) {
         return numberFor(one) == numberFor(other);
     }

@@ -9,7 +9,7 @@ import org.bandeng.nlu.TextAnalyses;
  *
  * @param hazards all that were named, the one whose card holds first; empty while the danger is unclear
  * @param called whether the rescuers for that danger were called
- * @param ambulanceCalled whether help for a casualty was called, although a fire or an attacker may need another call
+ * @param ambulanceCalled whether an ambulance was called, which is not enough for a fire or an attacker
  * @param unexplained the words so far while they name no hazard, because the next may complete them: 电梯坏了, then 里面有人
  */
 public record Triage(
@@ -61,8 +61,7 @@ public record Triage(
                 all,
                 casualtyAfter(all, together),
                 RescueCalls.isStatedFor(leading, words) || (isCalledFor(leading) && !RescueCalls.isStillNeeded(words)),
-                RescueCalls.isStatedFor(Hazard.ILLNESS, words)
-                        || (ambulanceCalled && !RescueCalls.isStillNeeded(words)),
+                RescueCalls.isStatedOnlyForAmbulance(words) || (ambulanceCalled && !RescueCalls.isStillNeeded(words)),
                 all.isEmpty() ? recent : List.of());
     }
 

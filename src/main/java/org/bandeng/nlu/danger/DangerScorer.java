@@ -104,8 +104,8 @@ final class DangerScorer {
                 .map(EmergencyDetector::normalized)
                 .filter(clause -> clause.length() >= MIN_LENGTH
                         && (verbatim.containsKey(clause)
-                                || clause.length() >= SHORTEST_CLAUSE
-                                        && byCharacters(clause, analyses) >= CLAUSE_THRESHOLD))
+                                || (clause.length() >= SHORTEST_CLAUSE
+                                        && byCharacters(clause, analyses) >= CLAUSE_THRESHOLD)))
                 .map(piece -> detectInPiece(piece, analyses))
                 // Many ordinary complaints start with 救命啊.
                 .filter(found ->
@@ -119,7 +119,7 @@ final class DangerScorer {
     static List<String> pieces(String words) {
         List<String> pieces = new ArrayList<>();
         StringBuilder piece = new StringBuilder();
-        for (String clause : CLAUSE.split(words)) {
+        for (String clause : CLAUSE.splitAsStream(words).toList()) {
             if (piece.length() > 0 && piece.length() + clause.length() > LONGEST_PIECE) {
                 pieces.add(EmergencyDetector.normalized(piece.toString()));
                 piece.setLength(0);

@@ -69,7 +69,7 @@ final class ModelTrainer {
             if (!Files.exists(models)
                     || !Files.exists(lastDigest)
                     || !Files.readString(lastDigest).equals(digest)) {
-                System.out.println("Training the models, which takes about a minute");
+                System.out.println("Training the models, which takes about two minutes");
                 TrainedModels.write(train(inputs), models);
             }
             Files.writeString(lastDigest, digest);

@@ -13,7 +13,6 @@ import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.Confirmation;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
-import org.bandeng.nlu.danger.DangerSigns;
 
 /** Decides which messages no language model gets, neither to interpret nor to answer. */
 public final class ModelGuard {
@@ -54,7 +53,7 @@ public final class ModelGuard {
         return situation.emergency() != null
                 || situation.confirmation(Confirmation.Kind.DANGER).isPresent()
                 || !message.alarm().isEmpty()
-                || DangerSigns.in(message.text()).isPresent();
+                || message.analyses().dangerSign(message.text()).isPresent();
     }
 
     /** Free text that a feature waits for may be confidential. */

@@ -162,6 +162,8 @@ class LlmInterpreterTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             {} | 3号楼着火了
+            {} | 8号楼电梯去年坏过好多回，有两回把老人困在里面
+            {} | 有人从楼上拉线给车充电，万一漏电触电爆炸，后果不堪设想
             {'questions':[{'type':'confirmation','subject':'danger'}]} | 说不好
             {'withStaff':true} | 我下午在家
             {'staff':true} | 李奶奶今天还好

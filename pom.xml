@@ -639,7 +639,7 @@
                     <available file="${project.build.outputDirectory}/understanding/models.bin"/>
                     <uptodate targetfile="${trainer}/inputs.digest">
                       <srcresources>
-                        <fileset dir="." includes="dialogs/**,src/main/resources/understanding/*,src/*/java/org/bandeng/nlu/**,src/main/java/org/bandeng/chinese/*"/>
+                        <fileset dir="." includes="dialogs/**,src/main/resources/understanding/**,src/*/java/org/bandeng/nlu/**,src/main/java/org/bandeng/chinese/*"/>
                         <!-- A deleted script touches only its folder. -->
                         <dirset dir="dialogs"/>
                       </srcresources>
@@ -653,6 +653,8 @@
                 </javac>
                 <java classname="org.bandeng.nlu.ModelTrainer" fork="true" failonerror="true" dir="${project.basedir}" unless:set="trained">
                   <jvmarg line="-XX:+UseSerialGC -Xmx1g"/>
+                  <!-- A processor's own exp and log round differently, which is enough to change a model. -->
+                  <jvmarg line="-XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions -XX:-UseLibmIntrinsic"/>
                   <classpath path="${trainer}"/>
                   <classpath refid="maven.runtime.classpath"/>
                   <arg file="${project.build.outputDirectory}"/>

@@ -81,7 +81,9 @@ public final class CharacterModel {
         List<String> labels = List.copyOf(ordered.keySet());
         List<String> sentences = new ArrayList<>();
         List<Integer> targets = new ArrayList<>();
-        ordered.forEach((label, each) -> each.forEach(sentence -> {
+        // The solver stops early, so the rounding of its sums, and with it the order of the examples, shows in the
+        // weights.
+        ordered.forEach((label, each) -> each.stream().sorted().forEachOrdered(sentence -> {
             sentences.add(PlainText.withoutAddress(sentence));
             targets.add(labels.indexOf(label));
         }));

@@ -102,6 +102,8 @@ final class ModelTrainer {
                         Stream.of(
                                 EmergencyDetector.examples(),
                                 times(),
+                                ordinary(),
+                                turnsWithoutDanger(),
                                 TriageModel.findingExamples(),
                                 TriageModel.casualtyExamples()),
                         data.stream().map(TrainingData::examples))

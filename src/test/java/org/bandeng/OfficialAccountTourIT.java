@@ -134,6 +134,28 @@ class OfficialAccountTourIT {
     }
 
     @Test
+    void aDeliveryUnfoldsWhileTheConversationIsRefreshed() {
+        try (Browser desk = Browser.open(Browser.DESKTOP)) {
+            desk.go(program.address() + "/simulator");
+            desk.awaitWords("#chat", "小板凳");
+            desk.says("6号楼1单元门禁坏了");
+            desk.go(program.address() + "/inbox/tickets/" + TestResident.numberIn(desk.awaitWords("#chat", "登记好了")));
+            desk.logIn("admin");
+            desk.awaitWords("#thread", "登记好了");
+
+            desk.script("""
+                    const delivery = document.querySelector('.attempts');
+                    htmx.trigger(document.body, 'detail-changed');
+                    delivery.open = true;
+                    delivery.dispatchEvent(new Event('toggle'));
+                    htmx.trigger(document.body, 'detail-changed');
+                    """);
+
+            desk.awaitWords(".attempts[open] div", "回复");
+        }
+    }
+
+    @Test
     void aVoiceIsHeardInTheInbox() {
         try (Browser phone = Browser.open(Browser.PHONE);
                 Browser desk = Browser.open(Browser.DESKTOP)) {

@@ -176,8 +176,7 @@ public class AnswerLookup {
         if (context.resident().isWithStaff()
                 || context.isEmergency(plan.text())
                 || ModelGuard.withholds(situation, context.read(plan.text(), ""))
-                || plan.decisions().stream()
-                        .anyMatch(decision -> ModelGuard.withholds(situation, decision.commands()))) {
+                || plan.decisions().stream().anyMatch(decision -> ModelGuard.withholds(situation, decision))) {
             return Mono.empty();
         }
         return senders.nameIfCleared(context.sender()).map(Clearance::new);

@@ -13,6 +13,7 @@ import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.Confirmation;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
+import org.bandeng.interpreter.policy.Decision;
 
 /** Decides which messages no language model gets, neither to interpret nor to answer. */
 public final class ModelGuard {
@@ -29,6 +30,13 @@ public final class ModelGuard {
         return commands.stream()
                 .flatMap(command -> situation.scripts().named(scriptOf(command)).stream())
                 .anyMatch(ModelGuard::isSensitive);
+    }
+
+    /** The same for a decision. Its question about danger must not wait for a model's answer. */
+    public static boolean withholds(Situation situation, Decision decision) {
+        return withholds(situation, decision.commands())
+                || (decision instanceof Decision.Confirm confirm
+                        && confirm.question().kind() == Confirmation.Kind.DANGER);
     }
 
     /** Returns whether a script's reports are confidential, or may be emergencies. */

@@ -132,6 +132,15 @@ class LlmInterpreterTest {
                 .isInstanceOf(GeneralCommand.AnswerQuestions.class);
     }
 
+    @ParameterizedTest
+    @CsvSource({"RaiseAlarm, true", "Start, false"})
+    void aSuspectedDangerWaitsForNoFurtherModel(String command, boolean withheld) {
+        OfflineTurn turn = OfflineTurn.of("{}", "3号楼2单元那个东西不太对劲");
+        Decision decision = turn.decide(read(turn, "{'do':'%s','script':'facilities'}".formatted(command)));
+
+        assertThat(ModelGuard.withholds(turn.situation(), decision)).isEqualTo(withheld);
+    }
+
     @Test
     void aSuspectedDangerIsRegisteredAndAskedAbout() {
         Decision decision = decide("{}", "3号楼2单元那个东西不太对劲", "{'do':'RaiseAlarm','script':'facilities'}");

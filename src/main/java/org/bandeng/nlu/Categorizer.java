@@ -3,6 +3,7 @@ package org.bandeng.nlu;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Classifies a message in stages, cheapest first: exact match, character model, embeddings. */
@@ -33,8 +34,10 @@ final class Categorizer {
      */
     Categorizer(Map<String, List<String>> examples, CharacterModel characters) {
         Map<Long, String> categories = new HashMap<>();
-        examples.forEach((category, sentences) ->
-                sentences.forEach(each -> categories.put(fingerprint(PlainText.withoutAddress(each)), category)));
+        // Sorted, so that a sentence which two categories share keeps its category after a restart.
+        new TreeMap<>(examples)
+                .forEach((category, sentences) -> sentences.forEach(
+                        each -> categories.put(fingerprint(PlainText.withoutAddress(each)), category)));
         verbatim = new TermIndex(
                 categories.keySet().stream().mapToLong(Long::longValue).toArray());
         verbatimCategories = List.copyOf(categories.values());

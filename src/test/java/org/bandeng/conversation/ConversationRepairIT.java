@@ -716,11 +716,11 @@ class ConversationRepairIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"就在7号楼对面", "我是2号楼的 路过看到的", "我现在在中心广场", "上次5号楼也是这样", "1单元的没坏"})
-    void aPlaceInARemarkNeitherMovesNorOpensATicket(String words) {
+    @CsvSource({"就在7号楼对面, 的地点改成7号楼？", "我是2号楼的 路过看到的, 已经记到", "我现在在中心广场, 的地点改成中心广场？", "上次5号楼也是这样, 已经记到", "1单元的没坏, 已经记到"})
+    void aPlaceInARemarkNeitherMovesNorOpensATicket(String words, String reply) {
         auntLi.reports("6号楼3单元楼道灯坏了");
 
-        assertThat(auntLi.says(words)).containsAnyOf("已经记到", "不改请回复");
+        assertThat(auntLi.says(words)).contains(reply);
         assertThat(herTickets("place_text")).containsExactly("幸福里6号楼3单元");
     }
 

@@ -37,21 +37,25 @@ class MatterRulesTest {
         return PROBLEMS.keySet().stream().sorted();
     }
 
+    /** The lift, the manhole cover and the door are on the office's list for today, so their repetition raises the priority. */
     @ParameterizedTest
-    @MethodSource("scripts")
-    void wordsSentTwiceAreUrging(String script) {
+    @CsvSource({
+        "elevator, RaisePriority",
+        "lighting, Urge",
+        "noise, Urge",
+        "road-drainage, RaisePriority",
+        "sanitation, Urge",
+        "security-fire, RaisePriority"
+    })
+    void wordsSentTwiceAreUrging(String script, String command) {
         String words = UNIT + PROBLEMS.get(script);
-        boolean listed = ForcedReadings.RELEASE
-                .understanding()
-                .todayList()
-                .find(words, ForcedReadings.READER.now().toLocalDate())
-                .isPresent();
 
         for (String age : List.of("0m", "20m", "3d")) {
             assertThat(forced(words + "！", ticket("t1", script, words, age)).outcomes())
                     .allSatisfy(outcome -> assertThat(outcome.decision().commands())
                             .singleElement()
-                            .isInstanceOf(listed ? FollowUpCommand.RaisePriority.class : FollowUpCommand.Urge.class));
+                            .extracting(found -> found.getClass().getSimpleName())
+                            .isEqualTo(command));
         }
     }
 

@@ -87,20 +87,30 @@ class SharedRatingsIT extends PhoneStories {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"2|%s", "2分，%s", "4分，%s", "4|%s", "2|没有|%s", "%s"})
-    void aNeighboursWordsStandOnTheTicket(String messages) throws Exception {
+    @ValueSource(strings = {"2|%s", "2分，%s", "4|%s", "2|没有|%s"})
+    void aNeighboursWordsReachTheRepairer(String messages) throws Exception {
+        aNeighbourComplains(messages);
+
+        assertThat(ticket(lamp).status().isOpen()).isFalse();
+        assertThat(open(link).select(".remark").text()).contains(COMPLAINT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"%s", "4分，%s"})
+    void aNeighboursClearRelapseReopensTheTicket(String messages) throws Exception {
+        aNeighbourComplains(messages);
+
+        assertThat(ticket(lamp).status().isOpen()).isTrue();
+    }
+
+    private void aNeighbourComplains(String messages) throws Exception {
         auntLi.says("5");
         downstairs.says("4");
         for (String message : messages.formatted(COMPLAINT).split("\\|", -1)) {
             upstairs.says(message);
         }
-
         assertThat(Jsoup.parse(clerk.get("/inbox/tickets/" + lamp).body()).text())
                 .contains(COMPLAINT);
-        // A clear relapse reopens the ticket, and then it is no longer this repairer's.
-        if (!ticket(lamp).status().isOpen()) {
-            assertThat(open(link).select(".remark").text()).contains(COMPLAINT);
-        }
     }
 
     @ParameterizedTest

@@ -171,7 +171,7 @@ final class DataFlowChecker {
         });
     }
 
-    private static List<Integer> next(Step step, int at) {
+    static List<Integer> next(Step step, int at) {
         if (step instanceof Step.End || step instanceof Step.GoTo goTo && goTo.atMost() == 0) {
             return List.of();
         }

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
 import org.bandeng.dialog.Step;
@@ -22,8 +21,6 @@ public final class ScriptChecker {
 
     private static final Comparator<Problem> BY_POSITION =
             Comparator.comparing(Problem::file).thenComparingInt(Problem::line).thenComparingInt(Problem::column);
-
-    private static final Pattern FUNCTION = Pattern.compile("[A-Za-z]\\(");
 
     private final Scripts scripts;
     private final Predicate<Script> walked;
@@ -116,7 +113,7 @@ public final class ScriptChecker {
         }
         for (Script script : scripts.all().stream().filter(walked).toList()) {
             List<Problem> found = Boolean.TRUE.equals(whole.get(script.name())) ? problems : notes;
-            reportUnreachable(script, steps, moves, found);
+            new Reachability(script, steps, moves).report(found::add);
         }
         explored.stream().filter(each -> !each.whole()).forEach(this::reportIncomplete);
     }
@@ -131,61 +128,7 @@ public final class ScriptChecker {
                                 .formatted(script.states(), script.turns()))));
     }
 
-    private void reportUnreachable(Script script, Set<String> steps, Set<String> moves, List<Problem> found) {
-        int size = script.steps().size();
-        boolean[] told = new boolean[size + 1];
-        for (int i = 0; i < size; i++) {
-            Step step = script.steps().get(i);
-            if (told[i] || step instanceof Step.Jump) {
-                continue;
-            }
-            if (!steps.contains(script.name() + ":" + i)) {
-                found.add(problem(
-                        script,
-                        i,
-                        "this step is never reached: whatever stands before it ends the script or leaves it"));
-                for (int j = i; j < size && !steps.contains(script.name() + ":" + j); j++) {
-                    told[j] = true;
-                }
-            } else if (step instanceof Step.Branch branch) {
-                checkBothBranches(script, i, branch, moves, told, found);
-            }
-        }
-    }
-
-    private void checkBothBranches(
-            Script script, int at, Step.Branch branch, Set<String> moves, boolean[] told, List<Problem> problemsFound) {
-        // The explorer only tries the literals of a condition, so it cannot predict the result of a function.
-        List<Problem> found = FUNCTION.matcher(branch.condition().source()).find() ? notes : problemsFound;
-        if (!moves.contains(transition(script, at, at + 1))) {
-            found.add(problem(
-                    script,
-                    at,
-                    "this never holds: %s; the steps under it are never reached"
-                            .formatted(branch.condition().source())));
-            mark(told, at + 1, branch.otherwise());
-        } else if (!moves.contains(transition(script, at, branch.otherwise()))
-                && script.steps().get(branch.otherwise() - 1) instanceof Step.Jump jump) {
-            found.add(problem(
-                    script,
-                    at,
-                    "this always holds: %s; the steps under \"otherwise\" are never reached"
-                            .formatted(branch.condition().source())));
-            mark(told, branch.otherwise(), jump.target());
-        }
-    }
-
-    private static void mark(boolean[] told, int from, int to) {
-        for (int i = from; i < to && i < told.length; i++) {
-            told[i] = true;
-        }
-    }
-
-    private static String transition(Script script, int from, int to) {
-        return "%s:%d>%s:%d".formatted(script.name(), from, script.name(), to);
-    }
-
-    private static Problem problem(Script script, int at, String message) {
+    static Problem problem(Script script, int at, String message) {
         Script.Line line = script.lines().get(at);
         return new Problem(script.head().file(), line.line(), line.column(), message);
     }

@@ -2,7 +2,6 @@ package org.bandeng.conversation;
 
 import java.time.Duration;
 import java.time.LocalTime;
-import org.bandeng.notification.broadcast.BroadcastHours;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
@@ -31,12 +30,4 @@ public record ConversationProperties(
         @DefaultValue("7d") Duration eraseAfterUnfollow,
         @DefaultValue("20") int rateLimit,
         @DefaultValue("08:00") LocalTime broadcastFrom,
-        @DefaultValue("21:00") LocalTime broadcastUntil)
-        implements BroadcastHours {
-
-    /** Returns whether broadcasts may be sent at this time. */
-    @Override
-    public boolean allowsBroadcastAt(LocalTime now) {
-        return !now.isBefore(broadcastFrom) && now.isBefore(broadcastUntil);
-    }
-}
+        @DefaultValue("21:00") LocalTime broadcastUntil) {}

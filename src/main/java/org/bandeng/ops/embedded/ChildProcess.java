@@ -89,8 +89,15 @@ final class ChildProcess {
         }
         return ProcessHandle.of(Long.parseLong(lines.get(0).strip()))
                 .filter(ProcessHandle::isAlive)
-                .filter(running ->
-                        program.matcher(running.info().command().orElse("")).find());
+                .filter(running -> program.matcher(commandOf(running)).find());
+    }
+
+    /** In a container, root may read only the command line of another user's process. */
+    private static String commandOf(ProcessHandle process) {
+        ProcessHandle.Info info = process.info();
+        return info.command()
+                .or(() -> info.commandLine().map(line -> line.replaceFirst("(?s) -.*", "")))
+                .orElse("");
     }
 
     /**

@@ -30,8 +30,8 @@ final class DataDirectory implements AutoCloseable {
      * files there.
      */
     static void checkOwner(Path path) throws IOException {
-        Path data = path.resolve("postgresql").resolve("data");
-        String owner = Files.exists(data) ? Files.getOwner(data).getName() : "root";
+        Path folder = path.resolve("postgresql");
+        String owner = Files.exists(folder) ? Files.getOwner(folder).getName() : "root";
         if (!owner.equals("root") && System.getProperty("user.name").equals("root")) {
             throw new CannotStartException(
                     "The data in \"%s\" belong to the user %s.".formatted(path, owner),

@@ -42,6 +42,7 @@ final class EmbeddedPostgreSql implements AutoCloseable {
     private final Login login;
     private final boolean fresh;
     private @Nullable PostgreSqlInstallation installation;
+    private List<String> prefix = List.of();
     private boolean closed;
 
     private EmbeddedPostgreSql(Path folder, Path unpacked, int port, Login login, boolean fresh) {
@@ -92,6 +93,7 @@ final class EmbeddedPostgreSql implements AutoCloseable {
         }
         PostgreSqlInstallation found =
                 PostgreSqlInstallation.find(data, PostgreSqlInstallation.systemFolders(), unpacked);
+        prefix = UnprivilegedUser.prefixFor(data);
         installation = found;
         log.info(
                 fresh
@@ -155,12 +157,7 @@ final class EmbeddedPostgreSql implements AutoCloseable {
     }
 
     private void run(PostgreSqlInstallation found, Redirect input, String program, String... arguments) {
-        List<String> command = new ArrayList<>();
-        if (System.getProperty("os.name").equals("Linux")
-                && System.getProperty("user.name").equals("root")) {
-            // PostgreSQL refuses to run as root. A separate user namespace hides that it does.
-            command.addAll(List.of("unshare", "--user"));
-        }
+        List<String> command = new ArrayList<>(prefix);
         command.add(found.folder().resolve(program).toString());
         command.addAll(List.of(arguments));
         Path log = folder.resolve("postgresql.log");

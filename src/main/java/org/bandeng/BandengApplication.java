@@ -3,8 +3,12 @@ package org.bandeng;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
 import org.bandeng.nlu.ExampleUnderstanding;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
+import org.springframework.context.annotation.Bean;
 
 /** Starts the webhook, the staff inbox and, without a WeChat account, the sandbox. Alternatively runs one command and exits. */
 @SpringBootApplication
@@ -13,6 +17,13 @@ public class BandengApplication {
 
     public static void main(String[] args) {
         BandengCommand.run(System.out, args).ifPresentOrElse(System::exit, BandengApplication::shrinkHeap);
+    }
+
+    /** Spring Boot would read every class of these packages at each start to look for Jackson mixins, and there are none. */
+    @Bean
+    static BeanFactoryPostProcessor withoutAutoConfigurationPackages() {
+        return beans ->
+                ((BeanDefinitionRegistry) beans).removeBeanDefinition(AutoConfigurationPackages.class.getName());
     }
 
     /** Does what should precede Spring's start. */

@@ -5,9 +5,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.bandeng.chinese.FuzzyPinyin;
 
 /**
@@ -65,20 +63,31 @@ final class TfIdf {
      * @param extended whether triples, pairs with a gap and pairs of syllables are terms, too
      */
     static TfIdf of(Collection<String> sentences, int least, boolean extended) {
-        Map<Long, Integer> counts = new HashMap<>();
-        sentences.forEach(sentence -> Arrays.stream(terms(sentence, extended))
-                .distinct()
-                .forEach(term -> counts.merge(term, 1, Integer::sum)));
-        counts.values().removeIf(count -> count < least);
-        Map<Long, Integer> sentencesWith = new TreeMap<>(counts);
-        long[] terms =
-                sentencesWith.keySet().stream().mapToLong(Long::longValue).toArray();
-        float[] rarity = new float[terms.length];
-        int i = 0;
-        for (int count : sentencesWith.values()) {
-            rarity[i++] = (float) (Math.log((1.0 + sentences.size()) / (1.0 + count)) + 1);
+        // Sorting counts several times faster than a map, in which these numbers collide.
+        long[] all = sentences.stream()
+                .flatMapToLong(sentence -> Arrays.stream(withoutRepeats(terms(sentence, extended))))
+                .toArray();
+        Arrays.sort(all);
+        float[] rarity = new float[all.length];
+        int kept = 0;
+        int next = 0;
+        for (int first = 0; first < all.length; first = next) {
+            while (next < all.length && all[next] == all[first]) {
+                next++;
+            }
+            if (next - first >= least) {
+                rarity[kept] = (float) (Math.log((1.0 + sentences.size()) / (1.0 + next - first)) + 1);
+                all[kept++] = all[first];
+            }
         }
-        return new TfIdf(extended, terms, rarity);
+        return new TfIdf(extended, Arrays.copyOf(all, kept), Arrays.copyOf(rarity, kept));
+    }
+
+    private static long[] withoutRepeats(long[] sorted) {
+        return IntStream.range(0, sorted.length)
+                .filter(i -> i == 0 || sorted[i] != sorted[i - 1])
+                .mapToLong(i -> sorted[i])
+                .toArray();
     }
 
     /** How many terms there are. */

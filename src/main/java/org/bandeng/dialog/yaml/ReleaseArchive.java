@@ -2,12 +2,15 @@ package org.bandeng.dialog.yaml;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.ref.SoftReference;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -17,10 +20,19 @@ import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 /** The dialog folders that earlier releases shipped. They tell an office's edits from our own old texts. */
 public final class ReleaseArchive {
 
+    /** An update asks for each of its scripts. The texts take megabytes, so they go when memory is short. */
+    private static SoftReference<List<Map<String, String>>> unpacked = new SoftReference<>(null);
+
     private ReleaseArchive() {}
 
-    /** Returns each release's texts by file name, oldest release first. Unpacks them, so call it only when needed. */
-    public static List<Map<String, String>> read() {
+    /** Returns each release's texts by file name, oldest release first. May unpack them, so call it only when needed. */
+    public static synchronized List<Map<String, String>> read() {
+        List<Map<String, String>> releases = Objects.requireNonNullElseGet(unpacked.get(), ReleaseArchive::unpackAll);
+        unpacked = new SoftReference<>(releases);
+        return releases;
+    }
+
+    private static List<Map<String, String>> unpackAll() {
         try {
             Resource[] archives = new PathMatchingResourcePatternResolver(ReleaseArchive.class.getClassLoader())
                     .getResources("classpath*:releases/*.zip");
@@ -29,7 +41,7 @@ public final class ReleaseArchive {
             for (Resource archive : archives) {
                 releases.add(unpack(archive));
             }
-            return releases;
+            return List.copyOf(releases);
         } catch (IOException e) {
             throw new UncheckedIOException("The packaged scripts of earlier releases cannot be read", e);
         }
@@ -46,6 +58,6 @@ public final class ReleaseArchive {
                 }
             }
         }
-        return texts;
+        return Collections.unmodifiableMap(texts);
     }
 }

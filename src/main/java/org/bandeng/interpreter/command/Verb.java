@@ -44,6 +44,9 @@ public enum Verb {
     FEATURE("议事、活动");
 
     private final String title;
+    private final String wireName = Stream.of(name().split("_"))
+            .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
+            .collect(Collectors.joining());
 
     Verb(String title) {
         this.title = title;
@@ -57,8 +60,6 @@ public enum Verb {
     /** Returns the name in a labelled turn, such as {@code AskAbout}. */
     @JsonValue
     public String wireName() {
-        return Stream.of(name().split("_"))
-                .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
-                .collect(Collectors.joining());
+        return wireName;
     }
 }

@@ -168,8 +168,7 @@ public record PlaceRule(Situation situation, Message message) {
         }
         return IntStream.range(1, text.length())
                 .mapToObj(end -> text.substring(end - 1, end + 1))
-                .filter(pair -> pair.matches("[\\p{IsHan}&&[^号楼栋单元层了的是不我]]{2}")
-                        && ticket.words().contains(pair))
+                .filter(pair -> ticket.words().contains(pair) && pair.matches("[\\p{IsHan}&&[^号楼栋单元层了的是不我]]{2}"))
                 .count();
     }
 

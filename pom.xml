@@ -22,9 +22,12 @@
   </licenses>
 
   <properties>
-    <!-- In a test run, the optimizing compiler costs more than it saves. Only Linux knows the option for huge pages.
-         The tests that start the jar still verify its bytecode. -->
-    <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -Xms1400m -Xmx1400m -Xmn700m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm>
+    <!-- Only Linux knows the option for huge pages. The tests that start the jar still verify its bytecode. -->
+    <test.jvm>-XX:+UseParallelGC -Xms3g -Xmx4g -Xmn1500m -XX:ReservedCodeCacheSize=512m -XX:MetaspaceSize=512m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${test.compiler}</test.jvm>
+    <!-- With its defaults, the optimizing compiler costs a test run more than it saves. Here it takes only the hottest code. -->
+    <test.compiler>-XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=300000 -XX:MaxInlineLevel=7 -XX:InlineSmallCode=800 -XX:FreqInlineSize=120 -XX:TypeProfileLevel=0 -XX:-C1ProfileBranches -XX:-C1ProfileCalls -XX:-C1ProfileCheckcasts -XX:-C1ProfileInlinedCalls</test.compiler>
+    <!-- Several programs share the JVM of the tests, and with it the log and Reactor's threads. -->
+    <test.programs>-Dorg.springframework.boot.logging.LoggingSystem=org.bandeng.support.SharedLoggingSystem -Dreactor.schedulers.defaultBoundedElasticSize=200</test.programs>
     <!-- Only libraries have assert statements, and production runs without them. -->
     <enableAssertions>false</enableAssertions>
     <java.version>17</java.version>
@@ -32,6 +35,8 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- 4.2.19, which Spring Boot 4.1.2 manages, lacks some native classifier jars. -->
     <netty.version>4.2.18.Final</netty.version>
+    <!-- 6.1 has the thread pool that keeps to its size while tests block. -->
+    <junit-jupiter.version>6.1.3</junit-jupiter.version>
     <spring-modulith.version>2.1.1</spring-modulith.version>
     <embedded-redis.version>1.4.4</embedded-redis.version>
     <embedded-redis.binaries>redis-server-*-linux-amd64,redis-server-*-linux-arm64</embedded-redis.binaries>
@@ -625,46 +630,18 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Trains the shipped models. The trainer is not started if no input was touched, and ends at once if none has changed. -->
             <id>models</id>
             <phase>process-classes</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
-              <target xmlns:unless="ant:unless">
-                <property name="trainer" location="${project.build.directory}/trainer"/>
-                <condition property="trained">
-                  <and>
-                    <available file="${project.build.outputDirectory}/understanding/models.bin"/>
-                    <uptodate targetfile="${trainer}/inputs.digest">
-                      <srcresources>
-                        <fileset dir="." includes="dialogs/**,src/main/resources/understanding/**,src/*/java/org/bandeng/nlu/**,src/main/java/org/bandeng/chinese/*"/>
-                        <!-- A deleted script touches only its folder. -->
-                        <dirset dir="dialogs"/>
-                      </srcresources>
-                    </uptodate>
-                  </and>
-                </condition>
-                <mkdir dir="${trainer}"/>
-                <javac srcdir="src/test/java" includes="org/bandeng/nlu/ModelTrainer.java" sourcepath="" destdir="${trainer}"
-                       classpathref="maven.compile.classpath" release="${java.version}" encoding="UTF-8" includeantruntime="false">
-                  <compilerarg value="-proc:none"/>
-                </javac>
-                <java classname="org.bandeng.nlu.ModelTrainer" fork="true" failonerror="true" dir="${project.basedir}" unless:set="trained">
-                  <jvmarg line="-XX:+UseSerialGC -Xmx1g"/>
-                  <!-- A processor's own exp and log round differently, which is enough to change a model. -->
-                  <jvmarg line="-XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions -XX:-UseLibmIntrinsic"/>
-                  <classpath path="${trainer}"/>
-                  <classpath refid="maven.runtime.classpath"/>
-                  <arg file="${project.build.outputDirectory}"/>
-                  <arg file="${trainer}/inputs.digest"/>
-                </java>
+              <target>
+                <ant antfile="src/build.xml" target="models" inheritRefs="true"/>
               </target>
             </configuration>
           </execution>
           <execution>
-            <!-- Records the commit that the program prints with its version. Without git or .git the file is blank. -->
             <id>commit</id>
             <phase>prepare-package</phase>
             <goals>
@@ -672,17 +649,11 @@
             </goals>
             <configuration>
               <target>
-                <exec executable="git" dir="${project.basedir}" outputproperty="git.head" errorproperty="git.error"
-                      resultproperty="git.result" failifexecutionfails="false">
-                  <arg line="--git-dir=.git rev-parse --verify --short=8 HEAD"/>
-                </exec>
-                <property name="git.head" value=""/>
-                <echo file="${project.build.outputDirectory}/org/bandeng/commit.txt" message="${git.head}"/>
+                <ant antfile="src/build.xml" target="commit" inheritRefs="true"/>
               </target>
             </configuration>
           </execution>
           <execution>
-            <!-- Checkstyle, Error Prone and NullAway. Only Ant's tasks read a list of exempt files. -->
             <id>lint</id>
             <phase>process-test-classes</phase>
             <goals>
@@ -691,64 +662,7 @@
             <configuration>
               <skip>${lint.skip}</skip>
               <target>
-                <property name="lint" location="${project.build.directory}/lint"/>
-                <delete dir="${lint}"/>
-                <taskdef resource="com/puppycrawl/tools/checkstyle/ant/checkstyle-ant-task.properties"/>
-                <property name="null.checks" value="-Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:HandleTestAssertionLibraries=true"/>
-                <macrodef name="error-prone">
-                  <attribute name="part"/>
-                  <attribute name="options"/>
-                  <element name="files" implicit="true"/>
-                  <sequential>
-                    <mkdir dir="${lint}/@{part}"/>
-                    <javac srcdir="." sourcepath=""
-                           destdir="${lint}/@{part}" classpathref="maven.test.classpath" release="${java.version}" encoding="UTF-8"
-                           includeantruntime="false" createMissingPackageInfoClass="false" failonerror="false" errorProperty="lint.errors">
-                      <files/>
-                      <compilerarg value="-processorpath"/>
-                      <compilerarg pathref="maven.plugin.classpath"/>
-                      <compilerarg line="-Xstdout '${lint}/@{part}.log' -XDcompilePolicy=simple --should-stop=ifError=FLOW"/>
-                      <compilerarg value="-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode @{options}"/>
-                    </javac>
-                  </sequential>
-                </macrodef>
-                <!-- Each task uses one core. -->
-                <parallel>
-                  <sequential>
-                    <error-prone part="main" options="${null.checks}">
-                      <include name="src/main/java/**/*.java"/>
-                      <excludesfile name="src/lint/exempt.txt"/>
-                    </error-prone>
-                    <error-prone part="test" options="-Xep:NullAway:OFF -Xep:RequireExplicitNullMarking:OFF">
-                      <include name="src/test/java/**/*.java"/>
-                      <excludesfile name="src/lint/exempt.txt"/>
-                    </error-prone>
-                  </sequential>
-                  <sequential>
-                    <checkstyle config="src/lint/checkstyle.xml">
-                      <fileset dir="." includes="src/*/java/**/*.java" excludesfile="src/lint/exempt.txt"/>
-                    </checkstyle>
-                    <!-- Exempt from the warnings only. -->
-                    <error-prone part="exempt" options="-XepDisableAllWarnings ${null.checks}">
-                      <includesfile name="src/lint/exempt.txt"/>
-                      <exclude name="src/test/**"/>
-                      <exclude name="**/Launcher.java"/>
-                    </error-prone>
-                  </sequential>
-                </parallel>
-                <!-- With -Werror, Error Prone would fall silent after the first file that has a warning. -->
-                <concat>
-                  <fileset dir="${lint}" includes="*.log"/>
-                </concat>
-                <fail message="Error Prone has findings; they stand above.">
-                  <condition>
-                    <or>
-                      <isset property="lint.errors"/>
-                      <resourcecontains resource="${lint}/main.log" substring="errorprone.info/bugpattern"/>
-                      <resourcecontains resource="${lint}/test.log" substring="errorprone.info/bugpattern"/>
-                    </or>
-                  </condition>
-                </fail>
+                <ant antfile="src/build.xml" target="lint" inheritRefs="true"/>
               </target>
             </configuration>
           </execution>
@@ -792,72 +706,12 @@
                   <resource>META-INF/spring-autoconfigure-metadata.properties</resource>
                 </transformer>
               </transformers>
-              <!-- The large parts of libraries that nothing uses. TrimmedJarIT runs what is left. -->
               <filters combine.children="append">
                 <filter>
-                  <artifact>org.eclipse.jgit:*</artifact>
-                  <includes>
-                    <include>about.html</include>
-                    <include>**/diff/*</include>
-                    <include>**/merge/*</include>
-                    <include>**/errors/*</include>
-                    <include>**/lib/*</include>
-                    <include>**/nls/*</include>
-                    <include>**/jgit/util/*</include>
-                    <include>**/util/io/*</include>
-                    <include>**/JGitText*</include>
-                  </includes>
-                </filter>
-                <filter>
-                  <artifact>org.springframework.security:spring-security-config</artifact>
+                  <!-- Only training and tests read the labelled turns. -->
+                  <artifact>org.bandeng:bandeng</artifact>
                   <excludes>
-                    <exclude>**/*.xsd</exclude>
-                    <exclude>**/*.rnc</exclude>
-                    <exclude>**/*Dsl*.class</exclude>
-                    <exclude>**/config/http/**</exclude>
-                    <exclude>**/web/configurers/**</exclude>
-                  </excludes>
-                </filter>
-                <filter>
-                  <artifact>*:*</artifact>
-                  <excludes>
-                    <exclude>org/apache/poi/sl/**</exclude>
-                    <exclude>org/apache/fontbox/cmap/*Japan*</exclude>
-                    <exclude>org/apache/fontbox/cmap/*JIS*</exclude>
-                    <exclude>org/apache/fontbox/cmap/*Korea*</exclude>
-                    <exclude>org/apache/fontbox/cmap/*KS*</exclude>
-                    <exclude>org/apache/pdfbox/multipdf/**</exclude>
-                    <exclude>org/apache/pdfbox/printing/**</exclude>
-                    <exclude>org/apache/pdfbox/rendering/**</exclude>
-                    <exclude>org/apache/pdfbox/text/**</exclude>
-                    <exclude>org/apache/commons/compress/harmony/**</exclude>
-                    <exclude>org/apache/commons/compress/archivers/sevenz/**</exclude>
-                    <exclude>org/springframework/data/redis/connection/jedis/**</exclude>
-                    <exclude>org/springframework/messaging/simp/**</exclude>
-                    <exclude>org/springframework/messaging/rsocket/**</exclude>
-                    <exclude>com/google/zxing/oned/**</exclude>
-                    <exclude>com/google/zxing/pdf417/**</exclude>
-                    <exclude>com/google/zxing/datamatrix/**</exclude>
-                    <exclude>com/google/zxing/aztec/**</exclude>
-                    <!-- Only training and tests read the labelled turns. -->
                     <exclude>understanding/turns/**</exclude>
-                    <!-- Pinyin is looked up for single characters only. -->
-                    <exclude>nlp/word_freq_dict.txt</exclude>
-                    <exclude>pinyin_dict_phrase.txt</exclude>
-                    <!-- For Kotlin. -->
-                    <exclude>io/lettuce/**/coroutines/**</exclude>
-                    <!-- No class outside Guava and Commons leads to these packages. -->
-                    <exclude>com/google/common/eventbus/**</exclude>
-                    <exclude>com/google/common/graph/**</exclude>
-                    <exclude>com/google/common/util/concurrent/**</exclude>
-                    <exclude>org/apache/commons/collections4/bag/**</exclude>
-                    <exclude>org/apache/commons/collections4/bloomfilter/**</exclude>
-                    <exclude>org/apache/commons/collections4/list/**</exclude>
-                    <exclude>org/apache/commons/collections4/map/**</exclude>
-                    <exclude>org/apache/commons/collections4/multimap/**</exclude>
-                    <exclude>org/apache/commons/collections4/multiset/**</exclude>
-                    <exclude>org/apache/commons/collections4/trie/**</exclude>
-                    <exclude>org/apache/commons/codec/language/**</exclude>
                   </excludes>
                 </filter>
               </filters>
@@ -881,21 +735,16 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Two at a time: the longest classes are bound by one core. -->
-          <forkCount>2</forkCount>
           <runOrder>alphabetical</runOrder>
-          <argLine>@{argLine} ${test.jvm}</argLine>
+          <argLine>@{argLine} ${test.jvm} ${test.programs}</argLine>
         </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- More than the two cores, because a test often waits for what the program does by itself. -->
-          <forkCount>3</forkCount>
-          <!-- The same on every machine, and the last classes are short, so that no fork waits long at the end. -->
           <runOrder>alphabetical</runOrder>
-          <argLine>@{argLine} ${test.jvm}</argLine>
+          <argLine>@{argLine} ${test.jvm} ${test.programs}</argLine>
         </configuration>
         <executions>
           <execution>
@@ -960,6 +809,31 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- For bin/verify: the unit tests run beside the integration tests, and use the time in which those wait. -->
+      <id>one-run</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <skip>true</skip>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <includes>
+                <include>**/*Test.java</include>
+                <include>**/*IT.java</include>
+              </includes>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>mac</id>
       <activation>

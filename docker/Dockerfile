@@ -7,7 +7,7 @@ COPY pom.xml ./
 COPY .mvn .mvn
 COPY src src
 COPY dialogs dialogs
-RUN --mount=type=cache,target=/root/.m2 mvn -B -ntp -DskipTests package
+RUN --mount=type=cache,target=/root/.m2 mvn -B -ntp -Dmaven.test.skip package
 
 FROM eclipse-temurin:17-jre
 # heif-convert reads iPhone photos. Their decoder is a package of its own, which is not installed by default.

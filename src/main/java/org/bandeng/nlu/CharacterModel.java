@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class CharacterModel {
 
     /** The inverse regularisation strength; chosen among 5, 10, 20 and 50 on residents' messages. */
-    private static final double COST = 10;
+    static final double COST = 10;
 
     /** Class balancing: 0 weights all examples equally, 1 weights all labels equally. */
     private static final double BALANCE = 0.5;

@@ -1,10 +1,6 @@
 package org.bandeng.nlu;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -38,9 +34,6 @@ import org.bandeng.yaml.ProblemsException;
  */
 final class ModelTrainer {
 
-    /** The packages whose code decides what a model learns from the examples. */
-    private static final List<String> TRAINING_CODE = List.of("org/bandeng/nlu", "org/bandeng/chinese");
-
     private static final double HARMLESS = 0.4;
 
     /** The cost parameter of the danger model, chosen from 10 and 30. */
@@ -56,23 +49,21 @@ final class ModelTrainer {
     /** One in so many examples of time is also put between two harmless messages. */
     private static final int EMBEDDED_SAMPLE = 4;
 
-    private ModelTrainer() {}
+    private final ModelCache cache;
 
-    /** @param arguments the folder of the main classes, which gets the models; the file for the digest of their inputs */
+    private ModelTrainer(ModelCache cache) {
+        this.cache = cache;
+    }
+
+    /** @param arguments the folder of the main classes, which gets the models; the folder that keeps them between builds */
     public static void main(String... arguments) throws IOException {
         Path classes = Path.of(arguments[0]);
         Path models = classes.resolve(TrainedModels.FILE);
-        Path lastDigest = Path.of(arguments[1]);
+        ModelCache cache = new ModelCache(Path.of(arguments[1]), classes);
         try {
-            List<TrainingData> inputs = TrainingData.all();
-            String digest = digest(inputs, classes);
-            if (!Files.exists(models)
-                    || !Files.exists(lastDigest)
-                    || !Files.readString(lastDigest).equals(digest)) {
-                System.out.println("Training the models, which takes about two minutes");
-                TrainedModels.write(train(inputs), models);
-            }
-            Files.writeString(lastDigest, digest);
+            System.out.println("Training the models that are missing or outdated; all of them take about a minute");
+            TrainedModels.write(new ModelTrainer(cache).trainAll(TrainingData.all()), models);
+            cache.prune();
         } catch (ProblemsException invalid) {
             System.out.println("The models were not trained, because scripts have mistakes:\n" + invalid.getMessage());
             // With the earlier models the program can start, and goes on with the scripts that it published last.
@@ -80,14 +71,12 @@ final class ModelTrainer {
         }
     }
 
-    private static Map<UUID, CharacterModel> train(List<TrainingData> inputs) {
-        CompletableFuture<CharacterModel> danger = CompletableFuture.supplyAsync(ModelTrainer::trainDanger);
-        CompletableFuture<Map<UUID, CharacterModel>> times = danger.thenApply(ModelTrainer::trainTimes);
+    private Map<UUID, CharacterModel> trainAll(List<TrainingData> inputs) {
+        CompletableFuture<CharacterModel> danger = CompletableFuture.supplyAsync(this::trainDanger);
+        CompletableFuture<Map<UUID, CharacterModel>> times = danger.thenApply(this::trainTimes);
         Map<UUID, CharacterModel> models = new HashMap<>();
         for (TrainingData data : inputs) {
-            models.put(
-                    TrainedModels.key(data.examples(), data.extended()),
-                    CharacterModel.train(data.examples(), data.extended()));
+            models.put(TrainedModels.key(data.examples(), data.extended()), train(data.examples(), data.extended()));
         }
         models.putAll(trainTriage());
         models.putAll(times.join());
@@ -95,39 +84,16 @@ final class ModelTrainer {
         return models;
     }
 
-    /** Hashes the examples and the code that learns from them. */
-    private static String digest(List<TrainingData> data, Path classes) throws IOException {
-        ByteArrayOutputStream inputs = new ByteArrayOutputStream();
-        Stream.concat(
-                        Stream.of(
-                                EmergencyDetector.examples(),
-                                times(),
-                                ordinary(),
-                                turnsWithoutDanger(),
-                                TriageModel.findingExamples(),
-                                TriageModel.casualtyExamples()),
-                        data.stream().map(TrainingData::examples))
-                .forEach(examples ->
-                        inputs.writeBytes(new TreeMap<>(examples).toString().getBytes(UTF_8)));
-        for (String folder : TRAINING_CODE) {
-            try (Stream<Path> files = Files.walk(classes.resolve(folder))) {
-                for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-                    Files.copy(file, inputs);
-                }
-            }
-        }
-        try (InputStream trainer = ModelTrainer.class.getResourceAsStream("ModelTrainer.class")) {
-            trainer.transferTo(inputs);
-        }
-        return UUID.nameUUIDFromBytes(inputs.toByteArray()).toString();
+    private CharacterModel train(Map<String, List<String>> examples, boolean extended) {
+        return cache.train(examples, extended, CharacterModel.COST);
     }
 
     /** Adds ordinary examples as negatives, except those that a first model finds similar to an emergency. */
-    private static CharacterModel trainDanger() {
+    private CharacterModel trainDanger() {
         Map<String, List<String>> labelled = new HashMap<>(EmergencyDetector.byDanger(EmergencyDetector.examples()));
         labelled.replaceAll((label, sentences) ->
                 sentences.stream().map(EmergencyDetector::normalized).toList());
-        CharacterModel first = CharacterModel.train(labelled, true);
+        CharacterModel first = train(labelled, true);
         Map<String, List<String>> all = new HashMap<>(labelled);
         all.replaceAll((label, sentences) -> label.equals(EmergencyDetector.DANGER)
                 ? sentences
@@ -136,7 +102,7 @@ final class ModelTrainer {
                                 harmlessTo(first, ordinary()).map(EmergencyDetector::normalized))
                         .distinct()
                         .toList());
-        return CharacterModel.train(all, true, CLOSELY);
+        return cache.train(all, true, CLOSELY);
     }
 
     private static Stream<String> harmlessTo(CharacterModel danger, Map<String, List<String>> examples) {
@@ -152,7 +118,7 @@ final class ModelTrainer {
         return LabelledSentences.read("understanding/message-times.tsv");
     }
 
-    private static Map<UUID, CharacterModel> trainTimes(CharacterModel danger) {
+    private Map<UUID, CharacterModel> trainTimes(CharacterModel danger) {
         Map<String, List<String>> alarms = EmergencyDetector.byDanger(EmergencyDetector.examples());
         Map<String, List<String>> times = new TreeMap<>(times());
         times.merge(EmergencyDetector.DANGER, alarms.get(EmergencyDetector.DANGER), ModelTrainer::concat);
@@ -175,10 +141,9 @@ final class ModelTrainer {
                         .toList(),
                 ModelTrainer::concat);
         return Map.of(
-                TrainedModels.key(MessageTimes.PRESENT), CharacterModel.train(mapped(all, MessageTimes::marked), false),
-                TrainedModels.key(MessageTimes.WHOLES), CharacterModel.train(mapped(times, MessageTimes::marked), true),
-                TrainedModels.key(MessageTimes.ENDINGS),
-                        CharacterModel.train(mapped(times, MessageTimes::ending), false));
+                TrainedModels.key(MessageTimes.PRESENT), train(mapped(all, MessageTimes::marked), false),
+                TrainedModels.key(MessageTimes.WHOLES), train(mapped(times, MessageTimes::marked), true),
+                TrainedModels.key(MessageTimes.ENDINGS), train(mapped(times, MessageTimes::ending), false));
     }
 
     /** Without these, the words of any complaint would put a danger in its middle into the past. */
@@ -207,7 +172,7 @@ final class ModelTrainer {
     }
 
     /** Adds the detector's examples of each kind that has only one hazard, and some of its harmless ones. */
-    private static Map<UUID, CharacterModel> trainTriage() {
+    private Map<UUID, CharacterModel> trainTriage() {
         Map<String, List<String>> findings = new HashMap<>(TriageModel.findingExamples());
         Map<String, List<String>> casualties = new HashMap<>(TriageModel.casualtyExamples());
         Map<String, List<String>> alarms = EmergencyDetector.examples();
@@ -234,10 +199,9 @@ final class ModelTrainer {
                 .filter(words -> !despair.contains(words))
                 .toList();
         return Map.of(
-                TrainedModels.key(TriageModel.FINDINGS), CharacterModel.train(findings, false),
-                TrainedModels.key(TriageModel.HURT),
-                        CharacterModel.train(Map.of(TriageModel.HURT, hurt, "-", unhurt), false),
-                TrainedModels.key(TriageModel.CASUALTIES), CharacterModel.train(casualties, true));
+                TrainedModels.key(TriageModel.FINDINGS), train(findings, false),
+                TrainedModels.key(TriageModel.HURT), train(Map.of(TriageModel.HURT, hurt, "-", unhurt), false),
+                TrainedModels.key(TriageModel.CASUALTIES), train(casualties, true));
     }
 
     private static List<String> withShortOnes(List<String> examples, List<String> further) {

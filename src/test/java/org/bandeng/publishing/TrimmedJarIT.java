@@ -22,7 +22,7 @@ import org.bandeng.ui.QrPicture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The jar leaves out parts of some libraries. Other tests have them whole, so this one uses them as they are packaged. */
+/** Some libraries come without their dependencies, which other tests may have by chance. This one uses them as they are packaged. */
 class TrimmedJarIT {
 
     /** Runs with nothing but the jar's classes. */
